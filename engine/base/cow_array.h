@@ -2,20 +2,51 @@
 
 #include <array>
 #include <cstddef>
-#include <memory>
+#include <iterator>
+#include <utility>
 #include <vector>
+
+#include "engine/base/ref.h"
 
 namespace swimscope::base {
 
 /// A growing array whose copies share their blocks until one of them writes: a copy costs one
 /// pointer per block, and thousands of nearly equal arrays cost little more than one. Copies may
-/// live on one thread only.
+/// be used by different threads.
 template <typename T, std::size_t BlockSize = 256>
 class CowArray {
 public:
     using Block = std::array<T, BlockSize>;
     static constexpr std::size_t kBlockSize = BlockSize;
 
+    /// For reading.
+    class Iterator {
+    public:
+        using iterator_category = std::forward_iterator_tag;
+        using value_type = T;
+        using difference_type = std::ptrdiff_t;
+        using pointer = const T*;
+        using reference = const T&;
+
+        Iterator() = default;
+        Iterator(const CowArray& array, std::size_t index) : m_array(&array), m_index(index) {}
+        const T& operator*() const { return (*m_array)[m_index]; }
+        const T* operator->() const { return &**this; }
+        Iterator& operator++() {
+            ++m_index;
+            return *this;
+        }
+        Iterator operator++(int) { return {*m_array, m_index++}; }
+        bool operator==(const Iterator&) const = default;
+
+    private:
+        const CowArray* m_array = nullptr;
+        std::size_t m_index = 0;
+    };
+
+    Iterator begin() const { return {*this, 0}; }
+    Iterator end() const { return {*this, m_size}; }
+    bool empty() const { return m_size == 0; }
     std::size_t size() const { return m_size; }
     std::size_t blockCount() const { return m_blocks.size(); }
 
@@ -23,17 +54,15 @@ public:
         return (*m_blocks[index / BlockSize])[index % BlockSize];
     }
     /// For writing; copies the block first when another array shares it.
-    T& edit(std::size_t index) {
-        std::shared_ptr<Block>& block = m_blocks[index / BlockSize];
-        if (block.use_count() > 1) {
-            block = std::make_shared<Block>(*block);
-        }
-        return (*block)[index % BlockSize];
+    T& edit(std::size_t index) { return m_blocks[index / BlockSize].edit()[index % BlockSize]; }
+    void append(T element) {
+        grow(m_size + 1);
+        edit(m_size - 1) = std::move(element);
     }
     /// New elements are value-initialised. Never shrinks.
     void grow(std::size_t size) {
         while (m_blocks.size() * BlockSize < size) {
-            m_blocks.push_back(std::make_shared<Block>());
+            m_blocks.push_back(Ref<Block>::make());
         }
         m_size = size > m_size ? size : m_size;
     }
@@ -48,7 +77,7 @@ public:
     }
 
 private:
-    std::vector<std::shared_ptr<Block>> m_blocks;
+    std::vector<Ref<Block>> m_blocks;
     std::size_t m_size = 0;
 };
 

@@ -26,22 +26,82 @@ std::string rounded(double value) {
 
 }  // namespace
 
-Argument::Argument(std::string whole)
-    : text(whole.empty() ? whole : printableName(clipped(whole, kMaxArgumentBytes))),
-      isEmptyText(whole.empty()) {}
+Argument ArgumentView::kept() const {
+    Argument argument;
+    switch (m_kind) {
+        case Kind::Text:
+            argument.isEmptyText = m_text.empty();
+            argument.text = m_text.empty() ? "" : printableName(clipped(m_text, kMaxArgumentBytes));
+            break;
+        case Kind::Nested:
+            argument.nested = *m_nested;
+            break;
+        case Kind::Signed:
+            argument.text = std::to_string(static_cast<std::int64_t>(m_number));
+            break;
+        case Kind::Unsigned:
+            argument.text = std::to_string(m_number);
+            break;
+    }
+    return argument;
+}
+
+struct Sentence::Said {
+    const char* one = nullptr;
+    const char* many = nullptr;
+    std::uint64_t count = 0;
+    std::vector<Argument> arguments;
+};
 
 Sentence::Sentence(const char* one, const char* many, std::uint64_t count,
-                   std::vector<Argument> arguments)
-    : m_one(one), m_many(many), m_count(count), m_arguments(std::move(arguments)) {
+                   std::initializer_list<ArgumentView> arguments)
+    : m_said(Ref<Said>::make(Said{one, many, count, {}})) {
+    std::vector<Argument>& kept = m_said.edit().arguments;
+    kept.reserve(arguments.size());
+    for (const ArgumentView& argument : arguments) {
+        kept.push_back(argument.kept());
+    }
     // A name that is empty would leave a hole; between quotation marks everybody sees it.
     for (const char* at = many; *at != '\0'; ++at) {
         if (*at == '{' && (at == many || at[-1] != '"')) {
-            Argument& argument = m_arguments[static_cast<std::size_t>(at[1] - '0')];
+            Argument& argument = kept[static_cast<std::size_t>(at[1] - '0')];
             if (argument.isEmptyText) {
                 argument.nested = sentence("(no name)");
             }
         }
     }
+}
+
+Sentence::Sentence() noexcept = default;
+Sentence::Sentence(const Sentence&) noexcept = default;
+Sentence::Sentence(Sentence&&) noexcept = default;
+Sentence& Sentence::operator=(const Sentence&) noexcept = default;
+Sentence& Sentence::operator=(Sentence&&) noexcept = default;
+Sentence::~Sentence() = default;
+
+const Sentence::Said& Sentence::said() const {
+    static const Said kNothing;
+    return m_said ? *m_said : kNothing;
+}
+
+const char* Sentence::key() const {
+    return said().many;
+}
+
+const char* Sentence::form() const {
+    return count() == 1 ? said().one : said().many;
+}
+
+bool Sentence::isPlural() const {
+    return said().one != said().many;
+}
+
+std::uint64_t Sentence::count() const {
+    return said().count;
+}
+
+const std::vector<Argument>& Sentence::arguments() const {
+    return said().arguments;
 }
 
 std::string Sentence::english() const {
@@ -51,7 +111,7 @@ std::string Sentence::english() const {
             said += *at;
             continue;
         }
-        const Argument& argument = m_arguments[static_cast<std::size_t>(at[1] - '0')];
+        const Argument& argument = arguments()[static_cast<std::size_t>(at[1] - '0')];
         said += argument.nested.empty() ? argument.text : argument.nested.english();
         at += 2;
     }
@@ -59,8 +119,9 @@ std::string Sentence::english() const {
 }
 
 bool Sentence::operator==(const Sentence& other) const {
-    return sameText(m_many, other.m_many) && sameText(m_one, other.m_one) &&
-           m_count == other.m_count && m_arguments == other.m_arguments;
+    return m_said == other.m_said ||
+           (sameText(key(), other.key()) && sameText(said().one, other.said().one) &&
+            count() == other.count() && arguments() == other.arguments());
 }
 
 Sentence verbatim(std::string text) {
@@ -84,8 +145,8 @@ Sentence listed(std::vector<Sentence> things) {
     for (std::size_t i = 0; i < things.size(); ++i) {
         Sentence& thing = things[i];
         list = i == 0                   ? std::move(thing)
-               : i + 1 == things.size() ? sentence("{0} and {1}", std::move(list), std::move(thing))
-                                        : sentence("{0}, {1}", std::move(list), std::move(thing));
+               : i + 1 == things.size() ? sentence("{0} and {1}", list, thing)
+                                        : sentence("{0}, {1}", list, thing);
     }
     return list;
 }

@@ -10,6 +10,8 @@
 #include <vector>
 
 #include "engine/base/time.h"
+#include <initializer_list>
+#include "engine/base/ref.h"
 
 /// What the engine says to people, kept as a template and its arguments until it is shown, so that
 /// whoever shows it can say it in another language. The English template is the key of its
@@ -21,6 +23,7 @@ namespace swimscope::base {
 constexpr std::size_t kMaxArgumentBytes = 4096;
 
 struct Argument;
+class ArgumentView;
 
 /// An English text with {0} to {9}, as a literal. It does not compile unless it holds each of the
 /// `Count` placeholders and no other brace.
@@ -53,34 +56,42 @@ private:
     const char* m_text;
 };
 
-/// One thing said, as a value. Empty: nothing is said.
+/// One thing said, as a value that its copies share. Empty: nothing is said.
+///
+/// Thousands of places say something, and most events carry a sentence. So that the compiler has
+/// only a call to make there, whatever makes, copies or ends one is not inline.
 class Sentence {
 public:
-    Sentence() = default;
+    Sentence() noexcept;
     /// `one` is the English for a count of 1, and `many` for others; both live as long as the
     /// program.
     Sentence(const char* one, const char* many, std::uint64_t count,
-             std::vector<Argument> arguments);
+             std::initializer_list<ArgumentView> arguments);
+    Sentence(const Sentence&) noexcept;
+    Sentence(Sentence&&) noexcept;
+    Sentence& operator=(const Sentence&) noexcept;
+    Sentence& operator=(Sentence&&) noexcept;
+    ~Sentence();
 
-    bool empty() const { return m_many == nullptr; }
+    bool empty() const { return !m_said; }
     std::string english() const;
 
     /// The key of its translations: the English template, for several where there are two.
-    const char* key() const { return m_many; }
+    const char* key() const;
     /// The template that English uses.
-    const char* form() const { return m_count == 1 ? m_one : m_many; }
-    bool isPlural() const { return m_one != m_many; }
+    const char* form() const;
+    bool isPlural() const;
     /// What the form of the template depends on; without a meaning unless isPlural().
-    std::uint64_t count() const { return m_count; }
-    const std::vector<Argument>& arguments() const { return m_arguments; }
+    std::uint64_t count() const;
+    const std::vector<Argument>& arguments() const;
 
     bool operator==(const Sentence& other) const;
 
 private:
-    const char* m_one = nullptr;
-    const char* m_many = nullptr;
-    std::uint64_t m_count = 0;
-    std::vector<Argument> m_arguments;
+    struct Said;
+    const Said& said() const;
+
+    Ref<Said> m_said;
 };
 
 class Words;
@@ -88,38 +99,52 @@ class Words;
 /// A name, a peer's words or a number, which no language changes; or a sentence, which it does. A
 /// sentence says of an empty one that it has no name, unless it quotes it.
 struct Argument {
-    Argument(std::string whole);
-    Argument(std::string_view whole) : Argument(std::string(whole)) {}
-    /// A literal is English: make it a sentence, or a std::string when it is a word of the wire.
-    Argument(const char*) = delete;
-    Argument(Sentence sentence) : nested(std::move(sentence)) {}
-    Argument(const Words& words);
-    template <std::integral Number>
-    requires(!std::same_as<Number, bool> && !std::same_as<Number, char>) Argument(Number number)
-        : text(std::to_string(number)) {}
-
-    bool operator==(const Argument&) const = default;
-
     std::string text;
     bool isEmptyText = false;
     /// Counts when it is not empty.
     Sentence nested;
+
+    bool operator==(const Argument&) const = default;
+};
+
+/// The same, borrowed until the sentence is made.
+class ArgumentView {
+public:
+    ArgumentView(std::string_view text) : m_kind(Kind::Text), m_text(text) {}
+    /// A literal is English: make it a sentence, or a std::string when it is a word of the wire.
+    ArgumentView(const char*) = delete;
+    ArgumentView(const Sentence& nested) : m_kind(Kind::Nested), m_nested(&nested) {}
+    ArgumentView(const Words& words);
+    template <std::integral Number>
+    requires(!std::same_as<Number, bool> && !std::same_as<Number, char>) ArgumentView(Number number)
+        : m_kind(std::is_signed_v<Number> ? Kind::Signed : Kind::Unsigned),
+          m_number(static_cast<std::uint64_t>(number)) {}
+
+    Argument kept() const;
+
+private:
+    enum class Kind : std::uint8_t { Text, Nested, Signed, Unsigned };
+
+    Kind m_kind;
+    union {
+        std::string_view m_text;
+        const Sentence* m_nested;
+        std::uint64_t m_number;
+    };
 };
 
 template <typename... Arguments>
 Sentence sentence(std::type_identity_t<Template<sizeof...(Arguments)>> text,
-                  Arguments&&... arguments) {
-    return {text.text(), text.text(), 0,
-            std::vector<Argument>{Argument(std::forward<Arguments>(arguments))...}};
+                  const Arguments&... arguments) {
+    return {text.text(), text.text(), 0, {ArgumentView(arguments)...}};
 }
 
 /// Two English forms, by `count`: "{0} still holds it", "{0} still hold it".
 template <typename... Arguments>
 Sentence plural(std::uint64_t count, std::type_identity_t<Template<sizeof...(Arguments)>> one,
                 std::type_identity_t<Template<sizeof...(Arguments)>> many,
-                Arguments&&... arguments) {
-    return {one.text(), many.text(), count,
-            std::vector<Argument>{Argument(std::forward<Arguments>(arguments))...}};
+                const Arguments&... arguments) {
+    return {one.text(), many.text(), count, {ArgumentView(arguments)...}};
 }
 
 /// A counted noun: "{0} member", "{0} members", where {0} is the count.

@@ -1,7 +1,8 @@
 #pragma once
 
-#include <memory>
 #include <utility>
+
+#include "engine/base/ref.h"
 
 namespace swimscope::base {
 
@@ -13,7 +14,7 @@ class Shared {
 public:
     Shared() = default;
     Shared(T value)
-        : m_value(value == T() ? nullptr : std::make_shared<const T>(std::move(value))) {}
+        : m_value(value == T() ? Ref<T>() : Ref<T>::make(std::move(value))) {}
 
     const T& operator*() const {
         static const T kNone{};
@@ -35,7 +36,7 @@ public:
     }
 
 private:
-    std::shared_ptr<const T> m_value;
+    Ref<T> m_value;
 };
 
 }  // namespace swimscope::base

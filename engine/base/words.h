@@ -14,8 +14,14 @@ namespace swimscope::base {
 /// through as a text: `verbatim` makes one of what the system, a peer or a person said.
 class Words {
 public:
-    Words() = default;
-    Words(Sentence said) : m_text(said.english()), m_sentence(std::move(said)) {}
+    Words() noexcept;
+    Words(Sentence said);
+    // Not inline, as those of a Sentence.
+    Words(const Words&);
+    Words(Words&&) noexcept;
+    Words& operator=(const Words&);
+    Words& operator=(Words&&) noexcept;
+    ~Words();
 
     const Sentence& sentence() const { return m_sentence; }
     const std::string& text() const { return m_text; }
@@ -41,6 +47,6 @@ private:
     Sentence m_sentence;
 };
 
-inline Argument::Argument(const Words& words) : nested(words.sentence()) {}
+inline ArgumentView::ArgumentView(const Words& words) : ArgumentView(words.sentence()) {}
 
 }  // namespace swimscope::base

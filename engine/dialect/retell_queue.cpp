@@ -13,7 +13,7 @@ bool RetellQueue::queue(Kind kind, base::Bytes message, swim::BroadcastQueue::Ti
     }
     swim::BroadcastQueue& queue = m_queues[static_cast<std::size_t>(kind)];
     queue.queue(swim::BroadcastQueue::kNobody,
-                std::make_shared<const base::Bytes>(std::move(message)), ticket);
+                swim::SharedBytes::make(std::move(message)), ticket);
     queue.prune(kMaxQueuedRetells);
     return true;
 }

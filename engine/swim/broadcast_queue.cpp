@@ -54,7 +54,7 @@ void BroadcastQueue::setMessage(std::uint32_t slot, SharedBytes bytes, std::size
 }
 
 SharedBytes BroadcastQueue::written(std::uint32_t slot) const {
-    auto bytes = std::make_shared<const base::Bytes>(m_write(m_entries[slot].subject));
+    auto bytes = SharedBytes::make(m_write(m_entries[slot].subject));
     base::check(bytes->size() == lengthOf(slot));
     return bytes;
 }

@@ -47,7 +47,7 @@ public:
         m_queue.queue(subject, std::move(bytes), ticket);
     }
     void broadcast(Subject subject, base::Bytes bytes, Ticket ticket = 0) {
-        broadcast(subject, std::make_shared<const base::Bytes>(std::move(bytes)), ticket);
+        broadcast(subject, SharedBytes::make(std::move(bytes)), ticket);
     }
     /// That a member is alive, as the table has it; whatever changes its row must be news that
     /// takes the place of this. Of thousands of new members most are told long after they came, so

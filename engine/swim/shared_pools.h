@@ -19,14 +19,14 @@ public:
     template <typename Encode>
     SharedBytes message(std::uint32_t identity, std::uint32_t incarnation, Encode encode) {
         if (!m_kept) {
-            return std::make_shared<const base::Bytes>(encode());
+            return SharedBytes::make(encode());
         }
         if (identity >= m_last.size()) {
             m_last.resize(identity + std::size_t{1});
         }
         Last& last = m_last[identity];
         if (last.bytes == nullptr || last.incarnation != incarnation) {
-            last = {std::make_shared<const base::Bytes>(encode()), incarnation};
+            last = {SharedBytes::make(encode()), incarnation};
         }
         return last.bytes;
     }

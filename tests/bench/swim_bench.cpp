@@ -143,7 +143,7 @@ void mergeNothingNew(benchmark::State& state) {
 BENCHMARK(mergeNothingNew)->Arg(1000)->Arg(10000)->Unit(benchmark::kMillisecond);
 
 SharedBytes message(std::size_t length) {
-    return std::make_shared<const base::Bytes>(length, std::uint8_t{7});
+    return SharedBytes::make(length, std::uint8_t{7});
 }
 
 void queueBroadcast(benchmark::State& state) {

@@ -12,7 +12,7 @@ namespace swimscope::swim {
 namespace {
 
 SharedBytes filled(char fill, std::size_t length) {
-    return std::make_shared<const base::Bytes>(length, static_cast<std::uint8_t>(fill));
+    return SharedBytes::make(length, static_cast<std::uint8_t>(fill));
 }
 
 /// A number for each name of a test; the empty one is nobody.
