@@ -29,7 +29,18 @@ target_compile_options(swimscope_options INTERFACE
 # In a unity build (the presets' default) a source is an included file, about whose local types this warns.
 target_compile_options(swimscope_options INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+# GCC spends a tenth of its time collecting its own garbage; up to 1 GB (in kB) it need not.
+target_compile_options(swimscope_options INTERFACE
+  $<$<AND:$<CXX_COMPILER_ID:GNU>,$<BOOL:${SWIMSCOPE_PROGRAMS}>>:--param=ggc-min-heapsize=1000000>)
 target_include_directories(swimscope_options INTERFACE ${PROJECT_SOURCE_DIR})
+
+# For a target that mostly calls others and waits: what -O2 adds to -O1 takes a fifth of the time of
+# compiling it, and nobody could feel it.
+function(swimscope_optimise_lightly target)
+  if(NOT CMAKE_BUILD_TYPE STREQUAL Debug OR engine_is_optimised)
+    target_compile_options(${target} PRIVATE -O1 $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+  endif()
+endfunction()
 
 # One static library per floor; the link line states what the floor may know.
 function(swimscope_floor name)
@@ -37,7 +48,8 @@ function(swimscope_floor name)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
   add_library(swimscope_${name} STATIC ${sources})
-  set_target_properties(swimscope_${name} PROPERTIES LINKER_LANGUAGE CXX)
+  # In a unity build a floor is one unit: its headers are read once, and their templates made once.
+  set_target_properties(swimscope_${name} PROPERTIES LINKER_LANGUAGE CXX UNITY_BUILD_BATCH_SIZE 0)
   if(BUILD_SHARED_LIBS)
     # The objects go into the library that others build on, too.
     set_target_properties(swimscope_${name} PROPERTIES POSITION_INDEPENDENT_CODE ON)

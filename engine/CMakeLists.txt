@@ -4,6 +4,7 @@ find_package(ZLIB REQUIRED)
 
 if(SWIMSCOPE_FAST_ENGINE)
   # As in a release build, with the same false alarm of GCC 12 switched off.
+  set(engine_is_optimised ON)
   add_compile_options(-O2 $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
 endif()
 

@@ -1,5 +1,7 @@
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
+# moc reads headers alone, and need not wait for the libraries below.
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 
 # As swimscope_floor, for Qt: keywords off, so that `emit` cannot break the standard library.
 function(swimscope_gui_floor name)
@@ -8,6 +10,7 @@ function(swimscope_gui_floor name)
     ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
   add_library(swimscope_${name} STATIC ${sources})
+  set_target_properties(swimscope_${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
   target_compile_definitions(swimscope_${name} PUBLIC QT_NO_KEYWORDS)
   target_link_libraries(swimscope_${name} PUBLIC swimscope_options Qt6::Widgets ${FLOOR_LINKS})
 endfunction()

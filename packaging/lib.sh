@@ -6,6 +6,8 @@ cd "$root"
 
 # A second checkout of the same sources finds the objects of the first one in the cache.
 export CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1
+# What is not in the cache is not preprocessed twice.
+export CCACHE_DEPEND=1
 
 build_packages=(
     g++ cmake ninja-build ccache
@@ -109,12 +111,19 @@ configure() {
     rm -f "$log"
 }
 
+# How many run at once: one for each core, as far as there are 2 GB of memory for each.
+compilers() {
+    local fit
+    fit="$(awk '/^MemTotal:/ { print int($2 / 1900000) }' /proc/meminfo)"
+    echo $((fit < 1 ? 1 : fit < $(nproc) ? fit : $(nproc)))
+}
+
 # build PRESET [TARGET ...]
 build() {
     local preset="$1" started=$SECONDS
     shift
     say "Building build/$preset ${*:-}"
-    NINJA_STATUS='[%f/%t %es] ' ninja -C "build/$preset" "$@"
+    NINJA_STATUS='[%f/%t %es] ' ninja -C "build/$preset" -j "$(compilers)" "$@"
     say "Built build/$preset in $((SECONDS - started)) s"
 }
 

@@ -11,6 +11,7 @@ foreach(floor base wire machine swim watch proto dialect diagnosis observe net c
   if(sources AND TARGET swimscope_${floor})
     add_executable(${floor}_test ${sources})
     target_link_libraries(${floor}_test PRIVATE swimscope_${floor} GTest::gtest_main)
+    set_target_properties(${floor}_test PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
     target_compile_definitions(${floor}_test PRIVATE
       SWIMSCOPE_VECTORS="${CMAKE_CURRENT_SOURCE_DIR}/vectors"
       SWIMSCOPE_DEMOS="${CMAKE_SOURCE_DIR}/resources/demos")

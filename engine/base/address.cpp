@@ -14,13 +14,19 @@ namespace {
 
 constexpr std::size_t kV4Bytes = 4;
 constexpr std::size_t kV6Bytes = 16;
-constexpr std::size_t kMappedPrefix = 12;
 
-bool isMapped(BytesView bytes) {
-    if (bytes.size() != kV6Bytes || bytes[10] != 0xff || bytes[11] != 0xff) {
-        return false;
+/// Into room for 16 letters; gives the end. Programs ask for thousands at once, and inet_ntop goes
+/// through printf.
+char* writeV4(BytesView bytes, char* out) {
+    for (const std::uint8_t byte : bytes) {
+        *out = static_cast<char>('0' + byte / 100);
+        out += byte >= 100;
+        *out = static_cast<char>('0' + byte / 10 % 10);
+        out += byte >= 10;
+        *out++ = static_cast<char>('0' + byte % 10);
+        *out++ = '.';
     }
-    return std::all_of(bytes.begin(), bytes.begin() + 10, [](std::uint8_t b) { return b == 0; });
+    return out - 1;
 }
 
 /// By name or number; 0 when this computer has no such interface.
@@ -96,40 +102,23 @@ std::optional<IpAddress> IpAddress::parse(std::string_view text) {
     return std::nullopt;
 }
 
-IpAddress IpAddress::v4(std::uint8_t a, std::uint8_t b, std::uint8_t c, std::uint8_t d) {
-    IpAddress out;
-    out.m_bytes[0] = a;
-    out.m_bytes[1] = b;
-    out.m_bytes[2] = c;
-    out.m_bytes[3] = d;
-    out.m_size = kV4Bytes;
-    return out;
-}
-
-IpAddress IpAddress::unmapped() const {
-    return isMapped(bytes()) ? *fromBytes(bytes().subspan(kMappedPrefix)) : *this;
-}
-
-bool IpAddress::isV4() const {
-    return m_size == kV4Bytes || isMapped(bytes());
-}
-
-bool IpAddress::isV6() const {
-    return m_size == kV6Bytes && !isMapped(bytes());
+bool IpAddress::isMapped() const {
+    constexpr std::array<std::uint8_t, 12> kPrefix{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
+    return m_size == kV6Bytes && std::equal(kPrefix.begin(), kPrefix.end(), m_bytes.begin());
 }
 
 bool IpAddress::isLoopback() const {
     if (isV4()) {
-        return unmapped().m_bytes[0] == 127;
+        return m_bytes[m_size - kV4Bytes] == 127;
     }
     return isV6() && m_bytes[15] == 1 &&
            std::all_of(m_bytes.begin(), m_bytes.end() - 1, [](std::uint8_t b) { return b == 0; });
 }
 
 bool IpAddress::isUnspecified() const {
-    const IpAddress plain = unmapped();
-    return (isV4() || isV6()) && std::all_of(plain.m_bytes.begin(), plain.m_bytes.end(),
-                                             [](std::uint8_t b) { return b == 0; });
+    const BytesView plain = isV4() ? bytes().last(kV4Bytes) : bytes();
+    return (isV4() || isV6()) &&
+           std::all_of(plain.begin(), plain.end(), [](std::uint8_t b) { return b == 0; });
 }
 
 bool IpAddress::isLinkLocal() const {
@@ -148,13 +137,7 @@ std::string IpAddress::toString() const {
     const IpAddress plain = unmapped();
     char text[INET6_ADDRSTRLEN] = {};
     if (plain.m_size == kV4Bytes) {
-        // Programs ask for thousands at once, and inet_ntop goes through printf.
-        char* end = text;
-        for (std::size_t i = 0; i < kV4Bytes; ++i) {
-            end = std::to_chars(end, std::end(text), plain.m_bytes[i]).ptr;
-            *end++ = '.';
-        }
-        return {text, end - 1};
+        return {text, writeV4(plain.bytes(), text)};
     }
     if (plain.m_size == kV6Bytes) {
         char name[IF_NAMESIZE] = {};
@@ -166,8 +149,13 @@ std::string IpAddress::toString() const {
 }
 
 std::string Endpoint::toString() const {
-    const std::string host = ip.isV6() ? "[" + ip.toString() + "]" : ip.toString();
-    return host + ":" + std::to_string(port);
+    if (!ip.isV4()) {
+        return (ip.isV6() ? "[" + ip.toString() + "]" : ip.toString()) + ":" + std::to_string(port);
+    }
+    char text[sizeof "255.255.255.255:65535"];
+    char* end = writeV4(ip.bytes().last(kV4Bytes), text);
+    *end++ = ':';
+    return {text, std::to_chars(end, std::end(text), port).ptr};
 }
 
 std::optional<Endpoint> Endpoint::parse(std::string_view text) {

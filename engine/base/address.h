@@ -28,7 +28,12 @@ public:
     /// Text such as "127.0.0.1" (4 bytes), "::1" (16 bytes) or "fe80::1%eth0", whose interface this
     /// computer must have.
     static std::optional<IpAddress> parse(std::string_view text);
-    static IpAddress v4(std::uint8_t a, std::uint8_t b, std::uint8_t c, std::uint8_t d);
+    static IpAddress v4(std::uint8_t a, std::uint8_t b, std::uint8_t c, std::uint8_t d) {
+        IpAddress out;
+        out.m_bytes = {a, b, c, d};
+        out.m_size = 4;
+        return out;
+    }
 
     BytesView bytes() const { return {m_bytes.data(), m_size}; }
     bool empty() const { return m_size == 0; }
@@ -40,9 +45,12 @@ public:
         return equal(bytes, this->bytes());
     }
     /// The mapped form of an IPv4 address as its 4 bytes; everything else unchanged.
-    IpAddress unmapped() const;
-    bool isV4() const;
-    bool isV6() const;
+    IpAddress unmapped() const {
+        return m_size != 4 && isMapped() ? v4(m_bytes[12], m_bytes[13], m_bytes[14], m_bytes[15])
+                                         : *this;
+    }
+    bool isV4() const { return m_size == 4 || isMapped(); }
+    bool isV6() const { return m_size == kMaxBytes && !isMapped(); }
     bool isLoopback() const;
     bool isUnspecified() const;
     /// Of one cable, or what passes for one: 169.254.0.0/16 and fe80::/10.
@@ -62,6 +70,8 @@ public:
     }
 
 private:
+    bool isMapped() const;
+
     std::array<std::uint8_t, kMaxBytes> m_bytes{};
     std::uint8_t m_size = 0;
     std::uint32_t m_link = 0;

@@ -128,14 +128,15 @@ Sentence verbatim(std::string text) {
     return text.empty() ? Sentence() : sentence("{0}", std::move(text));
 }
 
-Sentence listed(const std::vector<std::string>& names, std::size_t most) {
+Sentence listed(const std::vector<std::string>& names, std::size_t most, std::size_t of) {
+    const std::size_t all = std::max(names.size(), of);
     const std::size_t shown = std::min(names.size(), most);
     std::vector<Sentence> things;
     for (std::size_t i = 0; i < shown; ++i) {
         things.push_back(sentence("{0}", names[i]));
     }
-    if (shown < names.size()) {
-        things.push_back(sentence("{0} more", names.size() - shown));
+    if (shown < all) {
+        things.push_back(sentence("{0} more", all - shown));
     }
     return listed(std::move(things));
 }

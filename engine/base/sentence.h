@@ -3,15 +3,15 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <type_traits>
 #include <utility>
 #include <vector>
 
-#include "engine/base/time.h"
-#include <initializer_list>
 #include "engine/base/ref.h"
+#include "engine/base/time.h"
 
 /// What the engine says to people, kept as a template and its arguments until it is shown, so that
 /// whoever shows it can say it in another language. The English template is the key of its
@@ -155,8 +155,9 @@ inline Sentence counted(std::uint64_t count, Template<1> one, Template<1> many) 
 /// Words of a peer, of the system or of a person: said as they are in every language.
 Sentence verbatim(std::string text);
 
-/// "a", "a and b", "a, b and c", "a, b, c and 9 more"; empty when there are no names.
-Sentence listed(const std::vector<std::string>& names, std::size_t most = 4);
+/// "a", "a and b", "a, b and c", "a, b, c and 9 more"; empty when there are no names. `of` is how
+/// many there are in all, where `names` are only the first.
+Sentence listed(const std::vector<std::string>& names, std::size_t most = 4, std::size_t of = 0);
 Sentence listed(std::vector<Sentence> things);
 /// "0.4 ms", "85 ms", "1.5 s", "12 s", "3 min".
 Sentence inWords(Duration duration);

@@ -13,8 +13,7 @@ template <typename T>
 class Shared {
 public:
     Shared() = default;
-    Shared(T value)
-        : m_value(value == T() ? Ref<T>() : Ref<T>::make(std::move(value))) {}
+    Shared(T value) : m_value(value == T() ? Ref<T>() : Ref<T>::make(std::move(value))) {}
 
     const T& operator*() const {
         static const T kNone{};

@@ -10,6 +10,8 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
+#include "engine/base/memory.h"
+#include "engine/base/reuse.h"
 #include "engine/cluster/limits.h"
 
 namespace swimscope::cluster {
@@ -53,6 +55,19 @@ void Inbox::put(std::vector<Item>& items) {
     items.clear();
 }
 
+void Inbox::put(swim::Arrived arrived) {
+    const std::lock_guard lock(m_mutex);
+    const bool first = empty();
+    if (m_changes.empty()) {
+        base::reserveToFill(m_changes, arrived.members.size());
+    }
+    for (swim::Member& member : arrived.members) {
+        m_changes.push_back(
+            {{std::move(member.identity), member.state, Change::Kind::Join}, ++m_lastNumber});
+    }
+    added(first);
+}
+
 void Inbox::add(Item item) {
     if (!hasRoomFor(item)) {
         ++m_dropped;
@@ -65,7 +80,11 @@ void Inbox::add(Item item) {
         count(item, /*added=*/true);
         m_others.push_back({std::move(item), ++m_lastNumber});
     }
-    if (m_changes.size() > m_mergeAt) {
+    added(first);
+}
+
+void Inbox::added(bool first) {
+    if (m_changes.size() - m_taken > m_mergeAt) {
         mergeChanges();
     }
     if (first) {
@@ -85,9 +104,11 @@ std::optional<Inbox::Item> Inbox::next() {
     }
     std::optional<Item> item;
     if (m_others.empty() ||
-        (!m_changes.empty() && m_changes.front().number < m_others.front().number)) {
-        item = std::move(m_changes.front().what);
-        m_changes.pop_front();
+        (!m_changes.empty() && m_changes[m_taken].number < m_others.front().number)) {
+        item = std::move(m_changes[m_taken].what);
+        if (++m_taken > m_changes.size() / 8 * 7) {
+            dropTaken();
+        }
     } else {
         item = std::move(m_others.front().what);
         m_others.pop_front();
@@ -98,7 +119,7 @@ std::optional<Inbox::Item> Inbox::next() {
 
 std::size_t Inbox::size() const {
     const std::lock_guard lock(m_mutex);
-    return m_changes.size() + m_others.size();
+    return m_changes.size() - m_taken + m_others.size();
 }
 
 void Inbox::wait(base::Duration longest) const {
@@ -142,7 +163,16 @@ void Inbox::count(const Item& item, bool added) {
     change(m_notices, std::holds_alternative<Notice>(item));
 }
 
+void Inbox::dropTaken() {
+    m_changes.erase(m_changes.begin(),
+                    m_changes.begin() + static_cast<std::ptrdiff_t>(std::exchange(m_taken, 0)));
+    if (m_changes.empty()) {
+        base::clearForReuse(m_changes);
+    }
+}
+
 void Inbox::mergeChanges() {
+    dropTaken();
     struct Seen {
         Change::Kind first;
         std::uint64_t last;
@@ -152,7 +182,7 @@ void Inbox::mergeChanges() {
         seen.try_emplace(change.identity->name(), Seen{change.kind, number}).first->second.last =
             number;
     }
-    std::deque<Waiting<Change>> kept;
+    std::vector<Waiting<Change>> kept;
     for (const auto& [change, number] : m_changes) {
         const Seen& member = seen.at(change.identity->name());
         const auto kind = together(member.first, change.kind);

@@ -46,6 +46,8 @@ public:
     void put(Item item);
     /// The same for several at once, in their order; leaves `items` empty.
     void put(std::vector<Item>& items);
+    /// A Change for each of them.
+    void put(swim::Arrived arrived);
     /// The oldest one; nothing when none waits.
     std::optional<Item> next();
     std::size_t size() const;
@@ -67,15 +69,20 @@ private:
     };
 
     void add(Item item);
+    /// `first`: nothing waited before.
+    void added(bool first);
     bool hasRoomFor(const Item& item) const;
     void count(const Item& item, bool added);
     bool empty() const { return m_changes.empty() && m_others.empty(); }
+    void dropTaken();
     void mergeChanges();
 
     const int m_fd;
     mutable std::mutex m_mutex;
     // Apart, because of changes a hundred thousand may wait, and they are small.
-    std::deque<Waiting<Change>> m_changes;
+    std::vector<Waiting<Change>> m_changes;
+    /// So many at the front of m_changes were taken; never all of them.
+    std::size_t m_taken = 0;
     std::deque<Waiting<Item>> m_others;
     std::uint64_t m_lastNumber = 0;
     std::size_t m_messages = 0;

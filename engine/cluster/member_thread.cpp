@@ -104,6 +104,7 @@ base::Status MemberThread::bind(Settings settings) {
     }
     swim::Options& options = settings.options;
     options.advertise = m_address;
+    options.bulkEvents = true;
     options.bindPort = bound.port;
     if (base::Status status = options.validate(); !status) {
         return status;
@@ -201,6 +202,11 @@ void MemberThread::on(swim::Event& event) {
     using Kind = Change::Kind;
     if (auto* joined = std::get_if<swim::Joined>(&event)) {
         tell(Kind::Join, m_config.onJoin, joined->member);
+    } else if (auto* arrived = std::get_if<swim::Arrived>(&event)) {
+        if (m_config.onJoin) {
+            m_inbox.put(m_told);
+            m_inbox.put(std::move(*arrived));
+        }
     } else if (auto* died = std::get_if<swim::Died>(&event)) {
         tell(Kind::Leave, m_config.onLeave, died->member);
         askSeeds();

@@ -46,7 +46,7 @@ bool lasts(const Situation& situation, std::size_t member) {
 }
 
 /// It has answered us since it was doubted.
-bool answeredSince(const Situation& situation, const std::string& member, base::Instant at) {
+bool answeredSince(const Situation& situation, std::string_view member, base::Instant at) {
     const MemberContact* contact = situation.contacts().find(member);
     const auto last = contact ? contact->lastAnswer() : std::nullopt;
     return last && *last > at && !contact->failing();
@@ -55,7 +55,7 @@ bool answeredSince(const Situation& situation, const std::string& member, base::
 /// Its process was gone: who doubted it then was right.
 bool wasAway(const MemberStatus& status, base::Instant at) {
     return std::any_of(
-        status.past->absences.begin(), status.past->absences.end(),
+        status.past()->absences.begin(), status.past()->absences.end(),
         [at](const Absence& one) { return one.from <= at + kAround && at <= one.until + kAround; });
 }
 
@@ -66,8 +66,8 @@ bool wasDenied(const Situation& situation, std::string_view name, base::Instant 
         return false;
     }
     const MemberStatus& status = situation.status(*member);
-    return (status.past->deniedSince && *status.past->deniedSince <= at + kAround) ||
-           std::any_of(status.past->denials.begin(), status.past->denials.end(),
+    return (status.past()->deniedSince && *status.past()->deniedSince <= at + kAround) ||
+           std::any_of(status.past()->denials.begin(), status.past()->denials.end(),
                        [at](const Absence& one) {
                            return one.from <= at + kAround && at <= one.until + kAround;
                        });
@@ -432,8 +432,8 @@ std::vector<FalseAccuser> Accusations::falseAccusers(const Situation& situation)
         ++all;
     };
     for (const std::size_t member : situation.notable()) {
-        const std::string& victim = situation.member(member);
-        if (!situation.answers(member) || situation.status(member).swimscope) {
+        const std::string_view victim = situation.member(member);
+        if (!situation.answers(member) || situation.status(member).swimscope()) {
             continue;
         }
         if (const auto known = m_cases.find(victim); known != m_cases.end()) {
@@ -441,7 +441,7 @@ std::vector<FalseAccuser> Accusations::falseAccusers(const Situation& situation)
                 if (situation.now() < notice.at + kAccuserWindow &&
                     !wasAway(situation.status(member), notice.at) &&
                     !wasDenied(situation, notice.who, notice.at)) {
-                    count(notice.who, victim, /*proven=*/true);
+                    count(notice.who, std::string(victim), /*proven=*/true);
                 }
             }
         }
@@ -457,7 +457,7 @@ std::vector<FalseAccuser> Accusations::falseAccusers(const Situation& situation)
         if (situation.once() || !first || answeredSince(situation, victim, first->at)) {
             const std::string who = beganWith(situation, member);
             if (!who.empty() && !wasDenied(situation, who, situation.now())) {
-                count(who, victim, lasts(situation, member));
+                count(who, std::string(victim), lasts(situation, member));
                 ++accusers[who].standing;
             }
         }

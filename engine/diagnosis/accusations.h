@@ -41,8 +41,6 @@ public:
     /// Our own node is gone, and what it held against others with it.
     void forget(const OpinionTable& opinions, std::string_view accuser);
 
-    /// False: nobody has ever doubted it, and nothing below is known of it.
-    bool concerns(std::string_view node) const { return m_cases.contains(node); }
     /// Everybody whom somebody has ever doubted, by name. Valid until the next word that is heard.
     std::vector<std::string_view> concerned() const;
     std::optional<FirstNotice> noticedFirst(std::string_view node) const;

@@ -22,7 +22,7 @@ bool undialable(const base::Endpoint& address) {
     return address.ip.empty() || address.ip.isUnspecified();
 }
 
-void tellTwoPlaces(const std::string& name, const std::vector<Place>& places,
+void tellTwoPlaces(std::string_view name, const std::vector<Place>& places,
                    std::vector<Finding>& out) {
     FindingBuilder finding(CauseCode::SameName, Severity::Warning, name);
     finding
@@ -41,8 +41,8 @@ void tellTwoPlaces(const std::string& name, const std::vector<Place>& places,
 }
 
 /// It answers where the others know it to be, and says that it is somewhere else.
-void tellElsewhere(const std::string& name, const base::Endpoint& said,
-                   const base::Endpoint& answers, std::vector<Finding>& out) {
+void tellElsewhere(std::string_view name, const base::Endpoint& said, const base::Endpoint& answers,
+                   std::vector<Finding>& out) {
     FindingBuilder finding(CauseCode::BehindNat, Severity::Warning, name);
     finding
         .text(sentence("{0} is at {1}, and says that it is at {2}", name, answers.toString(),
@@ -54,7 +54,7 @@ void tellElsewhere(const std::string& name, const base::Endpoint& said,
     out.push_back(finding.build());
 }
 
-void tellUndialable(const std::string& name, const base::Endpoint& address, bool loopback,
+void tellUndialable(std::string_view name, const base::Endpoint& address, bool loopback,
                     std::vector<Finding>& out) {
     FindingBuilder finding(CauseCode::BadAddress, Severity::Warning, name);
     finding
@@ -122,7 +122,8 @@ void AddressFindings::findClaims(const Situation& situation, std::vector<Finding
             // One process after the other, under names of their own, is told as that.
             const auto heir = situation.opinions().findMember(claims.name);
             const auto was = situation.opinions().findMember(node);
-            if (heir && was && situation.status(*heir).address == situation.status(*was).address) {
+            if (heir && was &&
+                situation.status(*heir).address() == situation.status(*was).address()) {
                 continue;
             }
             FindingBuilder finding(CauseCode::AnotherName, Severity::Warning, node + "|name");
@@ -151,7 +152,7 @@ void AddressFindings::findClaims(const Situation& situation, std::vector<Finding
 
 void AddressFindings::findTwoPlaces(const Situation& situation, std::size_t member,
                                     std::vector<Finding>& out) const {
-    const std::string& name = situation.member(member);
+    const std::string_view name = situation.member(member);
     if (situation.opinions().addressDiffers(member)) {
         const std::vector<Place> held = placesOf(situation, member);
         const auto said = ownWord(situation, member);
@@ -164,7 +165,7 @@ void AddressFindings::findTwoPlaces(const Situation& situation, std::size_t memb
             return tellTwoPlaces(name, held, out);
         }
     }
-    const base::Endpoint& address = situation.status(member).record->address;
+    const base::Endpoint address = situation.status(member).address();
     const auto alive = m_alive.find(name);
     if (alive != m_alive.end() && situation.now() < alive->second.at + kAliveCounts &&
         situation.now() > alive->second.at + situation.settle() &&
@@ -190,47 +191,59 @@ void AddressFindings::findTwoPlaces(const Situation& situation, std::size_t memb
 
 void AddressFindings::find(const Situation& situation, std::vector<Finding>& out) const {
     const auto& observed = situation.opinions().members();
-    std::vector<std::pair<std::size_t, base::Endpoint>> loopback;
+    std::vector<bool> loopback(observed.size());
     std::size_t elsewhere = 0;
-    // Of whom nothing is known but one record, nothing can be compared.
-    const bool compares = situation.opinions().observers().size() > 1 || !m_alive.empty();
+    // Of whom nothing is known but one address, nothing can be compared.
+    const auto compares = [&](std::size_t member) {
+        return situation.opinions().ownColumn(member) ||
+               situation.opinions().addressDiffers(member) ||
+               (!m_alive.empty() && m_alive.contains(observed[member]));
+    };
     const auto findOtherPlaces = [&](std::size_t member) {
-        if (situation.verdict(member) != Verdict::Dead && !situation.status(member).swimscope &&
-            !findTakenPlace(situation, member, out)) {
+        if (compares(member) && situation.verdict(member) != Verdict::Dead &&
+            !situation.status(member).swimscope() && !findTakenPlace(situation, member, out)) {
             findTwoPlaces(situation, member, out);
         }
     };
     for (std::size_t member = 0; member < observed.size(); ++member) {
         const MemberTraits& traits = situation.traits(member);
-        if (!compares && !traits.oddAddress && traits.present()) {
-            ++elsewhere;
+        if (!traits.undialable && traits.present() && !compares(member)) {
+            loopback[member] = traits.loopback;
+            elsewhere += traits.loopback ? 0 : 1;
             continue;
         }
-        const std::string& name = observed[member];
+        const std::string_view name = observed[member];
         const MemberStatus& status = situation.status(member);
-        if (status.verdict() == Verdict::Left || !status.record) {
+        if (status.verdict() == Verdict::Left || !status.recorded()) {
             continue;
         }
         // What nobody can dial is why others hold it dead, so it counts of the dead too.
-        const base::Endpoint& held = status.record->address;
+        const base::Endpoint held = status.address();
         const base::Endpoint said = ownWord(situation, member).value_or(held);
         if (undialable(said) || undialable(held)) {
             tellUndialable(name, undialable(said) ? said : held, /*loopback=*/false, out);
         } else if (said.ip.isLoopback() || held.ip.isLoopback()) {
-            loopback.emplace_back(member, said.ip.isLoopback() ? said : held);
+            loopback[member] = true;
         } else {
             // Whoever came to look says nothing about where the members are.
-            elsewhere += status.verdict() != Verdict::Dead && !status.swimscope ? 1 : 0;
+            elsewhere += status.verdict() != Verdict::Dead && !status.swimscope() ? 1 : 0;
             findOtherPlaces(member);
         }
     }
-    for (const auto& [member, address] : loopback) {
+    for (std::size_t member = 0; member < observed.size(); ++member) {
+        if (!loopback[member]) {
+            continue;
+        }
         const bool speaks = situation.opinions().ownColumn(member).has_value();
         const auto witness = speaks ? situation.find(observed[member]) : std::nullopt;
         const bool askedElsewhere =
             witness && !situation.view(*witness).asked.ip.isLoopback() && situation.witnesses() > 1;
         if (elsewhere > 0 || askedElsewhere) {
-            tellUndialable(observed[member], address, /*loopback=*/true, out);
+            const auto said = ownWord(situation, member);
+            tellUndialable(
+                observed[member],
+                said && said->ip.isLoopback() ? *said : situation.status(member).address(),
+                /*loopback=*/true, out);
         } else {
             findOtherPlaces(member);
         }

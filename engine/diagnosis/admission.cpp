@@ -9,7 +9,7 @@ namespace swimscope::diagnosis {
 std::optional<base::Sentence> admitsOnlyServers(const std::vector<watch::Row>& members) {
     std::string product;
     for (const watch::Row& member : members) {
-        const dialect::MemberRole role = dialect::describeMember(member.record->meta);
+        const dialect::MemberRole role = dialect::describeMember(member.identity->meta());
         if (member.belief == watch::Belief::Alive && role.product != "Swimscope") {
             if (!dialect::isOfServerPool(role, member.name())) {
                 return std::nullopt;

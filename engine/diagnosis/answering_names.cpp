@@ -51,7 +51,7 @@ void AnsweringNames::heard(const watch::View& view, const std::string& name) {
     }
     place.turns.back().last = view.answeredAt;
     const watch::Row* own = view.find(name);
-    place.turns.back().atHome = own && own->record->address.reaches(view.asked);
+    place.turns.back().atHome = own && own->identity->address().reaches(view.asked);
 }
 
 std::vector<const AnsweringNames::Place*> AnsweringNames::shared(base::Instant from) const {

@@ -204,7 +204,8 @@ void ClusterRecord::Impl::lostProbe(base::Instant now, const std::string& node,
                                     bool othersReachIt) {
     const auto ours = opinions.findObserver(self);
     const watch::Row* row = ours ? opinions.view(*ours)->find(node) : nullptr;
-    const watch::Pinged lost{node, row ? row->record->address : base::Endpoint{}, std::nullopt, {}};
+    const watch::Pinged lost{
+        node, row ? row->identity->address() : base::Endpoint{}, std::nullopt, {}};
     othersReachIt ? contacts.pingedByOthers(now, lost) : contacts.pinged(now, lost);
     heardSince = true;
 }
@@ -372,7 +373,7 @@ void ClusterRecord::Impl::sayWhere(const Situation& situation, Finding& finding)
         const auto member = situation.opinions().findMember(name);
         if (member && finding.evidence.size() < kMaxEvidenceLines) {
             finding.evidence.push_back(base::sentence(
-                "{0} is at {1}", name, situation.status(*member).address.toString()));
+                "{0} is at {1}", name, situation.status(*member).address().toString()));
         }
     }
 }
@@ -517,7 +518,7 @@ void ClusterRecord::left(std::string_view address) {
     const auto row = m_impl->opinions.findMember(name);
     const watch::Row* held = row ? m_impl->opinions.newest(*row) : nullptr;
     m_impl->contacts.forget(name);
-    if (!held || held->record->address.toString() != address) {
+    if (!held || held->identity->address().toString() != address) {
         m_impl->book.forget(name);
     }
     if (row && !held) {
@@ -585,10 +586,11 @@ std::vector<SavedMember> ClusterRecord::save() const {
         return m_impl->wallTime + duration_cast<SystemDuration>(instant - m_impl->wallInstant);
     };
     std::vector<SavedMember> all;
-    for (const MemberStatusRef& member : m_impl->book.members()) {
-        if (!member->swimscope) {
-            all.push_back({member->name, member->address, member->verdict(), wall(member->since),
-                           wall(member->lastAnswer.value_or(member->since)), member->sinceBefore});
+    for (const MemberStatus& member : m_impl->book.members()) {
+        if (!member.swimscope()) {
+            all.push_back({std::string(member.name()), member.address(), member.verdict(),
+                           wall(member.since()), wall(member.lastAnswer().value_or(member.since())),
+                           member.sinceBefore()});
         }
     }
     return all;
@@ -596,15 +598,14 @@ std::vector<SavedMember> ClusterRecord::save() const {
 
 void ClusterRecord::restore(base::Instant now, const std::vector<SavedMember>& members) {
     for (const SavedMember& member : members) {
-        MemberStatus status;
-        status.name = member.name;
-        status.address = member.address;
+        Assessment status;
         status.judgement.verdict = member.verdict;
         // Whoever was alive may have been away since: nobody was there to see.
         const bool wasAlive = member.verdict == Verdict::Alive;
         status.since = wasAlive ? now : m_impl->instantOf(member.since);
         status.sinceBefore = wasAlive || member.sinceBefore;
-        m_impl->book.restore(std::move(status));
+        m_impl->book.restore(
+            {wire::Identity::of(member.name, member.address, {}, {}), std::move(status)});
         m_impl->opinions.add(member.name);
     }
     m_impl->heardSince = true;

@@ -26,6 +26,11 @@ void VerdictCounts::add(const Judgement& judgement) {
     }
 }
 
+Change arrivalOf(const wire::Identity& newcomer, base::Instant at) {
+    return {Change::Kind::Came, at, std::string(newcomer.name()), Severity::Info,
+            base::sentence("{0} came, at {1}", newcomer.name(), newcomer.address().toString())};
+}
+
 const char* changeName(Change::Kind kind) {
     switch (kind) {
         case Change::Kind::Came:
@@ -62,7 +67,7 @@ const char* changeName(Change::Kind kind) {
 
 const MemberStatus* ClusterStatus::find(std::string_view name) const {
     const auto row = opinions.findMember(name);
-    return row ? members[*row].get() : nullptr;
+    return row ? &members[*row] : nullptr;
 }
 
 }  // namespace swimscope::diagnosis

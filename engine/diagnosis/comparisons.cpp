@@ -13,7 +13,7 @@ void Comparisons::answered(const watch::View& view, const dialect::PeekState& st
     }
     // Our own nodes keep clocks of their own while they are alone.
     const watch::Row* own = view.find(view.observer);
-    if (own != nullptr && dialect::isSwimscope(own->record->meta)) {
+    if (own != nullptr && dialect::isSwimscope(own->identity->meta())) {
         return;
     }
     if (const auto* agent = std::get_if<dialect::SerfPushPull>(&state)) {

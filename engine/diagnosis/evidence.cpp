@@ -23,12 +23,12 @@ public:
     std::vector<Symptom> collect() {
         for (std::size_t witness = 0; witness < m_situation.witnesses(); ++witness) {
             const auto row = m_situation.opinions().findMember(m_situation.name(witness));
-            m_guests += row && m_situation.status(*row).swimscope ? 1 : 0;
+            m_guests += row && m_situation.status(*row).swimscope() ? 1 : 0;
         }
         for (const std::size_t member : m_situation.notable()) {
             m_member = member;
             const MemberStatus& status = m_situation.status(m_member);
-            if (!status.swimscope) {
+            if (!status.swimscope()) {
                 heldByOthers(status);
                 ofContact(status);
             }
@@ -44,7 +44,7 @@ public:
 private:
     void heldByOthers(const MemberStatus& status) {
         const Tally tally = m_situation.opinions().tally(m_member);
-        const bool left = status.verdict() == Verdict::Left && !status.judgement.disputed;
+        const bool left = status.verdict() == Verdict::Left && !status.judgement().disputed;
         if (left || (tally.alive == tally.all() && tally.all() > 0) || onlyGuestsDeny(tally)) {
             return gossip(status);
         }
@@ -57,17 +57,17 @@ private:
                                    : std::string();
         if (tally.dead > 0) {
             add(SymptomKind::HeldDead,
-                status.incarnation == swim::kLastIncarnation
+                status.incarnation() == swim::kLastIncarnation
                     ? sentence("{0} is held dead by {1} of {2} at the highest incarnation there "
                                "is: no refutation is possible",
-                               status.name, tally.dead, observers(tally.all()))
-                    : sentence("{0} is held dead by {1} of {2}", status.name, tally.dead,
+                               status.name(), tally.dead, observers(tally.all()))
+                    : sentence("{0} is held dead by {1} of {2}", status.name(), tally.dead,
                                observers(tally.all())),
                 doubts()[m_member].dead, by);
         }
         if (tally.suspect > 0) {
             add(SymptomKind::HeldSuspect,
-                sentence("{0} is suspected by {1} of {2}", status.name, tally.suspect,
+                sentence("{0} is suspected by {1} of {2}", status.name(), tally.suspect,
                          observers(tally.all())),
                 doubts()[m_member].suspect, by);
         } else if (tally.dead == 0) {
@@ -89,7 +89,7 @@ private:
         const Sides sides = m_situation.sides(m_member);
         const auto isGuest = [this](std::size_t witness) {
             const auto row = m_situation.opinions().findMember(m_situation.name(witness));
-            return row && m_situation.status(*row).swimscope;
+            return row && m_situation.status(*row).swimscope();
         };
         return std::all_of(sides.dead.begin(), sides.dead.end(), isGuest) &&
                std::all_of(sides.suspect.begin(), sides.suspect.end(), isGuest) &&
@@ -103,24 +103,24 @@ private:
             return;
         }
         // Whose table is from before it came back has not been asked about it.
-        const auto own = m_situation.find(status.name);
+        const auto own = m_situation.find(status.name());
         base::Instant back = own ? m_situation.since(m_member, *own) : base::Instant{};
-        if (!status.past->absences.empty()) {
-            back = std::max(back, status.past->absences.back().until);
+        if (!status.past()->absences.empty()) {
+            back = std::max(back, status.past()->absences.back().until);
         }
         back += m_situation.settle();
         std::vector<std::size_t> asked;
         std::copy_if(
             sides.left.begin(), sides.left.end(), std::back_inserter(asked),
             [&](std::size_t witness) { return m_situation.view(witness).askedAt >= back; });
-        const MemberContact* contact = m_situation.contacts().find(status.name);
+        const MemberContact* contact = m_situation.contacts().find(status.name());
         const base::Instant first = earliest(sides.left);
         const base::Instant due = first + m_situation.settle();
         if (asked.empty() || !contact || !contact->read || *contact->read < due) {
             return m_situation.wait(std::max(due, back));
         }
         add(SymptomKind::HeldDead,
-            sentence("{0} answers us, and has left for {1} of {2}", status.name, asked.size(),
+            sentence("{0} answers us, and has left for {1} of {2}", status.name(), asked.size(),
                      observers(sides.all())),
             first);
     }
@@ -128,37 +128,37 @@ private:
     void forgotten(const MemberStatus& status) {
         // One look cannot tell it from somebody who has just come.
         const base::Instant due =
-            status.past->deniedSince.value_or(m_situation.now()) + m_situation.settle();
-        if (status.past->deniedSince && m_situation.once() && m_situation.now() < due) {
+            status.past()->deniedSince.value_or(m_situation.now()) + m_situation.settle();
+        if (status.past()->deniedSince && m_situation.once() && m_situation.now() < due) {
             m_situation.wait(due);
-        } else if (status.past->deniedSince) {
+        } else if (status.past()->deniedSince) {
             add(SymptomKind::Missing,
-                sentence("{0} answers us, and nobody else lists it", status.name),
-                *status.past->deniedSince);
+                sentence("{0} answers us, and nobody else lists it", status.name()),
+                *status.past()->deniedSince);
         }
         if (status.verdict() != Verdict::Dead) {
             return;
         }
         add(SymptomKind::Forgotten,
-            status.serfStatus == "failed"
-                ? sentence("{0} failed, and the cluster's tables have forgotten it", status.name)
-                : sentence("{0} was a member, and nobody lists it any more", status.name),
-            status.since);
+            status.serfStatus() == "failed"
+                ? sentence("{0} failed, and the cluster's tables have forgotten it", status.name())
+                : sentence("{0} was a member, and nobody lists it any more", status.name()),
+            status.since());
     }
 
     /// Somebody suspects it by gossip's words, and no table shows it yet.
     void gossip(const MemberStatus& status) {
-        if (!m_evidence.accusations.stillHeard(m_situation, status.name)) {
+        if (!m_evidence.accusations.stillHeard(m_situation, status.name())) {
             return;
         }
-        const std::vector<std::string> accusers = m_evidence.accusations.accusers(status.name);
+        const std::vector<std::string> accusers = m_evidence.accusations.accusers(status.name());
         if (!accusers.empty()) {
             base::Instant first = m_situation.now();
-            for (const Accusation& one : m_evidence.accusations.standing(status.name)) {
+            for (const Accusation& one : m_evidence.accusations.standing(status.name())) {
                 first = std::min(first, one.at);
             }
             add(SymptomKind::HeldSuspect,
-                sentence("{0} is suspected by {1}, as gossip has it", status.name,
+                sentence("{0} is suspected by {1}, as gossip has it", status.name(),
                          listed(accusers)),
                 first);
         }
@@ -185,7 +185,7 @@ private:
         if (!without.empty()) {
             add(SymptomKind::Missing,
                 plural(without.size(), "{0} is missing at {1} of {2}: {3} does not list it",
-                       "{0} is missing at {1} of {2}: {3} do not list it", status.name,
+                       "{0} is missing at {1} of {2}: {3} do not list it", status.name(),
                        without.size(), observers(sides.all()), listed(m_situation.names(without))),
                 earliest(without),
                 without.size() == 1 ? m_situation.name(without.front()) : std::string());
@@ -193,12 +193,12 @@ private:
     }
 
     void ofContact(const MemberStatus& status) {
-        const MemberContact* contact = m_situation.contacts().find(status.name);
+        const MemberContact* contact = m_situation.contacts().find(status.name());
         if (!contact || status.verdict() == Verdict::Left) {
             return;
         }
         // What failed before it came back says nothing of now.
-        if (contact->failing() && (m_situation.once() || contact->failedLast >= status.since)) {
+        if (contact->failing() && (m_situation.once() || contact->failedLast >= status.since())) {
             const bool sure = m_situation.once() ||
                               (contact->failures >= kFailures &&
                                m_situation.now() >= *contact->failedSince + kFailingFor) ||
@@ -207,7 +207,7 @@ private:
                               contact->how == watch::NoAnswer::NoNetwork;
             if (sure) {
                 add(SymptomKind::Unread,
-                    sentence("{0} at {1} could not be read: {2}", status.name,
+                    sentence("{0} at {1} could not be read: {2}", status.name(),
                              contact->address.toString(), contact->why),
                     *contact->failedSince);
             }
@@ -221,22 +221,22 @@ private:
         }
         if (streamsOnly) {
             add(SymptomKind::NoAck,
-                sentence("{0} pings to {1} in a row were lost", contact->lostInARow, status.name),
+                sentence("{0} pings to {1} in a row were lost", contact->lostInARow, status.name()),
                 contact->lostSince.value_or(*contact->readUnpinged));
         } else {
             add(SymptomKind::LosesPings,
-                sentence("pings to {0} are lost now and then", status.name), m_situation.now());
+                sentence("pings to {0} are lost now and then", status.name()), m_situation.now());
         }
     }
 
     void refutations(const MemberStatus& status) {
         if (m_situation.flaps(m_member) && !m_situation.someLosePings()) {
-            const auto doubters = m_evidence.accusations.doubters(status.name);
+            const auto doubters = m_evidence.accusations.doubters(status.name());
             add(SymptomKind::Refutes,
-                sentence("others lost {0} and found it again, {1} times", status.name,
+                sentence("others lost {0} and found it again, {1} times", status.name(),
                          m_situation.returns(m_member)),
-                status.past->refutations.empty() ? status.past->denials.front().from
-                                                 : status.past->refutations.front(),
+                status.past()->refutations.empty() ? status.past()->denials.front().from
+                                                   : status.past()->refutations.front(),
                 doubters.size() == 1 ? *doubters.begin() : std::string());
         }
     }
@@ -285,8 +285,8 @@ private:
     }
 
     void add(SymptomKind kind, base::Sentence text, base::Instant since, std::string other = {}) {
-        m_all.push_back(
-            {kind, m_situation.member(m_member), std::move(other), std::move(text), since});
+        m_all.push_back({kind, std::string(m_situation.member(m_member)), std::move(other),
+                         std::move(text), since});
     }
 
     const Evidence& m_evidence;

@@ -209,10 +209,10 @@ std::optional<Finding> FindingLedger::resume(base::Instant now, const Key& key) 
     return over;
 }
 
-FindingBuilder::FindingBuilder(CauseCode cause, Severity severity, std::string subject) {
+FindingBuilder::FindingBuilder(CauseCode cause, Severity severity, std::string_view subject) {
     m_finding.cause = cause;
     m_finding.severity = severity;
-    m_finding.subject = std::move(subject);
+    m_finding.subject = subject;
 }
 
 FindingBuilder::FindingBuilder(Finding finding) : m_finding(std::move(finding)) {
@@ -237,26 +237,26 @@ FindingBuilder& FindingBuilder::advice(base::Sentence advice) {
     return *this;
 }
 
-FindingBuilder& FindingBuilder::culprit(const std::string& name) {
+FindingBuilder& FindingBuilder::culprit(std::string_view name) {
     node(name);
     m_finding.culprits = m_finding.nodes.size();
     return *this;
 }
 
-FindingBuilder& FindingBuilder::node(std::string name) {
+FindingBuilder& FindingBuilder::node(std::string_view name) {
     constexpr std::size_t kFew = 32;
     auto& nodes = m_finding.nodes;
     if (nodes.size() < kFew) {
         if (std::find(nodes.begin(), nodes.end(), name) == nodes.end()) {
-            nodes.push_back(std::move(name));
+            nodes.emplace_back(name);
         }
         return *this;
     }
     if (m_named.empty()) {
         m_named.insert(nodes.begin(), nodes.end());
     }
-    if (m_named.insert(name).second) {
-        nodes.push_back(std::move(name));
+    if (m_named.emplace(name).second) {
+        nodes.emplace_back(name);
     }
     return *this;
 }
@@ -304,7 +304,7 @@ Finding FindingBuilder::build() {
     return std::move(m_finding);
 }
 
-FindingBuilder udpBlocked(const std::string& name) {
+FindingBuilder udpBlocked(std::string_view name) {
     FindingBuilder finding(CauseCode::UdpBlocked, Severity::Warning, name);
     finding.text(sentence("{0} answers over TCP, but no ping reaches it: UDP is blocked", name))
         .advice(sentence(

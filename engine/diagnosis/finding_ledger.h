@@ -57,7 +57,7 @@ private:
 /// explains, of whom the ledger keeps as many as anybody reads.
 class FindingBuilder {
 public:
-    FindingBuilder(CauseCode cause, Severity severity, std::string subject);
+    FindingBuilder(CauseCode cause, Severity severity, std::string_view subject);
     /// More of one that was built.
     explicit FindingBuilder(Finding finding);
 
@@ -65,8 +65,8 @@ public:
     FindingBuilder& evidence(base::Sentence line);
     FindingBuilder& advice(base::Sentence advice);
     /// Who is to blame; before node().
-    FindingBuilder& culprit(const std::string& name);
-    FindingBuilder& node(std::string name);
+    FindingBuilder& culprit(std::string_view name);
+    FindingBuilder& node(std::string_view name);
     FindingBuilder& nodes(const std::vector<std::string>& names);
     FindingBuilder& since(base::Instant since, bool sinceBefore = false);
     /// The earliest of several beginnings.
@@ -85,6 +85,6 @@ private:
 };
 
 /// Streams pass, and no ping reaches it: one finding, whoever pinged it.
-FindingBuilder udpBlocked(const std::string& name);
+FindingBuilder udpBlocked(std::string_view name);
 
 }  // namespace swimscope::diagnosis

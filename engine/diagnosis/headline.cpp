@@ -94,9 +94,9 @@ Headline ofFindings(const std::vector<Finding>& findings) {
 /// there is none.
 const Finding* whyNotAll(const ClusterStatus& status) {
     std::set<std::string_view> away;
-    for (const MemberStatusRef& member : status.members) {
-        if (member->past->away && member->verdict() != Verdict::Left) {
-            away.insert(member->name);
+    for (const MemberStatus& member : status.members) {
+        if (member.past()->away && member.verdict() != Verdict::Left) {
+            away.insert(member.name());
         }
     }
     const auto why = std::find_if(
@@ -113,7 +113,7 @@ const Finding* whyNotAll(const ClusterStatus& status) {
 /// A node of ours that is gone is counted among the dead.
 bool isMissed(const MemberStatus& member) {
     return member.verdict() != Verdict::Left &&
-           !(member.swimscope && member.verdict() == Verdict::Dead);
+           !(member.swimscope() && member.verdict() == Verdict::Dead);
 }
 
 Headline ofTheQuiet(const ClusterStatus& status) {
@@ -122,16 +122,16 @@ Headline ofTheQuiet(const ClusterStatus& status) {
     bool agree = true;
     std::vector<std::string> silent;
     std::vector<std::string> gone;
-    for (const MemberStatusRef& member : status.members) {
-        if (isMissed(*member)) {
+    for (const MemberStatus& member : status.members) {
+        if (isMissed(member)) {
             // Whom only others call alive was not asked, or that is a finding.
-            if (member->past->away) {
-                silent.push_back(member->name);
+            if (member.past()->away) {
+                silent.emplace_back(member.name());
             }
-            ours += member->swimscope ? 1 : 0;
-            agree = agree && member->agree == member->of;
-        } else if (member->verdict() != Verdict::Left) {
-            gone.push_back(member->name);
+            ours += member.swimscope() ? 1 : 0;
+            agree = agree && member.agree() == member.of();
+        } else if (member.verdict() != Verdict::Left) {
+            gone.emplace_back(member.name());
         }
     }
     Headline headline;
@@ -179,9 +179,9 @@ Headline ofTheQuiet(const ClusterStatus& status) {
 
 Attendance attendanceOf(const ClusterStatus& status) {
     Attendance attendance;
-    for (const MemberStatusRef& member : status.members) {
-        const bool answers = member->verdict() == Verdict::Alive && !member->judgement.unread;
-        attendance.here += isMissed(*member) ? 1 : 0;
+    for (const MemberStatus& member : status.members) {
+        const bool answers = member.verdict() == Verdict::Alive && !member.judgement().unread;
+        attendance.here += isMissed(member) ? 1 : 0;
         attendance.answering += answers ? 1 : 0;
     }
     return attendance;

@@ -160,7 +160,7 @@ bool Islands::strangers() const {
     // Whom one side lost and the other one is were members together; its own dead prove nothing.
     bool remembers = false;
     for (const std::size_t member : m_situation.notable()) {
-        const std::string_view said = m_situation.status(member).serfStatus;
+        const std::string_view said = m_situation.status(member).serfStatus();
         remembers = remembers || !said.empty();
         if (said == "failed" && answers[member]) {
             return false;

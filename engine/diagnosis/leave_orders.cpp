@@ -97,7 +97,7 @@ void LeaveOrders::find(const Situation& situation, std::vector<Finding>& out) co
         const auto row = situation.opinions().findMember(member);
         const MemberStatus& status = situation.status(*row);
         const std::string command =
-            dialect::joinCommand(status.role->product.empty() ? "Serf" : status.role->product,
+            dialect::joinCommand(status.role()->product.empty() ? "Serf" : status.role()->product,
                                  situation.view(*situation.find(agents.front())).asked.toString());
         FindingBuilder finding(CauseCode::OldOrder, Severity::Warning, member);
         finding

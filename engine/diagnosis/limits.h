@@ -13,6 +13,8 @@ inline constexpr std::size_t kMaxFindingNodes = 256;
 inline constexpr std::size_t kMaxFindings = 1000;
 /// Members of whom something is remembered beside their rows: contacts, pings, settings.
 inline constexpr std::size_t kMaxTracked = 16384;
+/// Tables that stand side by side.
+inline constexpr std::size_t kMaxObservers = 65000;
 /// Findings that are over, kept to be read.
 inline constexpr std::size_t kMaxPastFindings = 500;
 /// Times in which a member was away, and in which it refuted doubts.

@@ -107,7 +107,7 @@ bool LinkFindings::worthTelling(const Situation& situation, const Islands& islan
             situation.writesWithOtherKey(m_names[end]) || (contact && contact->misplaced())) {
             return false;
         }
-        const auto& from = situation.status(*observed).linksFrom;
+        const auto& from = situation.status(*observed).linksFrom();
         if (from && link.last <= *from) {
             return false;
         }
@@ -144,7 +144,7 @@ LinkFindings::Groups LinkFindings::parts(const Situation& situation,
     for (std::uint32_t id = 0; id < m_names.size(); ++id) {
         const auto member = situation.opinions().findMember(m_names[id]);
         group[id] = id;
-        counts[id] = member && id != aside && !situation.status(*member).swimscope &&
+        counts[id] = member && id != aside && !situation.status(*member).swimscope() &&
                      situation.verdict(*member) != Verdict::Dead &&
                      situation.verdict(*member) != Verdict::Left;
     }

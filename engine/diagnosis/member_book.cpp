@@ -21,6 +21,8 @@ constexpr base::Duration kLeftShown = 60s;
 constexpr base::Duration kLinkFails = 3s;
 /// Where fewer than one in so many are restless, they are found one by one.
 constexpr std::size_t kManyCalm = 16;
+/// So many who come at once are one change.
+constexpr std::size_t kManyNewcomers = 16;
 
 /// Somebody takes it for a member.
 bool isHeld(Verdict verdict) {
@@ -65,7 +67,7 @@ Sentence tagsDifference(base::BytesView before, base::BytesView now) {
 
 /// Others may still hold a later record of an earlier node of ours.
 const watch::Row* recordOf(const MemberBook::Sources& sources, std::size_t row) {
-    const std::string& name = sources.opinions.members()[row];
+    const std::string_view name = sources.opinions.members()[row];
     const bool ours = !name.empty() && name == sources.self;
     const auto column = ours ? sources.opinions.findObserver(name) : std::nullopt;
     const watch::Row* own = column ? sources.opinions.row(row, *column) : nullptr;
@@ -74,14 +76,14 @@ const watch::Row* recordOf(const MemberBook::Sources& sources, std::size_t row) 
 
 }  // namespace
 
-MemberBook::MemberBook(std::vector<MemberStatusRef> judged) : m_members(std::move(judged)) {
+MemberBook::MemberBook(MemberStatuses judged) : m_members(std::move(judged)) {
     for (std::size_t row = 0; row < m_members.size(); ++row) {
         m_notable.push_back(row);
-        m_traits.push_back(m_reader.read(*m_members[row]));
+        m_traits.push_back(m_reader.read(m_members[row]));
     }
 }
 
-const std::vector<MemberStatusRef>& MemberBook::judge(const Sources& sources) {
+const MemberStatuses& MemberBook::judge(const Sources& sources) {
     const bool sees = sources.opinions.presentObservers() > 0;
     m_voices.clear();
     for (std::size_t i = 0; i < sources.opinions.observers().size(); ++i) {
@@ -92,14 +94,23 @@ const std::vector<MemberStatusRef>& MemberBook::judge(const Sources& sources) {
     const Frame frame{sources.self, sources.asksAgain, sources.wholeRound, sources.serfKnown,
                       m_begun};
     const bool sameFrame = std::exchange(m_frame, frame) == frame;
-    const auto rows = sameFrame ? restless(sources) : std::nullopt;
-    m_tablesSeen = sources.opinions.changes();
+    std::vector<std::size_t> rows = spokenOf(sources);
+    m_spokenOf.assign(sources.opinions.members().size(), false);
+    for (const std::size_t row : rows) {
+        m_spokenOf[row] = true;
+    }
+    rows.insert(rows.end(), m_restless.begin(), m_restless.end());
     m_restless.clear();
-    if (rows) {
-        for (const std::size_t row : *rows) {
+    const bool sameTables =
+        std::exchange(m_tablesSeen, sources.opinions.changes()) == sources.opinions.changes();
+    if (sameFrame && sameTables && sources.rings.empty() &&
+        kManyCalm * rows.size() <= m_members.size()) {
+        std::sort(rows.begin(), rows.end());
+        rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
+        for (const std::size_t row : rows) {
             judge(sources, row);
         }
-        followNotable(*rows);
+        followNotable(rows);
     } else {
         judgeAll(sources, sameFrame);
     }
@@ -109,25 +120,32 @@ const std::vector<MemberStatusRef>& MemberBook::judge(const Sources& sources) {
 
 void MemberBook::judgeAll(const Sources& sources, bool sameFrame) {
     follow(sources.opinions.members());
-    m_members.resize(m_memories.size());
-    m_traits.resize(m_memories.size());
+    placeRestored(sources.opinions);
     m_notable.clear();
-    for (std::size_t row = 0; row < m_memories.size(); ++row) {
-        const Memory& memory = m_memories[row];
-        if (sameFrame && memory.calm && isCalm(sources, row, memory)) {
-            m_members[row] = memory.status;
-            m_traits[row] = memory.traits;
-        } else {
-            judge(sources, row);
+    std::optional<Precedent> precedent;
+    for (std::size_t row = 0; row < m_members.size(); ++row) {
+        if (const std::size_t soon = row + wire::IdentityRef::kAhead;
+            soon < m_members.size() && !m_memories[soon]) {
+            sources.opinions.members().source(soon).fetch();
         }
-        if (isNotable(memory)) {
+        const bool wasCalm = m_memories[row] && m_memories[row]->calm;
+        const bool done = (sameFrame && wasCalm && isCalm(sources, row, m_members[row])) ||
+                          (precedent && judgeAs(sources, row, *precedent));
+        if (!done) {
+            Precedent next{row, m_memories[row]};
+            judge(sources, row);
+            if (m_memories[row]->calm && (wasCalm || !next.before)) {
+                precedent = std::move(next);
+            }
+        }
+        if (isNotable(row)) {
             m_notable.push_back(row);
         }
     }
 }
 
-bool MemberBook::isNotable(const Memory& memory) {
-    return !memory.calm || *memory.status->past != MemberPast();
+bool MemberBook::isNotable(std::size_t row) const {
+    return !m_memories[row]->calm || m_members[row].past() != base::Shared<MemberPast>();
 }
 
 void MemberBook::followNotable(const std::vector<std::size_t>& judged) {
@@ -136,116 +154,187 @@ void MemberBook::followNotable(const std::vector<std::size_t>& judged) {
                         std::back_inserter(others));
     std::vector<std::size_t> now;
     std::copy_if(judged.begin(), judged.end(), std::back_inserter(now),
-                 [this](std::size_t row) { return isNotable(m_memories[row]); });
+                 [this](std::size_t row) { return isNotable(row); });
     m_notable.clear();
     std::merge(others.begin(), others.end(), now.begin(), now.end(), std::back_inserter(m_notable));
 }
 
-std::optional<std::vector<std::size_t>> MemberBook::restless(const Sources& sources) const {
-    const MemberNames names = sources.opinions.members();
-    const std::vector<std::string_view> accused = sources.accusations.concerned();
-    const std::size_t spokenOf = sources.contacts.all().size() + accused.size() +
-                                 sources.serf.size() + sources.states.size();
-    if (sources.opinions.changes() != m_tablesSeen || m_memories.size() != names.size() ||
-        !sources.rings.empty() || kManyCalm * (m_restless.size() + spokenOf) > names.size()) {
-        return std::nullopt;
-    }
-    std::vector<std::size_t> rows = m_restless;
+std::vector<std::size_t> MemberBook::spokenOf(const Sources& sources) {
+    std::vector<std::size_t> rows;
     const auto add = [&](std::string_view name) {
         if (const auto row = sources.opinions.findMember(name)) {
             rows.push_back(*row);
         }
     };
-    std::for_each(accused.begin(), accused.end(), add);
-    for (const auto& entry : sources.contacts.all()) {
-        add(entry.first);
+    const auto addKeys = [&add](const auto& byName) {
+        for (const auto& entry : byName) {
+            add(entry.first);
+        }
+    };
+    add(sources.self);
+    for (const std::string_view accused : sources.accusations.concerned()) {
+        add(accused);
     }
-    for (const auto& entry : sources.serf) {
-        add(entry.first);
-    }
-    for (const auto& entry : sources.states) {
-        add(entry.first);
-    }
-    std::sort(rows.begin(), rows.end());
-    rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
+    addKeys(sources.contacts.all());
+    addKeys(sources.serf);
+    addKeys(sources.states);
     return rows;
 }
 
-/// Makes memories those of the table's rows, in their order.
+/// Makes our rows those of the table, in their order. Those that are new have no memory yet.
 void MemberBook::follow(const MemberNames& names) {
-    bool unchanged = m_memories.size() == names.size();
+    const auto isSame = [&](std::size_t ours, std::size_t row) {
+        return m_members[ours].identity() == names.source(row) ||
+               m_members[ours].name() == names[row];
+    };
+    bool unchanged = m_members.size() == names.size();
     for (std::size_t row = 0; unchanged && row < names.size(); ++row) {
-        unchanged = m_memories[row].name == names.ref(row);
+        unchanged = isSame(row, row);
     }
     if (unchanged) {
         return;
     }
-    std::vector<Memory> memories;
-    memories.reserve(names.size());
-    auto known = m_memories.begin();
-    for (std::size_t row = 0; row < names.size(); ++row) {
-        while (known != m_memories.end() && known->name != names.ref(row) &&
-               *known->name < names[row]) {
-            ++known;
+    MemberStatuses members;
+    members.grow(names.size());
+    std::vector<base::Ref<Memory>> memories(names.size());
+    std::vector<MemberTraits> traits(names.size());
+    for (std::size_t ours = 0, row = 0; ours < m_members.size() && row < names.size();) {
+        if (isSame(ours, row)) {
+            members.edit(row) = m_members[ours];
+            memories[row] = std::move(m_memories[ours]);
+            traits[row++] = m_traits[ours++];
+        } else {
+            ++(m_members[ours].name() < names[row] ? ours : row);
         }
-        const bool same = known != m_memories.end() &&
-                          (known->name == names.ref(row) || *known->name == names[row]);
-        memories.push_back(same ? std::move(*known++) : Memory());
-        memories.back().name = names.ref(row);
     }
+    m_members = std::move(members);
     m_memories = std::move(memories);
+    m_traits = std::move(traits);
+}
+
+void MemberBook::placeRestored(const OpinionTable& opinions) {
+    for (MemberStatus& status : std::exchange(m_restored, {})) {
+        if (const auto row = opinions.findMember(status.name())) {
+            m_memories[*row] = base::Ref<Memory>::make();
+            setStatus(*row, std::move(status));
+        }
+    }
+}
+
+void MemberBook::setStatus(std::size_t row, MemberStatus status) {
+    m_traits[row] = m_reader.read(status);
+    m_members.edit(row) = std::move(status);
+}
+
+base::Ref<Assessment> MemberBook::shared(Assessment assessment) {
+    // In these the members of a quiet cluster differ.
+    const std::size_t hash =
+        assessment.incarnation + std::hash<std::string>()(assessment.role->role);
+    base::Ref<Assessment>& last = m_lastAssessments[hash % m_lastAssessments.size()];
+    if (!last || *last != assessment) {
+        last = base::Ref<Assessment>::make(std::move(assessment));
+    }
+    return last;
+}
+
+MemberBook::Look MemberBook::begin(const Sources& sources, std::size_t row) const {
+    Look look;
+    look.row = row;
+    look.name = sources.opinions.members()[row];
+    look.contact = sources.contacts.find(look.name);
+    if (m_memories[row] && !m_memories[row]->forgotten) {
+        look.memory = *m_memories[row];
+        look.before = &m_members[row];
+        look.known = look.before->verdict() == Verdict::Unknown ? look.memory.known
+                                                                : look.before->assessment();
+    }
+    return look;
 }
 
 void MemberBook::judge(const Sources& sources, std::size_t row) {
-    Memory& memory = m_memories[row];
-    MemberStatus now = look(sources, row, memory);
-    const MemberStatusRef before = memory.status;
-    const bool same = before && *before == now;
+    Look look = begin(sources, row);
+    assess(sources, look);
+    followEnd(sources, look);
+    const bool isNew = look.before == nullptr;
+    const bool same = !isNew && look.before->identity() == look.identity &&
+                      *look.before->assessment() == look.now;
     if (!same) {
-        tell(sources, memory, now);
-        memory.status = std::make_shared<const MemberStatus>(std::move(now));
-        if (memory.status->verdict() != Verdict::Unknown) {
-            memory.known = memory.status;
-        }
-        memory.traits = m_reader.read(*memory.status);
+        MemberStatus now(std::move(look.identity), shared(std::move(look.now)));
+        tell(sources.now, look, now);
+        setStatus(row, std::move(now));
     }
+    Memory& memory = look.memory;
+    const bool unknown = m_members[row].verdict() == Verdict::Unknown;
+    memory.known = unknown ? look.known : nullptr;
     // About whom there was nothing to remember a second look finds what the first one did.
-    memory.calm = (same || !before) && isCalm(sources, row, memory);
+    memory.calm = (same || isNew) && isCalm(sources, row, m_members[row]);
     if (!memory.calm) {
         m_restless.push_back(row);
     }
-    const MemberStatus& status = *memory.status;
-    if (status.verdict() == Verdict::Unknown || !(m_begun || sources.wholeRound)) {
+    if (unknown || !(m_begun || sources.wholeRound)) {
         memory.watchedFrom.reset();
     } else {
         memory.watchedFrom = memory.watchedFrom.value_or(sources.now);
     }
+    if (isNew || *m_memories[row] != memory) {
+        if (!m_lastMemory || *m_lastMemory != memory) {
+            m_lastMemory = base::Ref<Memory>::make(std::move(memory));
+        }
+        m_memories[row] = m_lastMemory;
+    }
+}
+
+bool MemberBook::judgeAs(const Sources& sources, std::size_t row, const Precedent& precedent) {
+    const MemberStatus& other = m_members[precedent.row];
+    const watch::Row* newest = sources.opinions.newest(row);
+    if (!newest || m_memories[row] != precedent.before) {
+        return false;
+    }
+    if (precedent.before) {
+        if (m_members[row].assessment() != other.assessment() ||
+            !isCalm(sources, row, m_members[row])) {
+            return false;
+        }
+    } else {
+        MemberStatus status(newest->identity, other.assessment());
+        if (!base::equal(newest->identity->meta(), other.identity()->meta()) ||
+            !isCalm(sources, row, status)) {
+            return false;
+        }
+        tellArrival(sources.now, status);
+        setStatus(row, std::move(status));
+    }
+    m_memories[row] = m_memories[precedent.row];
+    return true;
+}
+
+/// Notes whose row nobody needs any more.
+void MemberBook::followEnd(const Sources& sources, Look& look) {
+    const Assessment& now = look.now;
     const bool unlisted = sources.opinions.presentObservers() > 0 &&
-                          sources.opinions.tally(row).listed() == 0 &&
-                          sources.serf.find(status.name) == sources.serf.end();
-    const auto column = sources.opinions.ownColumn(row);
+                          sources.opinions.tally(look.row).listed() == 0 &&
+                          !sources.serf.contains(look.name);
+    const auto column = sources.opinions.ownColumn(look.row);
     const bool answers = column && sources.opinions.isPresent(*column);
-    const bool left = status.verdict() == Verdict::Left && status.forgottenSince && !answers &&
-                      sources.now > *status.forgottenSince + kLeftShown;
-    const bool unremembered = isUnremembered(sources, unlisted, memory);
+    const bool left = now.verdict() == Verdict::Left && now.forgottenSince && !answers &&
+                      sources.now > *now.forgottenSince + kLeftShown;
+    const bool unremembered = isUnremembered(sources, unlisted, look);
     if (unremembered) {
-        add(Change::Kind::Left, Severity::Info, sources.now, status.name,
-            sentence("{0} is gone: it was dead, and no agent remembers it any more", status.name));
+        add(Change::Kind::Left, Severity::Info, sources.now, look.name,
+            sentence("{0} is gone: it was dead, and no agent remembers it any more", look.name));
     }
     if (unremembered ||
-        (unlisted && (left || (memory.dismissed && status.verdict() != Verdict::Alive)))) {
-        m_gone.push_back(status.name);
+        (unlisted && (left || (look.memory.dismissed && now.verdict() != Verdict::Alive)))) {
+        m_gone.emplace_back(look.name);
     }
-    m_members[row] = memory.status;
-    m_traits[row] = memory.traits;
 }
 
 /// Serf keeps who failed for a day: whoever is in no agent's list before that was removed by a
 /// person, or all others have begun anew without it.
-bool MemberBook::isUnremembered(const Sources& sources, bool unlisted, Memory& memory) {
-    const MemberStatus& status = *memory.status;
-    memory.failedForSerf = memory.failedForSerf || status.serfStatus == "failed";
-    if (!unlisted || !memory.failedForSerf || status.verdict() != Verdict::Dead) {
+bool MemberBook::isUnremembered(const Sources& sources, bool unlisted, Look& look) {
+    Memory& memory = look.memory;
+    memory.failedForSerf = memory.failedForSerf || look.now.serfStatus == "failed";
+    if (!unlisted || !memory.failedForSerf || look.now.verdict() != Verdict::Dead) {
         memory.unrememberedSince.reset();
         return false;
     }
@@ -253,57 +342,74 @@ bool MemberBook::isUnremembered(const Sources& sources, bool unlisted, Memory& m
     return sources.wholeRound && sources.now > *memory.unrememberedSince + kLeftShown;
 }
 
-bool MemberBook::isCalm(const Sources& sources, std::size_t row, const Memory& memory) const {
-    const MemberStatus& status = *memory.status;
+bool MemberBook::isCalm(const Sources& sources, std::size_t row, const MemberStatus& status) const {
     const Tally tally = sources.opinions.tally(row);
     const watch::Row* newest = sources.opinions.newest(row);
-    return newest && newest->record == status.record && newest->incarnation == status.incarnation &&
-           tally.alive > 0 && tally.alive == tally.all() && tally.all() == status.of &&
-           status.name != sources.self && !sources.opinions.ownColumn(row) &&
-           !sources.contacts.find(status.name) && !sources.accusations.concerns(status.name) &&
-           !sources.serf.contains(status.name) && !sources.states.contains(status.name) &&
-           status.ring->empty() && sources.rings.of(status.name).empty();
+    return newest && sameIdentity(newest->identity, status.identity()) &&
+           newest->incarnation == status.incarnation() && tally.alive > 0 &&
+           tally.alive == tally.all() && tally.all() == status.of() && !m_spokenOf[row] &&
+           !sources.opinions.ownColumn(row) && status.ring()->empty() &&
+           (sources.rings.empty() || sources.rings.of(status.name()).empty());
 }
 
 std::string MemberBook::onlyOneAt(const base::Endpoint& address) const {
     std::string found;
-    for (const MemberStatusRef& member : m_members) {
-        if (member->address == address && member->verdict() != Verdict::Left) {
+    for (const MemberStatus& member : m_members) {
+        if (member.address() == address && member.verdict() != Verdict::Left) {
             if (!found.empty()) {
                 return {};
             }
-            found = member->name;
+            found = member.name();
         }
     }
     return found;
 }
 
-std::vector<MemberBook::Memory>::iterator MemberBook::placeOf(std::string_view member) {
-    return std::lower_bound(
-        m_memories.begin(), m_memories.end(), member,
-        [](const Memory& memory, std::string_view name) { return *memory.name < name; });
+std::optional<std::size_t> MemberBook::rowOf(std::string_view member) const {
+    std::size_t first = 0;
+    for (std::size_t end = m_members.size(); first < end;) {
+        const std::size_t middle = first + (end - first) / 2;
+        if (m_members[middle].name() < member) {
+            first = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    return first < m_members.size() && m_members[first].name() == member ? std::optional(first)
+                                                                         : std::nullopt;
 }
 
 void MemberBook::forget(const std::string& member) {
-    if (const auto known = placeOf(member); known != m_memories.end() && *known->name == member) {
-        m_memories.erase(known);
+    if (const auto row = rowOf(member)) {
+        m_memories[*row] = base::Ref<Memory>::make();
+        m_memories[*row].edit().forgotten = true;
+        m_tablesSeen.reset();
     }
 }
 
 void MemberBook::dismiss(std::string_view member) {
-    if (const auto known = placeOf(member); known != m_memories.end() && *known->name == member) {
-        known->dismissed = known->status && !isHeld(known->status->verdict());
+    if (const auto row = rowOf(member)) {
+        m_memories[*row].edit().dismissed = !isHeld(m_members[*row].verdict());
     }
 }
 
 void MemberBook::restore(MemberStatus status) {
-    auto place = placeOf(status.name);
-    if (place == m_memories.end() || *place->name != status.name) {
-        place = m_memories.emplace(place);
+    m_restored.push_back(std::move(status));
+    m_tablesSeen.reset();
+}
+
+std::vector<Change> MemberBook::takeChanges() {
+    std::vector<Change> all;
+    for (Change& change : std::exchange(m_changes, {})) {
+        if (change.kind != Change::Kind::Came || change.newcomers.size() >= kManyNewcomers) {
+            all.push_back(std::move(change));
+            continue;
+        }
+        for (const wire::IdentityRef& newcomer : change.newcomers) {
+            all.push_back(arrivalOf(*newcomer, change.at));
+        }
     }
-    place->status = std::make_shared<const MemberStatus>(std::move(status));
-    place->name = NameRef(place->status, &place->status->name);
-    place->known = place->status;
+    return all;
 }
 
 /// It came so lately that not everybody needs to have heard of it.
@@ -311,18 +417,20 @@ bool MemberBook::isNews(const Sources& sources, const MemberStatus* before) cons
     if (!before) {
         return m_begun;
     }
-    return before->came &&
-           sources.now < *before->came + Situation::repairOf(sources.opinions.members().size());
+    return before->came() &&
+           sources.now < *before->came() + Situation::repairOf(sources.opinions.members().size());
 }
 
-bool MemberBook::foundSo(base::Instant now, const Memory& memory, Verdict verdict) const {
-    const bool arrives = m_begun && !memory.status && verdict == Verdict::Alive;
-    return !arrives && !(memory.watchedFrom && *memory.watchedFrom < now);
+bool MemberBook::foundSo(base::Instant now, const Look& look) const {
+    const bool arrives = m_begun && !look.before && look.now.verdict() == Verdict::Alive;
+    return !arrives && !(look.memory.watchedFrom && *look.memory.watchedFrom < now);
 }
 
-Testimony MemberBook::hear(const Sources& sources, std::size_t row, Memory& memory) const {
-    const std::string& name = sources.opinions.members()[row];
-    const MemberContact* contact = sources.contacts.find(name);
+Testimony MemberBook::hear(const Sources& sources, Look& look) const {
+    const std::size_t row = look.row;
+    const std::string_view name = look.name;
+    const MemberContact* contact = look.contact;
+    Memory& memory = look.memory;
     Testimony testimony;
     testimony.tally = sources.opinions.tally(row);
     if (contact) {
@@ -330,20 +438,20 @@ Testimony MemberBook::hear(const Sources& sources, std::size_t row, Memory& memo
         testimony.answers = last && *last >= sources.presentFrom && !contact->silent();
     }
     testimony.answers = testimony.answers || (!name.empty() && name == sources.self);
-    testimony.isNews = isNews(sources, memory.status.get()) && !(contact && contact->failing());
+    testimony.isNews = isNews(sources, look.before) && !(contact && contact->failing());
     testimony.callsItselfLeft = diagnosis::callsItselfLeft(sources.opinions, row);
     if (const auto standing = sources.serf.find(name); standing != sources.serf.end()) {
         testimony.serfFailed = standing->second.failed;
         testimony.serfLeft = standing->second.left;
     }
-    if (memory.known) {
+    if (look.known) {
         // What the first of a round said is no verdict before.
         if (sources.asksAgain && sources.wholeRound) {
-            testimony.before = memory.known->verdict();
+            testimony.before = look.known->verdict();
         }
         const watch::Row* newest = sources.opinions.newest(row);
-        testimony.hasLeft = memory.known->verdict() == Verdict::Left &&
-                            (!newest || newest->incarnation <= memory.known->incarnation);
+        testimony.hasLeft = look.known->verdict() == Verdict::Left &&
+                            (!newest || newest->incarnation <= look.known->incarnation);
     }
     if (!name.empty() && name == sources.self) {
         // An earlier node of ours may have said goodbye under this name, and this one runs.
@@ -366,25 +474,25 @@ Testimony MemberBook::hear(const Sources& sources, std::size_t row, Memory& memo
     return testimony;
 }
 
-MemberStatus MemberBook::look(const Sources& sources, std::size_t row, Memory& memory) {
-    const MemberStatus* before = memory.status.get();
-    const Testimony testimony = hear(sources, row, memory);
-    MemberStatus now;
-    now.name = sources.opinions.members()[row];
-    identify(recordOf(sources, row), before, now);
-    if (const dialect::Tags& ring = sources.rings.of(now.name); !ring.empty()) {
+void MemberBook::assess(const Sources& sources, Look& look) {
+    const Assessment* before = look.before ? &*look.before->assessment() : nullptr;
+    const Testimony testimony = hear(sources, look);
+    Assessment& now = look.now;
+    Memory& memory = look.memory;
+    identify(recordOf(sources, look.row), look);
+    if (const dialect::Tags& ring = sources.rings.of(look.name); !ring.empty()) {
         now.ring = ring;
         now.role.change([&ring](dialect::MemberRole& role) { describeRing(ring, role); });
     }
-    if (const auto state = sources.states.find(now.name); state != sources.states.end()) {
+    if (const auto state = sources.states.find(look.name); state != sources.states.end()) {
         now.unreadParts = state->second.unread;
         if (const std::string& product = state->second.product; !product.empty()) {
             now.role.change([&product](dialect::MemberRole& role) { role.product = product; });
         }
     }
     // In the first round the others are heard before it was asked itself.
-    const bool early = sources.asksAgain && !sources.wholeRound && !testimony.answers &&
-                       !sources.contacts.find(now.name);
+    const bool early =
+        sources.asksAgain && !sources.wholeRound && !testimony.answers && !look.contact;
     now.judgement = early ? Judgement() : diagnosis::judge(testimony);
     // Agents may remember it for a day, and a person misses it no more; whoever is held alive is
     // listed again.
@@ -392,18 +500,18 @@ MemberStatus MemberBook::look(const Sources& sources, std::size_t row, Memory& m
     if (memory.dismissed) {
         now.judgement = {Verdict::Left};
     }
-    const MemberStatus* known = memory.known.get();
-    const MemberStatus* last = now.verdict() == Verdict::Unknown ? before : known;
+    const Assessment* known = look.known ? &*look.known : nullptr;
+    const Assessment* last = now.verdict() == Verdict::Unknown ? before : known;
     const bool same = last && last->verdict() == now.verdict() &&
                       last->judgement.disputed == now.judgement.disputed;
     now.since = same ? last->since : sources.now;
-    now.sinceBefore = same ? last->sinceBefore : foundSo(sources.now, memory, now.verdict());
+    now.sinceBefore = same ? last->sinceBefore : foundSo(sources.now, look);
     now.flaps = before ? before->flaps : 0;
     now.came = before ? before->came : m_begun ? std::optional(sources.now) : std::nullopt;
     const bool back = known && now.verdict() == Verdict::Alive &&
                       (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
     now.flaps += back ? 1 : 0;
-    countVoices(sources, row, testimony, now);
+    countVoices(sources, testimony, look);
     if (sources.serfKnown) {
         now.serfStatus = testimony.serfLeft > testimony.serfFailed ? "left"
                          : testimony.serfFailed > 0                ? "failed"
@@ -415,40 +523,36 @@ MemberStatus MemberBook::look(const Sources& sources, std::size_t row, Memory& m
     if (forgotten) {
         const bool longer = before && before->forgottenSince;
         now.forgottenSince = longer ? before->forgottenSince : sources.now;
-        now.forgottenBefore =
-            longer ? before->forgottenBefore : foundSo(sources.now, memory, now.verdict());
+        now.forgottenBefore = longer ? before->forgottenBefore : foundSo(sources.now, look);
     }
-    if (const MemberContact* contact = sources.contacts.find(now.name)) {
-        now.lastAnswer = contact->lastAnswer();
-        now.loss = contact->loss();
-        if (!now.record) {
-            now.address = contact->address;
-        }
+    if (look.contact) {
+        now.lastAnswer = look.contact->lastAnswer();
+        now.loss = look.contact->loss();
     }
-    now.swimscope = now.swimscope || (!now.name.empty() && now.name == sources.self) ||
-                    (now.verdict() == Verdict::Dead && sources.remains.find(now.name));
+    now.swimscope = now.swimscope || (!look.name.empty() && look.name == sources.self) ||
+                    (now.verdict() == Verdict::Dead && sources.remains.find(look.name));
     MemberPast past = before ? *before->past : MemberPast();
-    past.noticedFirst = sources.accusations.noticedFirst(now.name);
-    followAbsence(sources, before, now, past);
-    followDenial(sources, testimony.tally, before, now, past);
+    past.noticedFirst = sources.accusations.noticedFirst(look.name);
+    followAbsence(sources, look, past);
+    followDenial(sources, testimony.tally, look, past);
     now.past =
         before && *before->past == past ? before->past : base::Shared<MemberPast>(std::move(past));
-    followLinks(sources, now);
-    return now;
+    followLinks(look);
 }
 
-void MemberBook::followAbsence(const Sources& sources, const MemberStatus* before,
-                               const MemberStatus& now, MemberPast& past) const {
-    const MemberContact* contact = sources.contacts.find(now.name);
+void MemberBook::followAbsence(const Sources& sources, const Look& look, MemberPast& past) {
+    const MemberContact* contact = look.contact;
+    const MemberStatus* before = look.before;
+    const Assessment& now = look.now;
     if (now.verdict() == Verdict::Left) {
         past.away.reset();
         return;
     }
     // It said goodbye and is there anew: it outlives its own goodbye by a higher incarnation only.
     if (before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive &&
-        now.incarnation > before->incarnation) {
+        now.incarnation > before->incarnation()) {
         keepLast(past.absences,
-                 Absence{before->since, sources.now, /*refused=*/true, /*goodbye=*/true},
+                 Absence{before->since(), sources.now, /*refused=*/true, /*goodbye=*/true},
                  kMaxAbsences);
         return;
     }
@@ -479,16 +583,18 @@ void MemberBook::followAbsence(const Sources& sources, const MemberStatus* befor
                  kMaxAbsences);
         return;
     }
-    const bool refuted = before && before->record == now.record && before->incarnation > 0 &&
-                         now.incarnation > before->incarnation && now.verdict() == Verdict::Alive;
+    const bool refuted = before && before->identity() == look.identity &&
+                         before->incarnation() > 0 && now.incarnation > before->incarnation() &&
+                         now.verdict() == Verdict::Alive;
     if (refuted) {
         keepLast(past.refutations, sources.now, kMaxRefutations);
     }
 }
 
 /// A node of ours, or of a colleague, comes and goes, each time from another place.
-void MemberBook::followLinks(const Sources& sources, MemberStatus& now) const {
-    const MemberContact* contact = sources.contacts.find(now.name);
+void MemberBook::followLinks(Look& look) {
+    const MemberContact* contact = look.contact;
+    Assessment& now = look.now;
     const base::Instant back = now.swimscope ? now.since
                                : contact     ? contact->returned
                                              : base::Instant::min();
@@ -497,12 +603,12 @@ void MemberBook::followLinks(const Sources& sources, MemberStatus& now) const {
     }
 }
 
-void MemberBook::followDenial(const Sources& sources, const Tally& tally,
-                              const MemberStatus* before, const MemberStatus& now,
+void MemberBook::followDenial(const Sources& sources, const Tally& tally, const Look& look,
                               MemberPast& past) const {
+    const Assessment& now = look.now;
     // Whoever has just come, or come back, is news that others have to hear first.
     const base::Duration news = Situation::repairOf(sources.opinions.members().size());
-    const bool isNew = isNews(sources, before) ||
+    const bool isNew = isNews(sources, look.before) ||
                        (!past.absences.empty() && sources.now < past.absences.back().until + news);
     const std::uint32_t against = tally.dead + tally.suspect + (isNew ? 0 : tally.absent);
     const bool answers = now.verdict() == Verdict::Alive && !now.judgement.unread;
@@ -514,34 +620,43 @@ void MemberBook::followDenial(const Sources& sources, const Tally& tally,
     }
 }
 
-void MemberBook::identify(const watch::Row* newest, const MemberStatus* before, MemberStatus& now) {
+void MemberBook::identify(const watch::Row* newest, Look& look) {
+    const MemberStatus* before = look.before;
+    Assessment& now = look.now;
     if (newest) {
-        now.record = newest->record;
+        const bool same =
+            before && before->recorded() && sameIdentity(before->identity(), newest->identity);
+        look.identity = same ? before->identity() : newest->identity;
         now.incarnation = newest->incarnation;
     } else if (before) {
-        now.record = before->record;
-        now.incarnation = before->incarnation;
-        now.address = before->address;
+        look.identity = before->identity();
+        now.incarnation = before->incarnation();
     }
-    if (!now.record) {
+    now.recorded = newest || (before && before->recorded());
+    if (!now.recorded) {
+        const base::Endpoint asked = look.contact ? look.contact->address : base::Endpoint{};
+        if (!before || (look.contact && before->address() != asked)) {
+            look.identity = wire::Identity::of(look.name, asked, {}, {});
+        }
         return;
     }
-    now.address = now.record->address;
     // What a ring said of it is told anew each time, and a name that was ours may be another's.
-    if (before && before->record == now.record && before->ring->empty() && !before->swimscope) {
-        now.role = before->role;
+    if (before && before->identity() == look.identity && before->ring()->empty() &&
+        !before->swimscope()) {
+        now.role = before->role();
         return;
     }
-    if (!m_described || !base::equal(m_described->meta, now.record->meta)) {
-        m_described = now.record;
-        m_role = dialect::describeMember(now.record->meta);
+    if (!m_described || !base::equal(m_described->meta(), look.identity->meta())) {
+        m_described = look.identity;
+        m_role = dialect::describeMember(look.identity->meta());
     }
     now.role = m_role;
-    now.swimscope = dialect::isSwimscope(now.record->meta);
+    now.swimscope = dialect::isSwimscope(look.identity->meta());
 }
 
-void MemberBook::countVoices(const Sources& sources, std::size_t row, const Testimony& testimony,
-                             MemberStatus& now) const {
+void MemberBook::countVoices(const Sources& sources, const Testimony& testimony, Look& look) const {
+    const std::size_t row = look.row;
+    Assessment& now = look.now;
     const Tally& tally = testimony.tally;
     const auto column = sources.opinions.ownColumn(row);
     const std::uint32_t own = column && sources.opinions.isPresent(*column) ? 1 : 0;
@@ -562,7 +677,7 @@ void MemberBook::countVoices(const Sources& sources, std::size_t row, const Test
         case Verdict::Unknown:
             break;
     }
-    now.accusers = sources.accusations.accusers(now.name);
+    now.accusers = sources.accusations.accusers(look.name);
     if (tally.suspect + tally.dead == 0) {
         return;
     }
@@ -582,74 +697,80 @@ void MemberBook::countVoices(const Sources& sources, std::size_t row, const Test
     }
 }
 
-void MemberBook::tell(const Sources& sources, const Memory& memory, const MemberStatus& now) {
-    const MemberStatus* before = memory.status.get();
-    if (!before) {
-        if (m_begun && now.verdict() != Verdict::Left && now.verdict() != Verdict::Unknown) {
-            add(Change::Kind::Came, Severity::Info, sources.now, now.name,
-                sentence("{0} came, at {1}", now.name, now.address.toString()));
-        }
+void MemberBook::tellArrival(base::Instant at, const MemberStatus& now) {
+    if (!m_begun || now.verdict() == Verdict::Left || now.verdict() == Verdict::Unknown) {
         return;
     }
-    if (memory.known && memory.known->verdict() != now.verdict() && !memory.dismissed) {
-        tellVerdict(*memory.known, now);
+    if (m_changes.empty() || m_changes.back().kind != Change::Kind::Came) {
+        add(Change::Kind::Came, Severity::Info, at, {}, {});
     }
-    if (now.judgement.disputed && !before->judgement.disputed) {
-        add(Change::Kind::Disputed, Severity::Warning, sources.now, now.name,
-            sentence("{0} is {1} for {2} of {3}, and others go on denying it", now.name,
-                     verdictWord(now.verdict()), now.agree, now.of));
-    } else if (before->judgement.disputed && !now.judgement.disputed &&
+    m_changes.back().newcomers.push_back(now.identity());
+}
+
+void MemberBook::tell(base::Instant at, const Look& look, const MemberStatus& now) {
+    const MemberStatus* before = look.before;
+    if (!before) {
+        return tellArrival(at, now);
+    }
+    if (look.known && look.known->verdict() != now.verdict() && !look.memory.dismissed) {
+        tellVerdict(look.known->verdict(), now);
+    }
+    if (now.judgement().disputed && !before->judgement().disputed) {
+        add(Change::Kind::Disputed, Severity::Warning, at, now.name(),
+            sentence("{0} is {1} for {2} of {3}, and others go on denying it", now.name(),
+                     verdictWord(now.verdict()), now.agree(), now.of()));
+    } else if (before->judgement().disputed && !now.judgement().disputed &&
                before->verdict() == now.verdict()) {
-        add(Change::Kind::Returned, Severity::Info, sources.now, now.name,
-            sentence("{0} is {1} for all again", now.name, verdictWord(now.verdict())));
+        add(Change::Kind::Returned, Severity::Info, at, now.name(),
+            sentence("{0} is {1} for all again", now.name(), verdictWord(now.verdict())));
     }
-    if (before->record && now.record && before->record != now.record) {
-        tellRecord(sources.now, *before, now);
+    if (before->recorded() && before->identity() != now.identity()) {
+        tellIdentity(at, *before->identity(), *now.identity());
     }
 }
 
-void MemberBook::tellVerdict(const MemberStatus& before, const MemberStatus& now) {
+void MemberBook::tellVerdict(Verdict before, const MemberStatus& now) {
     switch (now.verdict()) {
         case Verdict::Unknown:
             break;
         case Verdict::Alive:
-            add(Change::Kind::Returned, Severity::Info, now.since, now.name,
-                sentence("{0} is alive again; it was {1}", now.name,
-                         verdictWord(before.verdict())));
+            add(Change::Kind::Returned, Severity::Info, now.since(), now.name(),
+                sentence("{0} is alive again; it was {1}", now.name(), verdictWord(before)));
             break;
         case Verdict::Suspect:
-            add(Change::Kind::Suspected, Severity::Warning, now.since, now.name,
-                now.accusers.empty()
-                    ? sentence("{0} is suspected", now.name)
-                    : sentence("{0} is suspected by {1}", now.name, listed(now.accusers)));
+            add(Change::Kind::Suspected, Severity::Warning, now.since(), now.name(),
+                now.accusers().empty()
+                    ? sentence("{0} is suspected", now.name())
+                    : sentence("{0} is suspected by {1}", now.name(), listed(now.accusers())));
             break;
         case Verdict::Dead:
-            add(Change::Kind::Died, Severity::Critical, now.since, now.name,
-                sentence("{0} is dead for {1} of {2}", now.name, now.agree, now.of));
+            add(Change::Kind::Died, Severity::Critical, now.since(), now.name(),
+                sentence("{0} is dead for {1} of {2}", now.name(), now.agree(), now.of()));
             break;
         case Verdict::Left:
-            add(Change::Kind::Left, Severity::Info, now.since, now.name,
-                sentence("{0} left", now.name));
+            add(Change::Kind::Left, Severity::Info, now.since(), now.name(),
+                sentence("{0} left", now.name()));
             break;
     }
 }
 
-void MemberBook::tellRecord(base::Instant at, const MemberStatus& before, const MemberStatus& now) {
-    if (!sameMetadata(before.record->meta, now.record->meta)) {
-        add(Change::Kind::TagsChanged, Severity::Info, at, now.name,
-            sentence("{0} changed its tags: {1}", now.name,
-                     tagsDifference(before.record->meta, now.record->meta)));
+void MemberBook::tellIdentity(base::Instant at, const wire::Identity& before,
+                              const wire::Identity& now) {
+    if (!sameMetadata(before.meta(), now.meta())) {
+        add(Change::Kind::TagsChanged, Severity::Info, at, now.name(),
+            sentence("{0} changed its tags: {1}", now.name(),
+                     tagsDifference(before.meta(), now.meta())));
     }
-    if (!before.record->address.reaches(now.record->address)) {
-        add(Change::Kind::Moved, Severity::Info, at, now.name,
-            sentence("{0} moved from {1} to {2}", now.name, before.record->address.toString(),
-                     now.record->address.toString()));
+    if (!before.address().reaches(now.address())) {
+        add(Change::Kind::Moved, Severity::Info, at, now.name(),
+            sentence("{0} moved from {1} to {2}", now.name(), before.address().toString(),
+                     now.address().toString()));
     }
 }
 
-void MemberBook::add(Change::Kind kind, Severity severity, base::Instant at,
-                     const std::string& node, base::Sentence text) {
-    m_changes.push_back({kind, at, node, severity, std::move(text)});
+void MemberBook::add(Change::Kind kind, Severity severity, base::Instant at, std::string_view node,
+                     base::Sentence text) {
+    m_changes.push_back({kind, at, std::string(node), severity, std::move(text)});
 }
 
 }  // namespace swimscope::diagnosis

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -60,11 +61,11 @@ public:
 
     MemberBook() = default;
     /// Of members that somebody else has judged, one for each row of a table: all are notable.
-    explicit MemberBook(std::vector<MemberStatusRef> judged);
+    explicit MemberBook(MemberStatuses judged);
 
     /// One status for each row of the table, in its order.
-    const std::vector<MemberStatusRef>& judge(const Sources& sources);
-    const std::vector<MemberStatusRef>& members() const { return m_members; }
+    const MemberStatuses& judge(const Sources& sources);
+    const MemberStatuses& members() const { return m_members; }
     /// Rows, in order, of whom anything is known but their record and that all who can tell hold
     /// them alive: hardly anybody of a large cluster whose members were not asked themselves.
     const std::vector<std::size_t>& notable() const { return m_notable; }
@@ -73,7 +74,7 @@ public:
     /// Who was there, when that was one member; "" otherwise.
     std::string onlyOneAt(const base::Endpoint& address) const;
     /// What happened in the last judge().
-    std::vector<Change> takeChanges() { return std::exchange(m_changes, {}); }
+    std::vector<Change> takeChanges();
     /// Rows that nobody needs any more.
     std::vector<std::string> takeGone() { return std::exchange(m_gone, {}); }
     /// Its row is gone.
@@ -94,12 +95,12 @@ private:
 
         bool operator==(const Frame&) const = default;
     };
+    /// What is kept of a member beside its status, and is shown to nobody.
     struct Memory {
-        /// Shared with the table.
-        NameRef name;
-        MemberStatusRef status;
-        /// The last one whose verdict was known.
-        MemberStatusRef known;
+        /// While its verdict is unknown: the last assessment in which it was known.
+        base::Ref<Assessment> known;
+        /// Its status counts no more: if it keeps its row, it begins anew.
+        bool forgotten = false;
         /// Since when its witnesses contradict each other.
         std::optional<base::Instant> contradictedSince;
         /// Serf's lists had it as failed; and since when none has it any more.
@@ -110,61 +111,91 @@ private:
         bool dismissed = false;
         /// Of the last look, in the last frame: as isCalm().
         bool calm = false;
-        /// Of `status`.
-        MemberTraits traits;
         /// Since when its verdict is known without a gap: a change is seen as it happens from then
         /// on.
         std::optional<base::Instant> watchedFrom;
+
+        bool operator==(const Memory&) const = default;
+    };
+    /// A member that a look has just found calm, and its memory before: nothing if it is new.
+    struct Precedent {
+        std::size_t row = 0;
+        base::Ref<Memory> before;
+    };
+    /// One look at one member.
+    struct Look {
+        std::size_t row = 0;
+        std::string_view name;
+        const MemberContact* contact = nullptr;
+        /// Nothing when it is new.
+        const MemberStatus* before = nullptr;
+        /// The last one whose verdict was known, if any.
+        base::Ref<Assessment> known;
+        Memory memory;
+        wire::IdentityRef identity;
+        Assessment now;
     };
 
     /// All who can tell hold it alive, nothing else is known of it, and that was so before: then a
     /// look at it finds what it found before, however late it is. So are nearly all of a large
     /// cluster.
-    bool isCalm(const Sources& sources, std::size_t row, const Memory& memory) const;
-    static bool isUnremembered(const Sources& sources, bool unlisted, Memory& memory);
-    /// Rows of those who may not be what they were at the last look, in order; nothing when that
-    /// can be anybody.
-    std::optional<std::vector<std::size_t>> restless(const Sources& sources) const;
+    bool isCalm(const Sources& sources, std::size_t row, const MemberStatus& status) const;
+    static bool isUnremembered(const Sources& sources, bool unlisted, Look& look);
+    /// Rows of whom anything is known beside what the tables say; some of them twice.
+    static std::vector<std::size_t> spokenOf(const Sources& sources);
     void follow(const MemberNames& names);
-    std::vector<Memory>::iterator placeOf(std::string_view member);
-    static bool isNotable(const Memory& memory);
+    void placeRestored(const OpinionTable& opinions);
+    std::optional<std::size_t> rowOf(std::string_view member) const;
+    bool isNotable(std::size_t row) const;
     /// Only `judged` may have become or ceased to be notable.
     void followNotable(const std::vector<std::size_t>& judged);
     void judgeAll(const Sources& sources, bool sameFrame);
     void judge(const Sources& sources, std::size_t row);
-    MemberStatus look(const Sources& sources, std::size_t row, Memory& memory);
+    /// Gives a member what a look found of another one; false when a look could find otherwise.
+    bool judgeAs(const Sources& sources, std::size_t row, const Precedent& precedent);
+    Look begin(const Sources& sources, std::size_t row) const;
+    void assess(const Sources& sources, Look& look);
+    void followEnd(const Sources& sources, Look& look);
+    base::Ref<Assessment> shared(Assessment assessment);
+    void setStatus(std::size_t row, MemberStatus status);
     bool isNews(const Sources& sources, const MemberStatus* before) const;
     /// What is so now may have been so before anybody could see it.
-    bool foundSo(base::Instant now, const Memory& memory, Verdict verdict) const;
-    Testimony hear(const Sources& sources, std::size_t row, Memory& memory) const;
-    void identify(const watch::Row* newest, const MemberStatus* before, MemberStatus& now);
-    void countVoices(const Sources& sources, std::size_t row, const Testimony& testimony,
-                     MemberStatus& now) const;
-    void followAbsence(const Sources& sources, const MemberStatus* before, const MemberStatus& now,
-                       MemberPast& past) const;
-    void followLinks(const Sources& sources, MemberStatus& now) const;
-    void followDenial(const Sources& sources, const Tally& tally, const MemberStatus* before,
-                      const MemberStatus& now, MemberPast& past) const;
-    void tell(const Sources& sources, const Memory& memory, const MemberStatus& now);
-    void tellVerdict(const MemberStatus& before, const MemberStatus& now);
-    void tellRecord(base::Instant at, const MemberStatus& before, const MemberStatus& now);
-    void add(Change::Kind kind, Severity severity, base::Instant at, const std::string& node,
+    bool foundSo(base::Instant now, const Look& look) const;
+    Testimony hear(const Sources& sources, Look& look) const;
+    void identify(const watch::Row* newest, Look& look);
+    void countVoices(const Sources& sources, const Testimony& testimony, Look& look) const;
+    static void followAbsence(const Sources& sources, const Look& look, MemberPast& past);
+    static void followLinks(Look& look);
+    void followDenial(const Sources& sources, const Tally& tally, const Look& look,
+                      MemberPast& past) const;
+    void tell(base::Instant at, const Look& look, const MemberStatus& now);
+    void tellArrival(base::Instant at, const MemberStatus& now);
+    void tellVerdict(Verdict before, const MemberStatus& now);
+    void tellIdentity(base::Instant at, const wire::Identity& before, const wire::Identity& now);
+    void add(Change::Kind kind, Severity severity, base::Instant at, std::string_view node,
              base::Sentence text);
 
     /// In the order of names.
-    std::vector<Memory> m_memories;
-    std::vector<MemberStatusRef> m_members;
+    MemberStatuses m_members;
+    std::vector<base::Ref<Memory>> m_memories;
+    /// Until the table has rows for them.
+    std::vector<MemberStatus> m_restored;
+    /// What was made last, for the next member that has the same.
+    std::array<base::Ref<Assessment>, 64> m_lastAssessments;
+    base::Ref<Memory> m_lastMemory;
     /// Rows that were not calm at the last look, and what OpinionTable::changes() was then.
     std::vector<std::size_t> m_restless;
-    std::uint64_t m_tablesSeen = 0;
+    std::optional<std::uint64_t> m_tablesSeen;
     std::vector<std::size_t> m_notable;
     std::vector<MemberTraits> m_traits;
     TraitsReader m_reader;
     /// The metadata that was read last, and what it says: many members have the same.
-    watch::RecordRef m_described;
+    wire::IdentityRef m_described;
     base::Shared<dialect::MemberRole> m_role;
     /// Who is present, and what it says: during judge().
     std::vector<std::pair<const std::string*, OpinionTable::Voice>> m_voices;
+    /// By row, as spokenOf(): during judge().
+    std::vector<bool> m_spokenOf;
     Frame m_frame;
     std::vector<Change> m_changes;
     std::vector<std::string> m_gone;

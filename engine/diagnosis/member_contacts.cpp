@@ -229,7 +229,7 @@ void MemberContacts::answered(const watch::View& view) {
             contact->atHome = view.answeredAt;
         }
         const watch::Row* own = view.find(view.observer);
-        if (own && own->record->address.reaches(view.asked)) {
+        if (own && own->identity->address().reaches(view.asked)) {
             contact->keepsItsWord = true;
         } else if (own) {
             contact->saidElsewhere = view.asked;

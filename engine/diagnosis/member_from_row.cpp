@@ -4,10 +4,6 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-swim::Versions versionsOf(const base::Bytes& v) {
-    return v.size() == 6 ? swim::Versions{v[0], v[1], v[2], v[3], v[4], v[5]} : swim::Versions{};
-}
-
 swim::State stateOf(Verdict verdict) {
     switch (verdict) {
         case Verdict::Alive:
@@ -41,22 +37,11 @@ swim::State stateOf(watch::Belief belief) {
 }
 
 swim::Member memberOf(const watch::Row& row, watch::Belief belief) {
-    const watch::Record& record = *row.record;
-    return {
-        swim::Identity::of({record.name, record.address, record.meta, versionsOf(record.versions)}),
-        row.incarnation,
-        stateOf(belief),
-        {}};
+    return {row.identity, row.incarnation, stateOf(belief), {}};
 }
 
 swim::Member memberOf(const MemberStatus& status) {
-    swim::IdentityView said{status.name, status.address, {}, {}};
-    if (status.record) {
-        said.meta = status.record->meta;
-        said.versions = versionsOf(status.record->versions);
-    }
-    return {swim::Identity::of(said), status.incarnation, stateOf(status.judgement.verdict),
-            status.since};
+    return {status.identity(), status.incarnation(), stateOf(status.verdict()), status.since()};
 }
 
 }  // namespace swimscope::diagnosis

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
@@ -28,8 +27,9 @@ struct MemberTraits {
     bool swimscope : 1 = false;
     /// It was not there when we began to look.
     bool came : 1 = false;
-    /// Its address is none that others could dial, or loopback.
-    bool oddAddress : 1 = false;
+    /// Its address is none that others could dial.
+    bool undialable : 1 = false;
+    bool loopback : 1 = false;
     /// Its name is in small letters and plain ASCII.
     bool plainName : 1 = false;
     bool hasNodeId : 1 = false;
@@ -49,22 +49,12 @@ public:
     MemberTraits read(const MemberStatus& status);
 
 private:
-    template <typename Value>
-    static std::uint8_t numberOf(std::vector<Value>& known, const Value& value) {
-        const auto at = std::find(known.begin(), known.end(), value);
-        if (at == known.end() && known.size() < MemberTraits::kMany) {
-            known.push_back(value);
-            return static_cast<std::uint8_t>(known.size() - 1);
-        }
-        return static_cast<std::uint8_t>(at - known.begin());
-    }
-
-    std::vector<base::Bytes> m_versions;
+    std::vector<std::string> m_versions;
     /// The first one is none.
     std::vector<std::string> m_products{std::string()};
 };
 
 /// Without letters that DNS and Consul take for others.
-bool isPlainName(const std::string& name);
+bool isPlainName(std::string_view name);
 
 }  // namespace swimscope::diagnosis

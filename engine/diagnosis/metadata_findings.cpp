@@ -28,7 +28,7 @@ void findMetadataDifference(const Situation& situation, std::size_t observed,
     if (!situation.opinions().metadataDiffers(observed)) {
         return;
     }
-    const std::string& name = situation.opinions().members()[observed];
+    const std::string_view name = situation.opinions().members()[observed];
     std::uint32_t newest = 0;
     for (std::size_t witness = 0; witness < situation.witnesses(); ++witness) {
         const watch::Row* row = situation.row(observed, witness);
@@ -45,7 +45,7 @@ void findMetadataDifference(const Situation& situation, std::size_t observed,
             continue;
         }
         auto camp = std::find_if(camps.begin(), camps.end(), [row](const Camp& known) {
-            return sameMetadata(known.row->record->meta, row->record->meta);
+            return sameMetadata(known.row->identity->meta(), row->identity->meta());
         });
         if (camp == camps.end()) {
             camp = camps.insert(camps.end(), Camp{row, {}});
@@ -64,7 +64,8 @@ void findMetadataDifference(const Situation& situation, std::size_t observed,
                         "{0} hold other metadata of {1} than {2}, both at incarnation {3}",
                         listed(camps[0].holders), name, listed(camps.back().holders, 2), newest));
     for (const Camp& camp : camps) {
-        finding.evidence(sentence("{0}: {1}", listed(camp.holders), shown(camp.row->record->meta)))
+        finding
+            .evidence(sentence("{0}: {1}", listed(camp.holders), shown(camp.row->identity->meta())))
             .nodes(camp.holders);
     }
     finding.advice(

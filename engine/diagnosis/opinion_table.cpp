@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/check.h"
+#include "engine/diagnosis/limits.h"
 #include "engine/dialect/tags.h"
 
 namespace swimscope::diagnosis {
@@ -14,14 +15,10 @@ namespace {
 /// Where observers hold more kinds of metadata of one member than these, the later ones are other.
 constexpr std::size_t kMostMetadataGroups = 32;
 
-bool sameRecord(const watch::Row& a, const watch::Row& b) {
-    return a.record == b.record || *a.record == *b.record;
-}
-
 bool sameWord(const watch::Row& a, const watch::Row& b) {
     return a.belief == b.belief && a.incarnation == b.incarnation &&
-           (a.record == b.record || (a.record->address == b.record->address &&
-                                     sameMetadata(a.record->meta, b.record->meta)));
+           (a.identity == b.identity || (a.identity->address() == b.identity->address() &&
+                                         sameMetadata(a.identity->meta(), b.identity->meta())));
 }
 
 bool inside(const watch::Row& row) {
@@ -36,17 +33,12 @@ bool fresher(const watch::Row& row, const watch::Row& than) {
 
 /// Both are in the order of names; records are shared, so most names need no comparison.
 bool sameName(const watch::Row& a, const watch::Row& b) {
-    return a.record == b.record || a.name() == b.name();
+    return a.identity == b.identity || a.name() == b.name();
 }
 
 /// Most answers of a quiet cluster are those of the round before.
 bool saysTheSame(const watch::View& a, const watch::View& b) {
-    return a.partial == b.partial &&
-           std::equal(a.rows.begin(), a.rows.end(), b.rows.begin(), b.rows.end(),
-                      [](const watch::Row& x, const watch::Row& y) {
-                          return x.record == y.record && x.incarnation == y.incarnation &&
-                                 x.belief == y.belief;
-                      });
+    return a.partial == b.partial && a.rows == b.rows;
 }
 
 }  // namespace
@@ -73,28 +65,27 @@ void OpinionTable::Column::take(std::vector<Slot> now) {
     all = *slots;
 }
 
-OpinionTable::OpinionTable()
-    : m_names(std::make_shared<Names>()), m_tallies(std::make_shared<Tallies>()) {}
-
-/// What copies may hold is copied before it is changed.
-OpinionTable::Names& OpinionTable::ownNames() {
-    if (m_names.use_count() > 1) {
-        m_names = std::make_shared<Names>(*m_names);
-    }
-    return *m_names;
-}
-
-/// What a settled table has given away another thread may still read.
-OpinionTable::Tallies& OpinionTable::ownTallies() const {
-    if (std::exchange(m_settled, false) || m_tallies.use_count() > 1) {
-        m_tallies = std::make_shared<Tallies>(*m_tallies);
-    }
-    return *m_tallies;
-}
+OpinionTable::OpinionTable() : m_names(base::Ref<Names>::make()) {}
 
 void OpinionTable::forgetSummary(Id id) {
-    if (m_tallies->summaries[id].known) {
-        ownTallies().summaries[id].known = false;
+    m_settled = false;
+    if (m_summaries[id].known) {
+        m_summaries.edit(id) = {};
+        m_commonMeta.erase(id);
+    }
+}
+
+void OpinionTable::moveColumns(std::string_view observer, std::size_t from, int by) {
+    static_assert(kMaxObservers < kNoColumn);
+    if (const auto member = findMember(observer)) {
+        forgetSummary(m_names->order[*member]);
+    }
+    for (Id id = 0; id < m_summaries.size(); ++id) {
+        for (Small Summary::*column : {&Summary::newestColumn, &Summary::ownColumn}) {
+            if (const Small at = m_summaries[id].*column; at != kNoColumn && at >= from) {
+                m_summaries.edit(id).*column = static_cast<Small>(at + by);
+            }
+        }
     }
 }
 
@@ -104,7 +95,8 @@ bool OpinionTable::put(watch::ViewRef view) {
     }
     const std::string observer = observerOf(*view);
     const std::optional<std::size_t> known = findObserver(observer);
-    if (known && view->partial && view->rows.size() < m_columns[*known].view->rows.size()) {
+    if (known ? view->partial && view->rows.size() < m_columns[*known].view->rows.size()
+              : m_columns.size() >= kMaxObservers) {
         return false;
     }
     if (!m_epoch) {
@@ -125,9 +117,7 @@ bool OpinionTable::put(watch::ViewRef view) {
     m_presentWhole += view->partial ? 0 : 1;
     column.present = true;
     column.view = std::move(view);
-    if (m_unsorted) {
-        sortNames();
-    }
+    sortNames();
     return true;
 }
 
@@ -139,7 +129,7 @@ std::size_t OpinionTable::columnOf(const std::string& observer, base::Instant fi
         Column column;
         column.first = first;
         m_columns.insert(m_columns.begin() + static_cast<std::ptrdiff_t>(index), column);
-        m_ownColumns.clear();
+        moveColumns(observer, index, 1);
     }
     return index;
 }
@@ -153,7 +143,9 @@ void OpinionTable::fill(Column& column, const std::string& observer, const watch
     ids.reserve(view.rows.size());
     if (view.rows.size() > 2 * m_names->byId.size()) {
         // Few new ones come one by one, and room grows by factors.
-        reserve(view.rows.size());
+        m_names.edit().byId.reserve(m_names->byId.size() + view.rows.size());
+        m_names.edit().order.reserve(m_names->byId.capacity());
+        slots.reserve(m_names->byId.capacity());
     }
     const std::size_t oldRows = before ? before->rows.size() : 0;
     const bool wasWhole = before && !before->partial;
@@ -181,9 +173,12 @@ void OpinionTable::fill(Column& column, const std::string& observer, const watch
     };
     for (std::size_t i = 0; i < view.rows.size(); ++i) {
         const watch::Row& row = view.rows[i];
+        if (old == oldRows || before->rows[old].identity != row.identity) {
+            view.fetchAhead(row);
+        }
         dropUntil(&row);
         const bool known = old < oldRows && sameName(before->rows[old], row);
-        const Id id = known ? (*oldIds)[old] : idOf(row.record, from);
+        const Id id = known ? (*oldIds)[old] : idOf(row.identity, from);
         const watch::Row* was = known ? &before->rows[old++] : nullptr;
         ids.push_back(id);
         if (slots.size() <= id) {
@@ -199,7 +194,7 @@ void OpinionTable::fill(Column& column, const std::string& observer, const watch
             }
             count(observer, id, row, !view.partial, 1);
         }
-        if (!same || !sameRecord(*was, row)) {
+        if (!same || !sameIdentity(was->identity, row.identity)) {
             changes(id);
         }
     }
@@ -210,14 +205,14 @@ void OpinionTable::fill(Column& column, const std::string& observer, const watch
 
 void OpinionTable::count(const std::string& observer, Id id, const watch::Row& row, bool whole,
                          int by) {
-    if (*m_names->byId[id] == observer) {
+    if (m_names->byId[id]->name() == observer) {
         return;
     }
     ++m_changes;
-    Count& counts = ownTallies().counts[id];
-    const auto add = [by](std::uint32_t& number) {
+    Count& counts = m_counts.edit(id);
+    const auto add = [by](Small& number) {
         base::check(by > 0 || number > 0);
-        number = static_cast<std::uint32_t>(static_cast<std::int64_t>(number) + by);
+        number = static_cast<Small>(number + by);
     };
     switch (row.belief) {
         case watch::Belief::Suspect:
@@ -265,22 +260,20 @@ void OpinionTable::forget(std::string_view observer) {
     for (const Id id : *m_columns[*index].ids) {
         forgetSummary(id);
     }
+    moveColumns(observer, *index, -1);
     m_columns.erase(m_columns.begin() + static_cast<std::ptrdiff_t>(*index));
     m_observers.erase(m_observers.begin() + static_cast<std::ptrdiff_t>(*index));
-    m_ownColumns.clear();
 }
 
 void OpinionTable::add(const std::string& member) {
     if (!findMember(member)) {
-        enter(std::make_shared<const std::string>(member));
+        enter(wire::Identity::of({member}));
     }
-    if (m_unsorted) {
-        sortNames();
-    }
+    sortNames();
 }
 
 void OpinionTable::drop(const std::vector<std::string>& members) {
-    Names& names = ownNames();
+    Names& names = m_names.edit();
     std::vector<bool> gone(names.byId.size());
     for (const std::string& member : members) {
         const std::optional<std::size_t> known = findMember(member);
@@ -300,72 +293,60 @@ void OpinionTable::drop(const std::vector<std::string>& members) {
                 column.take(std::move(slots));
             }
         }
-        names.byId[id].reset();
         names.free.push_back(id);
-        ownTallies().counts[id] = Count{};
-        ownTallies().summaries[id] = Summary{};
+        m_counts.edit(id) = {};
+        forgetSummary(id);
         gone[id] = true;
-        m_unsorted = true;
     }
-    if (m_unsorted) {
-        std::erase_if(names.order, [&gone](Id id) { return gone[id]; });
-        names.sorted.clear();
-        sortNames();
+    m_changes += std::erase_if(names.order, [&gone](Id id) { return gone[id]; });
+    names.sorted = names.order.size();
+    for (const Id id : names.free) {
+        names.byId[id] = {};
     }
 }
 
-void OpinionTable::reserve(std::size_t members) {
-    Names& names = ownNames();
-    names.byId.reserve(members);
-    names.order.reserve(members);
-    ownTallies().counts.reserve(members);
-    ownTallies().summaries.reserve(members);
-}
-
-OpinionTable::Id OpinionTable::idOf(const watch::RecordRef& record, std::size_t& from) {
-    const std::vector<NameRef>& known = m_names->sorted;
-    while (from < known.size() && *known[from] < record->name) {
+OpinionTable::Id OpinionTable::idOf(const wire::IdentityRef& identity, std::size_t& from) {
+    const MemberNames known = members();
+    while (from < m_names->sorted && known[from] < identity->name()) {
         ++from;
     }
-    return from < known.size() && *known[from] == record->name
-               ? m_names->order[from]
-               : enter(NameRef(record, &record->name));
+    return from < m_names->sorted && known[from] == identity->name() ? m_names->order[from]
+                                                                     : enter(identity);
 }
 
-OpinionTable::Id OpinionTable::enter(NameRef name) {
-    Names& names = ownNames();
+OpinionTable::Id OpinionTable::enter(wire::IdentityRef named) {
+    Names& names = m_names.edit();
     Id id = static_cast<Id>(names.byId.size());
     if (names.free.empty()) {
         names.byId.emplace_back();
-        ownTallies().counts.emplace_back();
-        ownTallies().summaries.emplace_back();
+        m_counts.grow(names.byId.size());
+        m_summaries.grow(names.byId.size());
     } else {
         id = names.free.back();
         names.free.pop_back();
     }
     names.order.push_back(id);
-    names.byId[id] = std::move(name);
-    m_unsorted = true;
+    names.byId[id] = std::move(named);
+    m_settled = false;
     return id;
 }
 
-/// Those that are new stand behind the others, mostly in order, as their table had them.
+/// Those that are new stand behind the others, in order, as their table had them.
 void OpinionTable::sortNames() {
+    if (m_names->sorted == m_names->order.size()) {
+        return;
+    }
     ++m_changes;
-    Names& names = ownNames();
-    const auto byName = [&names](Id a, Id b) { return *names.byId[a] < *names.byId[b]; };
-    const auto fresh = names.order.begin() + static_cast<std::ptrdiff_t>(names.sorted.size());
+    Names& names = m_names.edit();
+    const auto byName = [&names](Id a, Id b) {
+        return names.byId[a]->name() < names.byId[b]->name();
+    };
+    const auto fresh = names.order.begin() + static_cast<std::ptrdiff_t>(names.sorted);
     if (!std::is_sorted(fresh, names.order.end(), byName)) {
         std::sort(fresh, names.order.end(), byName);
     }
     std::inplace_merge(names.order.begin(), fresh, names.order.end(), byName);
-    names.sorted.clear();
-    names.sorted.reserve(names.order.size());
-    for (const Id id : names.order) {
-        names.sorted.push_back(names.byId[id]);
-    }
-    m_unsorted = false;
-    m_ownColumns.clear();
+    names.sorted = names.order.size();
 }
 
 std::uint32_t OpinionTable::toStamp(base::Instant instant) const {
@@ -376,11 +357,10 @@ std::uint32_t OpinionTable::toStamp(base::Instant instant) const {
 }
 
 std::optional<std::size_t> OpinionTable::findMember(std::string_view name) const {
-    const auto& all = m_names->sorted;
-    const auto at =
-        std::lower_bound(all.begin(), all.end(), name,
-                         [](const NameRef& one, std::string_view wanted) { return *one < wanted; });
-    if (at == all.end() || **at != name) {
+    const std::vector<Id>& all = m_names->order;
+    const auto at = std::partition_point(all.begin(), all.end(),
+                                         [&](Id id) { return m_names->byId[id]->name() < name; });
+    if (at == all.end() || m_names->byId[*at]->name() != name) {
         return std::nullopt;
     }
     return static_cast<std::size_t>(at - all.begin());
@@ -419,11 +399,14 @@ Opinion OpinionTable::opinion(std::size_t member, std::size_t observer) const {
     opinion.listed = true;
     opinion.belief = held->belief;
     opinion.incarnation = held->incarnation;
+    if (!metadataDiffers(member)) {
+        return opinion;
+    }
     bool known = false;
-    for (const auto& [incarnation, record] : summary(member).common) {
+    for (const auto& [incarnation, common] : m_commonMeta.at(m_names->order[member])) {
         if (incarnation == held->incarnation) {
             known = true;
-            if (record == held->record || sameMetadata(record->meta, held->record->meta)) {
+            if (common == held->identity || sameMetadata(common->meta(), held->identity->meta())) {
                 return opinion;
             }
         }
@@ -433,7 +416,7 @@ Opinion OpinionTable::opinion(std::size_t member, std::size_t observer) const {
 }
 
 Tally OpinionTable::tally(std::size_t member) const {
-    const Count& counts = m_tallies->counts[m_names->order[member]];
+    const Count& counts = m_counts[m_names->order[member]];
     Tally tally{counts.alive, counts.suspect, counts.dead, counts.left, 0};
     const std::optional<std::size_t> self = ownColumn(member);
     const bool own = self && m_columns[*self].present && !m_columns[*self].view->partial;
@@ -441,58 +424,41 @@ Tally OpinionTable::tally(std::size_t member) const {
     return tally;
 }
 
-const std::vector<std::uint32_t>& OpinionTable::ownColumns() const {
-    if (m_ownColumns.empty()) {
-        m_ownColumns.assign(members().size(), kNoColumn);
-        for (std::size_t column = 0; column < m_observers.size(); ++column) {
-            if (const auto member = findMember(m_observers[column])) {
-                m_ownColumns[*member] = static_cast<std::uint32_t>(column);
-            }
-        }
-    }
-    return m_ownColumns;
-}
-
 void OpinionTable::settle() const {
-    ownColumns();
     for (std::size_t member = 0; !m_settled && member < members().size(); ++member) {
         summary(member);
     }
     m_settled = true;
 }
 
-const OpinionTable::Summary& OpinionTable::summary(std::size_t member) const {
-    const Id id = m_names->order[member];
-    if (!m_tallies->summaries[id].known) {
-        Summary found = summarise(id);
-        ownTallies().summaries[id] = std::move(found);
-    }
-    return m_tallies->summaries[id];
-}
-
-OpinionTable::Summary OpinionTable::summarise(Id id) const {
+const OpinionTable::Summary& OpinionTable::summarise(Id id) const {
+    const watch::Row* newest = nullptr;
     const watch::Row* first = nullptr;
     const watch::Row* placed = nullptr;
-    Summary summary;
+    Summary& summary = m_summaries.edit(id);
     summary.known = true;
+    summary.ownColumn =
+        static_cast<Small>(findObserver(m_names->byId[id]->name()).value_or(kNoColumn));
     for (const Column& column : m_columns) {
         const watch::Row* row = rowById(id, column);
         if (!row) {
             continue;
         }
-        if (!summary.newest.record || fresher(*row, summary.newest)) {
-            summary.newest = *row;
+        if (!newest || fresher(*row, *newest)) {
+            newest = row;
+            summary.newestColumn = static_cast<Small>(&column - m_columns.data());
         }
         if (column.present && inside(*row)) {
             summary.addressDiffers =
-                summary.addressDiffers || (placed && placed->record != row->record &&
-                                           !placed->record->address.reaches(row->record->address));
+                summary.addressDiffers ||
+                (placed && placed->identity != row->identity &&
+                 !placed->identity->address().reaches(row->identity->address()));
             placed = row;
         }
         // With more than two incarnations about, later ones are compared with the newest only: the
         // question is whether to look closer, and equal records are one object in the usual case.
-        if (first && first->incarnation == row->incarnation && first->record != row->record &&
-            !sameMetadata(first->record->meta, row->record->meta)) {
+        if (first && first->incarnation == row->incarnation && first->identity != row->identity &&
+            !sameMetadata(first->identity->meta(), row->identity->meta())) {
             summary.metadataDiffers = true;
         }
         if (!first || first->incarnation < row->incarnation) {
@@ -500,12 +466,12 @@ OpinionTable::Summary OpinionTable::summarise(Id id) const {
         }
     }
     if (summary.metadataDiffers) {
-        summary.common = commonMeta(id);
+        m_commonMeta[id] = commonMeta(id);
     }
     return summary;
 }
 
-std::vector<std::pair<std::uint32_t, watch::RecordRef>> OpinionTable::commonMeta(Id id) const {
+OpinionTable::CommonMeta OpinionTable::commonMeta(Id id) const {
     struct Group {
         const watch::Row* row;
         std::size_t count;
@@ -518,8 +484,8 @@ std::vector<std::pair<std::uint32_t, watch::RecordRef>> OpinionTable::commonMeta
         }
         const auto known = std::find_if(groups.begin(), groups.end(), [row](const Group& group) {
             return group.row->incarnation == row->incarnation &&
-                   (group.row->record == row->record ||
-                    sameMetadata(group.row->record->meta, row->record->meta));
+                   (group.row->identity == row->identity ||
+                    sameMetadata(group.row->identity->meta(), row->identity->meta()));
         });
         if (known != groups.end()) {
             ++known->count;
@@ -527,13 +493,13 @@ std::vector<std::pair<std::uint32_t, watch::RecordRef>> OpinionTable::commonMeta
             groups.push_back({row, 1});
         }
     }
-    std::vector<std::pair<std::uint32_t, watch::RecordRef>> common;
+    CommonMeta common;
     for (const Group& group : groups) {
         const bool beaten = std::any_of(groups.begin(), groups.end(), [&group](const Group& other) {
             return other.row->incarnation == group.row->incarnation && other.count > group.count;
         });
         if (!beaten) {
-            common.emplace_back(group.row->incarnation, group.row->record);
+            common.emplace_back(group.row->incarnation, group.row->identity);
         }
     }
     return common;

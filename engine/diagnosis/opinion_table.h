@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -9,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/cow_array.h"
 #include "engine/watch/view.h"
 
 namespace swimscope::diagnosis {
@@ -46,16 +48,13 @@ struct Tally {
     bool operator==(const Tally&) const = default;
 };
 
-/// Names that tables share with the records that they came in.
-using NameRef = std::shared_ptr<const std::string>;
-
 /// The names of a table's members, in their order. Valid until the table changes.
 class MemberNames {
 public:
     class Iterator {
     public:
-        explicit Iterator(const NameRef* at) : m_at(at) {}
-        const std::string& operator*() const { return **m_at; }
+        Iterator(const wire::IdentityRef* byId, const std::uint32_t* at) : m_byId(byId), m_at(at) {}
+        std::string_view operator*() const { return m_byId[*m_at]->name(); }
         Iterator& operator++() {
             ++m_at;
             return *this;
@@ -63,18 +62,22 @@ public:
         bool operator==(const Iterator&) const = default;
 
     private:
-        const NameRef* m_at;
+        const wire::IdentityRef* m_byId;
+        const std::uint32_t* m_at;
     };
 
-    explicit MemberNames(std::span<const NameRef> names) : m_names(names) {}
-    std::size_t size() const { return m_names.size(); }
-    const std::string& operator[](std::size_t member) const { return *m_names[member]; }
-    const NameRef& ref(std::size_t member) const { return m_names[member]; }
-    Iterator begin() const { return Iterator(m_names.data()); }
-    Iterator end() const { return Iterator(m_names.data() + m_names.size()); }
+    MemberNames(const wire::IdentityRef* byId, std::span<const std::uint32_t> order)
+        : m_byId(byId), m_order(order) {}
+    std::size_t size() const { return m_order.size(); }
+    std::string_view operator[](std::size_t member) const { return source(member)->name(); }
+    /// The identity that brought the name; the member may have another one by now.
+    const wire::IdentityRef& source(std::size_t member) const { return m_byId[m_order[member]]; }
+    Iterator begin() const { return {m_byId, m_order.data()}; }
+    Iterator end() const { return {m_byId, m_order.data() + m_order.size()}; }
 
 private:
-    std::span<const NameRef> m_names;
+    const wire::IdentityRef* m_byId;
+    std::span<const std::uint32_t> m_order;
 };
 
 /// Who says what of whom: the last table of every observer, side by side. Rows are members,
@@ -89,6 +92,9 @@ class OpinionTable {
 private:
     /// Members keep their number while they have a row.
     using Id = std::uint32_t;
+    /// A column, or a number of columns.
+    using Small = std::uint16_t;
+    static constexpr Small kNoColumn = 0xffff;
     struct Slot {
         /// Index in the view's rows and one; 0 is not listed.
         std::uint32_t row : 28 = 0;
@@ -134,7 +140,8 @@ public:
     OpinionTable();
 
     /// Takes the place of the observer's table before; members that are new get a row. A partial
-    /// table with fewer rows than the one before is left out; false then.
+    /// table with fewer rows than the one before is left out, and so is an observer beyond
+    /// kMaxObservers; false then.
     bool put(watch::ViewRef view);
     /// Only the present are counted in tallies; whoever answers is.
     void setPresent(std::size_t observer, bool present);
@@ -145,13 +152,13 @@ public:
     /// An observer whose table is not wanted any more.
     void forget(std::string_view observer);
 
-    MemberNames members() const { return MemberNames(m_names->sorted); }
+    MemberNames members() const { return {m_names->byId.data(), m_names->order}; }
     const std::vector<std::string>& observers() const { return m_observers; }
     std::optional<std::size_t> findMember(std::string_view name) const;
     std::optional<std::size_t> findObserver(std::string_view name) const;
     /// The column of a member that is an observer too: findObserver() of its name.
     std::optional<std::size_t> ownColumn(std::size_t member) const {
-        const std::uint32_t column = ownColumns()[member];
+        const Small column = summary(member).ownColumn;
         return column == kNoColumn ? std::nullopt : std::optional<std::size_t>(column);
     }
     bool isPresent(std::size_t observer) const { return m_columns[observer].present; }
@@ -180,8 +187,8 @@ public:
     /// What is said of the member at the highest incarnation that anybody holds; an observer that
     /// holds it alive goes first. Nothing when nobody lists it.
     const watch::Row* newest(std::size_t member) const {
-        const watch::Row& row = summary(member).newest;
-        return row.record ? &row : nullptr;
+        const Small column = summary(member).newestColumn;
+        return column == kNoColumn ? nullptr : row(member, column);
     }
     /// Two observers hold the same incarnation of this member with different metadata.
     bool metadataDiffers(std::size_t member) const { return summary(member).metadataDiffers; }
@@ -212,45 +219,37 @@ private:
         void take(std::vector<Slot> now);
     };
     struct Names {
-        std::vector<NameRef> byId;
+        std::vector<wire::IdentityRef> byId;
         std::vector<Id> free;
-        /// Ids and names in the order of names.
+        /// In the order of names; while a table comes in, only the first `sorted` of them.
         std::vector<Id> order;
-        std::vector<NameRef> sorted;
+        std::size_t sorted = 0;
     };
     struct Count {
-        std::uint32_t alive = 0;
-        std::uint32_t suspect = 0;
-        std::uint32_t dead = 0;
-        std::uint32_t left = 0;
+        Small alive = 0;
+        Small suspect = 0;
+        Small dead = 0;
+        Small left = 0;
         /// Present observers with whole tables that list it, itself aside.
-        std::uint32_t whole = 0;
+        Small whole = 0;
     };
+    /// What takes a look at all columns, kept until a word about the member changes.
     struct Summary {
-        watch::Row newest;
-        bool metadataDiffers = false;
-        bool addressDiffers = false;
-        bool known = false;
-        /// The metadata that most hold, by incarnation; of ties each. Only where it differs.
-        std::vector<std::pair<std::uint32_t, watch::RecordRef>> common;
+        Small newestColumn = kNoColumn;
+        Small ownColumn = kNoColumn;
+        bool metadataDiffers : 1 = false;
+        bool addressDiffers : 1 = false;
+        bool known : 1 = false;
     };
+    /// The metadata that most hold, by incarnation; of ties each.
+    using CommonMeta = std::vector<std::pair<std::uint32_t, wire::IdentityRef>>;
 
-    /// By Id.
-    struct Tallies {
-        std::vector<Count> counts;
-        std::vector<Summary> summaries;
-    };
-
-    static constexpr std::uint32_t kNoColumn = 0xffffffff;
-
-    const std::vector<std::uint32_t>& ownColumns() const;
-    Names& ownNames();
-    Tallies& ownTallies() const;
+    /// The column of this observer came (`by` 1) or went (-1), and those behind it move.
+    void moveColumns(std::string_view observer, std::size_t from, int by);
     void forgetSummary(Id id);
     /// `from` is where the names begin that may be it: whoever asks for several asks in order.
-    Id idOf(const watch::RecordRef& record, std::size_t& from);
-    Id enter(NameRef name);
-    void reserve(std::size_t members);
+    Id idOf(const wire::IdentityRef& identity, std::size_t& from);
+    Id enter(wire::IdentityRef named);
     void sortNames();
     std::size_t columnOf(const std::string& observer, base::Instant first);
     void fill(Column& column, const std::string& observer, const watch::View& view);
@@ -258,23 +257,27 @@ private:
     void count(const std::string& observer, Id id, const watch::Row& row, bool whole, int by);
     std::uint32_t toStamp(base::Instant instant) const;
     const watch::Row* rowById(Id id, const Column& column) const;
-    const Summary& summary(std::size_t member) const;
-    Summary summarise(Id id) const;
-    std::vector<std::pair<std::uint32_t, watch::RecordRef>> commonMeta(Id id) const;
+    const Summary& summary(std::size_t member) const {
+        const Id id = m_names->order[member];
+        return m_summaries[id].known ? m_summaries[id] : summarise(id);
+    }
+    const Summary& summarise(Id id) const;
+    CommonMeta commonMeta(Id id) const;
 
     std::optional<base::Instant> m_epoch;
-    std::shared_ptr<Names> m_names;
-    bool m_unsorted = false;
+    base::Ref<Names> m_names;
     std::uint64_t m_changes = 0;
     std::vector<std::string> m_observers;
     std::vector<Column> m_columns;
     std::size_t m_present = 0;
     std::size_t m_presentWhole = 0;
-    /// Shared with copies since the last settle(), until one of them changes.
-    mutable std::shared_ptr<Tallies> m_tallies;
+    // By Id.
+    base::CowArray<Count> m_counts;
+    mutable base::CowArray<Summary> m_summaries;
+    /// Only where the metadata differs.
+    mutable std::map<Id, CommonMeta> m_commonMeta;
+    /// All summaries are known.
     mutable bool m_settled = false;
-    /// By member; empty when names or observers have changed since.
-    mutable std::vector<std::uint32_t> m_ownColumns;
 };
 
 /// The same metadata, or the same tags in another order: Go writes maps in any order.

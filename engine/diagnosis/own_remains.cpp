@@ -16,8 +16,8 @@ bool isThere(const UnheardNode& node, const OpinionTable& opinions) {
         return row && isAtHome(node, opinions);
     }
     // Another program may have its name and its place by now.
-    return held->record->address == node.node.address &&
-           (held->record->meta.empty() || dialect::isSwimscope(held->record->meta));
+    return held->identity->address() == node.node.address &&
+           (held->identity->meta().empty() || dialect::isSwimscope(held->identity->meta()));
 }
 
 }  // namespace
@@ -26,7 +26,7 @@ bool isAtHome(const UnheardNode& node, const OpinionTable& opinions) {
     return std::any_of(node.company.begin(), node.company.end(), [&](const SavedMember& other) {
         const auto row = opinions.findMember(other.name);
         const watch::Row* held = row ? opinions.newest(*row) : nullptr;
-        return held && held->record->address == other.address;
+        return held && held->identity->address() == other.address;
     });
 }
 

@@ -7,7 +7,7 @@ namespace swimscope::diagnosis {
 namespace {
 
 /// Where it answered us; nothing when its table was never read.
-const base::Endpoint* whereItAnswers(const Situation& situation, const std::string& name) {
+const base::Endpoint* whereItAnswers(const Situation& situation, std::string_view name) {
     const MemberContact* contact = situation.contacts().find(name);
     return contact && contact->home ? &*contact->home : nullptr;
 }
@@ -24,10 +24,10 @@ std::vector<Place> placesOf(const Situation& situation, std::size_t member) {
             continue;
         }
         auto place = std::find_if(all.begin(), all.end(), [row](const Place& known) {
-            return known.address.reaches(row->record->address);
+            return known.address.reaches(row->identity->address());
         });
         if (place == all.end()) {
-            place = all.insert(all.end(), Place{row->record->address, {}, {}});
+            place = all.insert(all.end(), Place{row->identity->address(), {}, {}});
         }
         place->holders.push_back(situation.name(witness));
     }
@@ -41,15 +41,15 @@ std::optional<base::Endpoint> ownWord(const Situation& situation, std::size_t me
     const OpinionTable& opinions = situation.opinions();
     const auto column = opinions.ownColumn(member);
     const watch::Row* own = column ? opinions.row(member, *column) : nullptr;
-    return own ? std::optional(own->record->address) : std::nullopt;
+    return own ? std::optional(own->identity->address()) : std::nullopt;
 }
 
 bool sharesPlace(const Situation& situation, const AnsweringNames& names, std::size_t member) {
-    if (names.isShared(situation.status(member).address)) {
+    if (names.isShared(situation.status(member).address())) {
         return true;
     }
     const auto placeOf = [&situation](std::size_t one) {
-        return ownWord(situation, one).value_or(situation.status(one).address);
+        return ownWord(situation, one).value_or(situation.status(one).address());
     };
     const base::Endpoint place = placeOf(member);
     for (std::size_t other = 0; other < situation.members(); ++other) {
@@ -63,14 +63,14 @@ bool sharesPlace(const Situation& situation, const AnsweringNames& names, std::s
 }
 
 bool findTakenPlace(const Situation& situation, std::size_t member, std::vector<Finding>& out) {
-    const std::string& name = situation.member(member);
+    const std::string_view name = situation.member(member);
     const std::optional<base::Endpoint> said = ownWord(situation, member);
     const base::Endpoint* place = said ? whereItAnswers(situation, name) : nullptr;
     if (!place || said->reaches(*place)) {
         return false;
     }
     for (const std::size_t other : situation.notable()) {
-        const std::string& there = situation.member(other);
+        const std::string_view there = situation.member(other);
         const base::Endpoint* its = whereItAnswers(situation, there);
         if (other == member || !its || !said->reaches(*its)) {
             continue;
@@ -90,7 +90,7 @@ bool findTakenPlace(const Situation& situation, std::size_t member, std::vector<
                 opinions.since(member, *opinions.findObserver(name))) {
             return true;
         }
-        out.push_back(tellSharedAddress(*said, {name, there})
+        out.push_back(tellSharedAddress(*said, {std::string(name), std::string(there)})
                           .evidence(sentence("{0} says that it is at {1}, and answers at {2}", name,
                                              said->toString(), place->toString()))
                           .build());
@@ -99,9 +99,10 @@ bool findTakenPlace(const Situation& situation, std::size_t member, std::vector<
     return false;
 }
 
-Finding tellCrossed(const std::string& a, const std::string& b, const base::Endpoint& placeOfB,
+Finding tellCrossed(std::string_view a, std::string_view b, const base::Endpoint& placeOfB,
                     const base::Endpoint& placeOfA) {
-    FindingBuilder finding(CauseCode::CrossedAddresses, Severity::Critical, a + "|" + b);
+    FindingBuilder finding(CauseCode::CrossedAddresses, Severity::Critical,
+                           std::string(a) + "|" + std::string(b));
     return finding.text(sentence("{0} and {1} advertise each other's address: swap them", a, b))
         .evidence(
             sentence("{0} answers at {1}, where {2} says that it is", b, placeOfB.toString(), a))

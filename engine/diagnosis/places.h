@@ -39,7 +39,7 @@ bool sharesPlace(const Situation& situation, const AnsweringNames& names, std::s
 bool findTakenPlace(const Situation& situation, std::size_t member, std::vector<Finding>& out);
 
 /// `a` says that it is at `placeOfB`, and the other way round.
-Finding tellCrossed(const std::string& a, const std::string& b, const base::Endpoint& placeOfB,
+Finding tellCrossed(std::string_view a, std::string_view b, const base::Endpoint& placeOfB,
                     const base::Endpoint& placeOfA);
 FindingBuilder tellSharedAddress(const base::Endpoint& address,
                                  const std::vector<std::string>& names);

@@ -36,10 +36,10 @@ void findMergedProducts(const Situation& situation, std::vector<Finding>& out) {
         if (situation.verdict(member) != Verdict::Alive) {
             continue;
         }
-        const std::string& product = situation.status(member).role->product;
+        const std::string& product = situation.status(member).role()->product;
         // We ourselves may be a guest anywhere.
         if (!product.empty() && product != "Swimscope") {
-            products[product].push_back(observed[member]);
+            products[product].emplace_back(observed[member]);
         }
     }
     if (products.size() < 2) {

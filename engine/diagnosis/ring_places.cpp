@@ -21,7 +21,7 @@ public:
         for (const watch::Row& row : view.rows) {
             m_byName.emplace(row.name(), row.name());
             m_byName.emplace(withoutRandomDigits(row.name()), row.name());
-            m_byAddress.emplace(row.record->address.ip, row.name());
+            m_byAddress.emplace(row.identity->address().ip, row.name());
         }
     }
     /// "" for somebody who is not listed.

@@ -151,7 +151,7 @@ void SerfFindings::findGhosts(const Situation& situation, std::vector<Finding>& 
         findGhost(situation, entry.first, out);
     }
     for (const std::size_t observed : situation.notable()) {
-        const std::string& node = situation.opinions().members()[observed];
+        const std::string_view node = situation.opinions().members()[observed];
         if (names.count(node) == 0 && madeToLeave(node)) {
             findRemains(situation, observed, out);
         }
@@ -177,7 +177,7 @@ std::vector<std::string> SerfFindings::released(const Situation& situation,
 
 void SerfFindings::findRemains(const Situation& situation, std::size_t observed,
                                std::vector<Finding>& out) const {
-    const std::string& node = situation.opinions().members()[observed];
+    const std::string_view node = situation.opinions().members()[observed];
     const Sides sides = situation.sides(observed);
     if (sides.dead.empty() || sides.holding() > 0 || sides.own) {
         return;
@@ -190,7 +190,7 @@ void SerfFindings::findRemains(const Situation& situation, std::size_t observed,
     for (const std::size_t holder : sides.dead) {
         finding.evidence(heldAt(situation.name(holder), *situation.row(observed, holder)));
     }
-    finding.evidence(ofWhom(sentence("left"), released(situation, node)))
+    finding.evidence(ofWhom(sentence("left"), released(situation, std::string(node))))
         .evidence(sentence("nobody holds it alive, so nobody brings it back"))
         .advice(sentence(
             "Nothing needs to be done: the dead are forgotten after half a minute to a minute."))

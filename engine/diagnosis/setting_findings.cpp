@@ -85,7 +85,7 @@ bool takesMore(base::BytesView other, base::BytesView usual) {
 /// What our own nodes do is no fault of the cluster's.
 bool isOurs(const Situation& situation, const std::string& name) {
     const auto member = situation.opinions().findMember(name);
-    return member && situation.status(*member).swimscope;
+    return member && situation.status(*member).swimscope();
 }
 
 /// It does not hold most others alive.
@@ -101,10 +101,10 @@ bool losesMost(const Situation& situation, std::size_t witness) {
 /// ping for it, and somebody fails to reach this one, or the other way round.
 bool ill(const Situation& situation, std::size_t member) {
     const MemberStatus& status = situation.status(member);
-    const MemberContact* contact = situation.contacts().find(status.name);
-    return !status.swimscope && status.verdict() != Verdict::Left &&
-           (status.verdict() == Verdict::Suspect || status.past->deniedSince || status.past->away ||
-            situation.returns(member) > 0 ||
+    const MemberContact* contact = situation.contacts().find(status.name());
+    return !status.swimscope() && status.verdict() != Verdict::Left &&
+           (status.verdict() == Verdict::Suspect || status.past()->deniedSince ||
+            status.past()->away || situation.returns(member) > 0 ||
             (contact && (contact->saidElsewhere || contact->losesPings() || contact->silent() ||
                          contact->takesStreamsOnly())));
 }
@@ -340,7 +340,7 @@ void SettingFindings::findKeys(const Situation& situation, std::vector<Finding>&
             }
             behind.push_back(situation.name(witness));
             if (losesMost(situation, witness) ||
-                (member && situation.status(*member).past->deniedSince)) {
+                (member && situation.status(*member).past()->deniedSince)) {
                 apart.push_back(situation.name(witness));
             }
         }
@@ -380,6 +380,9 @@ void SettingFindings::findKeys(const Situation& situation, std::vector<Finding>&
 }
 
 void SettingFindings::findVersions(const Situation& situation, std::vector<Finding>& out) const {
+    if (oneOfEachVersion(situation).size() < 2) {
+        return;
+    }
     VersionGroups groups = groupByVersions(situation);
     std::size_t all = 0;
     for (auto& group : groups) {
@@ -393,18 +396,18 @@ void SettingFindings::findVersions(const Situation& situation, std::vector<Findi
     if (usual == groups.end() || usual->size() == all || !isUsual(usual->size(), all)) {
         return;
     }
-    const base::Bytes& ordinary = situation.status(usual->front()).record->versions;
+    const base::BytesView ordinary = situation.status(usual->front()).identity()->versionBytes();
     for (const auto& group : groups) {
         if (&group == &*usual || group.empty()) {
             continue;
         }
-        const base::Bytes& versions = situation.status(group.front()).record->versions;
+        const base::BytesView versions = situation.status(group.front()).identity()->versionBytes();
         if (takesMore(versions, ordinary)) {
             continue;
         }
         std::vector<std::string> names;
         for (const std::size_t member : group) {
-            names.push_back(situation.member(member));
+            names.emplace_back(situation.member(member));
         }
         const Sentence words = versionsInWords(versions);
         FindingBuilder finding(CauseCode::VersionDiffers, Severity::Info,

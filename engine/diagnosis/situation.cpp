@@ -85,18 +85,18 @@ bool Situation::writesWithOtherKey(std::string_view name) const {
 }
 
 bool Situation::answers(std::size_t member) const {
-    const MemberStatus& status = *m_members[member];
-    return status.verdict() == Verdict::Alive && !status.judgement.unread;
+    const MemberStatus& status = m_members[member];
+    return status.verdict() == Verdict::Alive && !status.judgement().unread;
 }
 
 std::int64_t Situation::returns(std::size_t member) const {
-    const MemberStatus& status = *m_members[member];
-    std::vector<base::Instant> times = status.past->refutations;
-    for (const Absence& denial : status.past->denials) {
+    const MemberStatus& status = m_members[member];
+    std::vector<base::Instant> times = status.past()->refutations;
+    for (const Absence& denial : status.past()->denials) {
         times.push_back(denial.until);
     }
     // What happened to an earlier process says nothing of this one.
-    const auto& absences = status.past->absences;
+    const auto& absences = status.past()->absences;
     const auto ended = std::find_if(absences.rbegin(), absences.rend(),
                                     [](const Absence& absence) { return absence.refused; });
     std::erase_if(times, [&](base::Instant time) {
@@ -116,16 +116,16 @@ std::int64_t Situation::returns(std::size_t member) const {
 }
 
 bool Situation::flaps(std::size_t member) const {
-    const MemberStatus& status = *m_members[member];
+    const MemberStatus& status = m_members[member];
     base::Instant last{};
-    if (!status.past->refutations.empty()) {
-        last = status.past->refutations.back();
+    if (!status.past()->refutations.empty()) {
+        last = status.past()->refutations.back();
     }
-    if (!status.past->denials.empty()) {
-        last = std::max(last, status.past->denials.back().until);
+    if (!status.past()->denials.empty()) {
+        last = std::max(last, status.past()->denials.back().until);
     }
     // Who is gone flaps no more, and of whom nothing is known no more is told.
-    return !status.swimscope && !status.past->away && status.verdict() != Verdict::Unknown &&
+    return !status.swimscope() && !status.past()->away && status.verdict() != Verdict::Unknown &&
            m_now < last + kFlapsStill && returns(member) >= kReturns;
 }
 

@@ -52,8 +52,8 @@ public:
     /// table of its own and no past, and is neither left nor a node of ours that we ask.
     const std::vector<std::size_t>& notable() const { return m_notable; }
     const MemberTraits& traits(std::size_t member) const { return m_traits[member]; }
-    const std::string& member(std::size_t number) const { return m_members[number]->name; }
-    const MemberStatus& status(std::size_t member) const { return *m_members[member]; }
+    std::string_view member(std::size_t number) const { return m_members[number].name(); }
+    const MemberStatus& status(std::size_t member) const { return m_members[member]; }
     Verdict verdict(std::size_t member) const { return traits(member).verdict(); }
     /// It has answered us in this round.
     bool answers(std::size_t member) const;
@@ -108,7 +108,7 @@ public:
 private:
     base::Instant m_now;
     const OpinionTable& m_opinions;
-    const std::vector<MemberStatusRef>& m_members;
+    const MemberStatuses& m_members;
     const std::vector<std::size_t>& m_notable;
     const std::vector<MemberTraits>& m_traits;
     const MemberContacts& m_contacts;

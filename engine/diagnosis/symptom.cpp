@@ -5,10 +5,10 @@
 namespace swimscope::diagnosis {
 
 const char* symptomName(SymptomKind kind) {
-    constexpr std::array<const char*, kSymptomKinds> kNames{
+    constexpr std::array<const char*, kSymptomKinds> kSymptomNames{
         "held-dead",   "held-suspect", "missing", "forgotten", "unread", "no-ack",
         "loses-pings", "unlinked",     "refutes", "restarted", "renamed"};
-    return kNames[static_cast<std::size_t>(kind)];
+    return kSymptomNames[static_cast<std::size_t>(kind)];
 }
 
 }  // namespace swimscope::diagnosis

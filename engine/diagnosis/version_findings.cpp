@@ -27,7 +27,7 @@ constexpr Kind kKinds[] = {
      base::Template<2>("only delegate protocol {0} to {1} fits all")}};
 
 struct Speaker {
-    const std::string& name;
+    std::string_view name;
     /// min, max, current; zeros where it announces none.
     std::array<std::uint8_t, 6> versions{};
     bool complete = false;
@@ -35,7 +35,7 @@ struct Speaker {
 };
 
 Speaker speakerOf(const Situation& situation, std::size_t member) {
-    const base::Bytes& versions = situation.status(member).record->versions;
+    const base::BytesView versions = situation.status(member).identity()->versionBytes();
     Speaker speaker{situation.member(member)};
     speaker.alive = situation.verdict(member) == Verdict::Alive;
     speaker.complete = versions.size() >= 6;
@@ -154,7 +154,7 @@ std::vector<std::string> findKind(const std::vector<Speaker>& all, const Kind& k
     const auto& culprits = narrowed ? narrowing : misfits;
     std::vector<std::string> names;
     for (const Speaker* speaker : culprits) {
-        names.push_back(speaker->name);
+        names.emplace_back(speaker->name);
     }
     if (names == told) {
         return names;
@@ -202,21 +202,38 @@ VersionGroups groupByVersions(const Situation& situation) {
     return groups;
 }
 
+std::vector<std::size_t> oneOfEachVersion(const Situation& situation) {
+    std::vector<std::size_t> found;
+    std::array<std::optional<std::size_t>, MemberTraits::kMany + 1> placeOf;
+    for (std::size_t member = 0; member < situation.members(); ++member) {
+        const MemberTraits& traits = situation.traits(member);
+        if (!traits.recorded || traits.swimscope) {
+            continue;
+        }
+        std::optional<std::size_t>& place = placeOf[traits.versions];
+        if (!place || traits.versions == MemberTraits::kMany) {
+            place = found.size();
+            found.push_back(member);
+        } else if (situation.verdict(found[*place]) != Verdict::Alive) {
+            found[*place] = member;
+        }
+    }
+    return found;
+}
+
 void findVersionRange(const Situation& situation, std::vector<Finding>& out) {
-    const auto isAlive = [&](std::size_t member) {
-        return situation.verdict(member) == Verdict::Alive;
-    };
     // One of each kind shows whether all can speak to all; only the living make the range narrow.
     std::vector<Speaker> kinds;
-    std::vector<std::size_t> members;
-    for (const auto& group : groupByVersions(situation)) {
-        const auto living = std::find_if(group.begin(), group.end(), isAlive);
-        kinds.push_back(speakerOf(situation, living == group.end() ? group.front() : *living));
-        members.insert(members.end(), group.begin(), group.end());
+    for (const std::size_t member : oneOfEachVersion(situation)) {
+        kinds.push_back(speakerOf(situation, member));
     }
     if (std::all_of(std::begin(kKinds), std::end(kKinds),
                     [&kinds](const Kind& kind) { return fits(kinds, kind); })) {
         return;
+    }
+    std::vector<std::size_t> members;
+    for (const auto& group : groupByVersions(situation)) {
+        members.insert(members.end(), group.begin(), group.end());
     }
     std::sort(members.begin(), members.end());
     std::vector<Speaker> all;

@@ -74,9 +74,6 @@ void DialectNode::settle(base::Instant now) {
         if (m_fresh.empty()) {
             return;
         }
-        if (m_fresh.size() > m_events.capacity()) {
-            m_events.reserve(m_events.size() + m_fresh.size());
-        }
         for (swim::Event& event : m_fresh) {
             if (isInternal(event)) {
                 continue;

@@ -12,8 +12,7 @@ bool RetellQueue::queue(Kind kind, base::Bytes message, swim::BroadcastQueue::Ti
         return false;
     }
     swim::BroadcastQueue& queue = m_queues[static_cast<std::size_t>(kind)];
-    queue.queue(swim::BroadcastQueue::kNobody,
-                swim::SharedBytes::make(std::move(message)), ticket);
+    queue.queue(swim::BroadcastQueue::kNobody, swim::SharedBytes::make(std::move(message)), ticket);
     queue.prune(kMaxQueuedRetells);
     return true;
 }

@@ -72,6 +72,12 @@ void Serf::take(const swim::Joined& event) {
     m_members.joined(m_now, std::string(event.member.name()));
 }
 
+void Serf::take(const swim::Arrived& event) {
+    for (const swim::Member& member : event.members) {
+        take(swim::Joined{member});
+    }
+}
+
 void Serf::take(const swim::Died& event) {
     const std::string name(event.member.name());
     m_members.gone(name);

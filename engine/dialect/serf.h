@@ -72,6 +72,7 @@ private:
 
     void take(const swim::Event&) {}
     void take(const swim::Joined& event);
+    void take(const swim::Arrived& event);
     void take(const swim::Died& event);
     void take(const swim::Left& event);
     void take(const swim::Reaped& event);

@@ -70,9 +70,8 @@ std::string FindingFeed::hear(const diagnosis::ClusterStatusRef& status, const W
 
 void FindingFeed::roundIsOver(const WallAnchor& at,
                               const std::function<void(const std::string&)>& tell) {
-    const diagnosis::ClusterStatusRef told = std::exchange(m_told, m_status);
-    if (m_json && told != m_status) {
-        tellVerdicts(*told, *m_status, m_wall.at(at), tell);
+    if (m_json) {
+        tellVerdicts(std::exchange(m_told, m_status->members), *m_status, m_wall.at(at), tell);
     }
 }
 

@@ -29,7 +29,7 @@ private:
     SteadyWall m_wall;
     diagnosis::ClusterStatusRef m_status = std::make_shared<const diagnosis::ClusterStatus>();
     /// As the last round left it.
-    diagnosis::ClusterStatusRef m_told = m_status;
+    diagnosis::MemberStatuses m_told;
 };
 
 }  // namespace swimscope::headless

@@ -24,8 +24,16 @@ std::string escaped(char32_t letter) {
 constexpr std::size_t kUsual = 256;
 
 /// Letters of ASCII that JSON spells as they are.
+constexpr std::array<bool, 256> kPlainLetters = [] {
+    std::array<bool, 256> plain{};
+    for (std::size_t letter = 0x20; letter < 0x7f; ++letter) {
+        plain[letter] = letter != '"' && letter != '\\';
+    }
+    return plain;
+}();
+
 bool isPlain(char letter) {
-    return letter >= 0x20 && letter < 0x7f && letter != '"' && letter != '\\';
+    return kPlainLetters[static_cast<std::uint8_t>(letter)];
 }
 
 /// As jsonString, behind what is there.
@@ -143,20 +151,25 @@ JsonLine& JsonLine::addBytes(base::BytesView bytes, std::string_view textKey,
     return add(hexKey, base::toHex(bytes));
 }
 
-JsonLine& JsonLine::join(const JsonLine& other) {
-    if (m_text.empty()) {
-        m_text.reserve(kUsual);
-        m_text = other.m_text;
-    } else if (!other.m_text.empty()) {
-        m_text += ',';
-        m_text.append(other.m_text, 1);
-    }
-    return *this;
-}
-
 std::string JsonLine::finish() {
     m_text += m_text.empty() ? "{}\n" : "}\n";
     return std::move(m_text);
+}
+
+MemberLines::MemberLines(JsonLine beginning)
+    : m_line(beginning.begin("node")), m_beginning(m_line.size()) {}
+
+void MemberLines::endWith(JsonLine rest) {
+    m_rest = rest.finish();
+    m_rest.front() = ',';
+}
+
+const std::string& MemberLines::about(std::string_view node, std::string_view address) {
+    m_line.resize(m_beginning);
+    append(m_line, node);
+    m_line += std::string_view(",\"address\":");
+    append(m_line, address);
+    return m_line += m_rest;
 }
 
 }  // namespace swimscope::headless

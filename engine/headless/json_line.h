@@ -36,18 +36,33 @@ public:
     JsonLine& addBytes(base::BytesView bytes, std::string_view textKey = "text",
                        std::string_view hexKey = "hex");
 
-    /// What the other one says, behind this.
-    JsonLine& join(const JsonLine& other);
-
     /// The whole object and a newline.
     std::string finish();
 
 private:
+    friend class MemberLines;
     /// Up to the colon; the value goes behind it. Keys are words of ours.
     std::string& begin(std::string_view key);
     JsonLine& raw(std::string_view key, std::string_view value);
 
     std::string m_text;
+};
+
+/// Lines about one member after the other that differ in "node" and "address": what stands around
+/// these is written once.
+class MemberLines {
+public:
+    /// With at least one field.
+    explicit MemberLines(JsonLine beginning);
+    /// What follows the address from now on; at least one field.
+    void endWith(JsonLine rest);
+    /// Valid until the next call.
+    const std::string& about(std::string_view node, std::string_view address);
+
+private:
+    std::string m_line;
+    std::size_t m_beginning;
+    std::string m_rest;
 };
 
 }  // namespace swimscope::headless

@@ -103,15 +103,17 @@ int watch(Arguments arguments) {
 }
 
 /// In bytes.
-constexpr int kLargeBlock = 1 << 20;
+constexpr int kLargeBlock = 16 << 20;
 
 int node(Arguments arguments) {
 #ifdef M_ARENA_MAX
     // The C library gives each thread memory of its own, and has it grow by one page at a time.
     // Nearly all of ours is one thread's.
     mallopt(M_ARENA_MAX, 1);
-    // What a large table takes while it is read is given back as soon as that is done.
+    // What a large table takes while it is read serves for what follows from it; the program
+    // gives back what is left.
     mallopt(M_MMAP_THRESHOLD, kLargeBlock);
+    mallopt(M_TRIM_THRESHOLD, kLargeBlock);
 #endif
     auto parsed = headless::parseOptions(std::move(arguments), keysInEnvironment());
     if (parsed.options) {

@@ -9,6 +9,7 @@
 #include <poll.h>
 #include <unistd.h>
 
+#include "engine/base/memory.h"
 #include "engine/headless/finding_news.h"
 #include "engine/headless/line_reader.h"
 #include "engine/headless/output_port.h"
@@ -32,6 +33,8 @@ constexpr std::size_t kHighWater = 1u << 20;
 constexpr std::size_t kPortion = 1u << 16;
 /// After the session has ended, a reader that takes nothing for this long gets no more.
 constexpr std::chrono::seconds kLastWords{1};
+/// A conclusion about so many members leaves megabytes of freed memory behind.
+constexpr std::size_t kLargeCluster = 20000;
 constexpr int kQuittingPollMs = 100;
 /// Reports that come within this of the last ones wait for each other.
 constexpr std::chrono::milliseconds kRest{10};
@@ -260,13 +263,13 @@ void NodeProgram::printReport(const observe::Report& report) {
         m_lastWords = Clock::now() + kLastWords;
         print(m_repeated.rest());
     }
-    if (const auto* arrived = std::get_if<observe::Arrived>(&report.event);
-        arrived != nullptr && m_json) {
+    if (const auto* arrived = observe::arrivedIn(report); arrived != nullptr && m_json) {
         return tellArrivals(*arrived, report.wall,
                             [this](const std::string& line) { print(line); });
     }
     if (const auto* concluded = std::get_if<observe::Concluded>(&report.event)) {
-        return print(m_findings.hear(concluded->status, {report.instant, report.wall}));
+        print(m_findings.hear(concluded->status, {report.instant, report.wall}));
+        return concluded->status->members.size() >= kLargeCluster ? base::trimHeap() : void();
     }
     std::string text = m_json                        ? reportJson(report, m_name)
                        : isOurOwnRow(report, m_name) ? std::string()

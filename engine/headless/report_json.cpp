@@ -228,24 +228,23 @@ public:
         }
         return line.finish();
     }
-    std::string operator()(const observe::Arrived& e) {
+    std::string operator()(const swim::Arrived& e) {
         std::string lines;
         tell(e, [&lines](const std::string& line) { lines += line; });
         return lines;
     }
-    void tell(const observe::Arrived& e, const std::function<void(const std::string&)>& tell) {
-        const JsonLine beginning = begin("joined");
+    void tell(const swim::Arrived& e, const std::function<void(const std::string&)>& tell) {
+        MemberLines lines(begin("joined"));
         const swim::Member* before = nullptr;
-        JsonLine metadata;
         for (const swim::Member& row : e.members) {
             // Many have the same.
-            if (before == nullptr || !base::equal(before->identity->meta(), row.identity->meta())) {
-                metadata = metadataOf(row);
+            if (before == nullptr || before->incarnation != row.incarnation ||
+                before->state != row.state ||
+                !base::equal(before->identity->meta(), row.identity->meta())) {
+                lines.endWith(withRestOf(row, {}));
             }
             before = &row;
-            JsonLine line;
-            addKnown(line.join(beginning), row);
-            tell(line.join(metadata).finish());
+            tell(lines.about(row.name(), row.identity->address().toString()));
         }
     }
     std::string operator()(const observe::Roster& e) {
@@ -304,19 +303,13 @@ private:
 
     JsonLine member(const char* event, const swim::Member& row) {
         JsonLine line = begin(event);
-        addKnown(line, row);
-        line.join(metadataOf(row));
-        return line;
+        line.add("node", row.name()).add("address", row.identity->address().toString());
+        return withRestOf(row, std::move(line));
     }
-    static void addKnown(JsonLine& line, const swim::Member& row) {
-        line.add("node", row.name())
-            .add("address", row.identity->address().toString())
-            .add("state", swim::stateName(row.state))
-            .add("incarnation", row.incarnation);
-    }
-    static JsonLine metadataOf(const swim::Member& row) {
-        JsonLine line;
-        line.addBytes(dialect::shownMeta(row.identity->meta()), "meta", "metaHex")
+    static JsonLine withRestOf(const swim::Member& row, JsonLine line) {
+        line.add("state", swim::stateName(row.state))
+            .add("incarnation", row.incarnation)
+            .addBytes(dialect::shownMeta(row.identity->meta()), "meta", "metaHex")
             .add("tags", dialect::readTags(row.identity->meta()));
         return line;
     }
@@ -335,7 +328,7 @@ std::string reportJson(const observe::Report& report, std::string_view self) {
     return std::visit(JsonWriter(report, self), report.event);
 }
 
-void tellArrivals(const observe::Arrived& arrived, std::chrono::system_clock::time_point wall,
+void tellArrivals(const swim::Arrived& arrived, std::chrono::system_clock::time_point wall,
                   const std::function<void(const std::string&)>& tell) {
     observe::Report report;
     report.wall = wall;

@@ -14,7 +14,7 @@ namespace swimscope::headless {
 /// about ourselves carry as "node".
 std::string reportJson(const observe::Report& report, std::string_view self);
 /// The same of many who came at once, one line after the other.
-void tellArrivals(const observe::Arrived& arrived, std::chrono::system_clock::time_point wall,
+void tellArrivals(const swim::Arrived& arrived, std::chrono::system_clock::time_point wall,
                   const std::function<void(const std::string&)>& tell);
 
 /// An outcome of a line that was no command; its id is 0, which no command has.

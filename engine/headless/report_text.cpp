@@ -152,7 +152,7 @@ struct TextWriter {
         }
         return text;
     }
-    std::string operator()(const observe::Arrived& e) {
+    std::string operator()(const swim::Arrived& e) {
         std::string text;
         for (const swim::Member& member : e.members) {
             text += (text.empty() ? "" : "\n") + (*this)(swim::Joined{member});

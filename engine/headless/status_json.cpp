@@ -23,52 +23,41 @@ void addKnown(JsonLine& json, std::string_view key, const std::string& value) {
 /// written once. The members outlive it.
 class VerdictLines {
 public:
-    explicit VerdictLines(const WallAnchor& now) : m_now(now), m_beginning(line("verdict", now)) {}
+    explicit VerdictLines(const WallAnchor& now) : m_now(now), m_lines(line("verdict", now)) {}
 
-    std::string operator()(const diagnosis::MemberStatus& member) {
-        if (m_last == nullptr || !isAlike(*m_last, member)) {
-            m_rest = restOf(member);
+    const std::string& operator()(const diagnosis::MemberStatus& member) {
+        if (m_last == nullptr || m_last->assessment() != member.assessment()) {
+            m_lines.endWith(restOf(member));
         }
         m_last = &member;
-        JsonLine json;
-        return json.join(m_beginning)
-            .add("node", member.name)
-            .add("address", member.address.ip.empty() ? "" : member.address.toString())
-            .join(m_rest)
-            .finish();
+        const base::Endpoint address = member.address();
+        return m_lines.about(member.name(), address.ip.empty() ? "" : address.toString());
     }
 
 private:
-    /// In all that restOf() tells.
-    static bool isAlike(const diagnosis::MemberStatus& a, const diagnosis::MemberStatus& b) {
-        return a.judgement == b.judgement && a.since == b.since && a.sinceBefore == b.sinceBefore &&
-               a.agree == b.agree && a.of == b.of && a.accusers == b.accusers && a.role == b.role;
-    }
-
     JsonLine restOf(const diagnosis::MemberStatus& member) const {
-        const diagnosis::Judgement& judgement = member.judgement;
+        const diagnosis::Judgement& judgement = member.judgement();
         const char* const state = diagnosis::verdictName(judgement.verdict);
         JsonLine json;
         json.add("verdict", judgement.disputed ? "disputed" : state)
             .add("state", state)
             .add("unread", judgement.unread)
-            .add("since", isoTime(m_now.at(member.since)))
-            .add("sinceBefore", member.sinceBefore)
-            .add("agree", member.agree)
-            .add("of", member.of)
-            .add("accusers", member.accusers);
-        addKnown(json, "product", member.role->product);
-        addKnown(json, "role", member.role->role);
-        addKnown(json, "version", member.role->version);
-        addKnown(json, "datacenter", member.role->datacenter);
-        addKnown(json, "segment", member.role->segment);
+            .add("since", isoTime(m_now.at(member.since())))
+            .add("sinceBefore", member.sinceBefore())
+            .add("agree", member.agree())
+            .add("of", member.of())
+            .add("accusers", member.accusers());
+        addKnown(json, "product", member.role()->product);
+        addKnown(json, "role", member.role()->role);
+        addKnown(json, "version", member.role()->version);
+        addKnown(json, "datacenter", member.role()->datacenter);
+        addKnown(json, "segment", member.role()->segment);
         return json;
     }
 
     const WallAnchor m_now;
-    const JsonLine m_beginning;
+    MemberLines m_lines;
     const diagnosis::MemberStatus* m_last = nullptr;
-    JsonLine m_rest;
 };
 
 }  // namespace
@@ -79,18 +68,23 @@ std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAncho
     return lines;
 }
 
-void tellVerdicts(const diagnosis::ClusterStatus& told, const diagnosis::ClusterStatus& status,
+void tellVerdicts(const diagnosis::MemberStatuses& told, const diagnosis::ClusterStatus& status,
                   const WallAnchor& now, const std::function<void(const std::string&)>& tell) {
     VerdictLines lineOf(now);
-    // Both are in the order of names, and who is unchanged is the same object.
-    auto before = told.members.begin();
-    for (const diagnosis::MemberStatusRef& member : status.members) {
-        while (before != told.members.end() && *before != member &&
-               (*before)->name < member->name) {
+    // Both are in the order of names.
+    auto before = told.begin();
+    for (std::size_t row = 0; row < status.members.size(); ++row) {
+        const diagnosis::MemberStatus& member = status.members[row];
+        while (before != told.end() && *before != member && before->name() < member.name()) {
             ++before;
         }
-        if (before == told.members.end() || *before != member) {
-            tell(lineOf(*member));
+        if (before != told.end() && *before == member) {
+            ++before;
+        } else {
+            status.members[std::min(row + wire::IdentityRef::kAhead, status.members.size() - 1)]
+                .identity()
+                .fetch();
+            tell(lineOf(member));
         }
     }
 }
@@ -123,6 +117,13 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
 }
 
 std::string changeJson(const diagnosis::Change& change, const WallAnchor& now) {
+    if (!change.newcomers.empty()) {
+        std::string lines;
+        for (const wire::IdentityRef& newcomer : change.newcomers) {
+            lines += changeJson(diagnosis::arrivalOf(*newcomer, change.at), now);
+        }
+        return lines;
+    }
     JsonLine json = line("change", now);
     json.add("kind", diagnosis::changeName(change.kind))
         .add("happened", isoTime(now.at(change.at)))

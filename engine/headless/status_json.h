@@ -13,11 +13,11 @@ namespace swimscope::headless {
 /// A "verdict" for every member. `now` is the moment of saying it.
 std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAnchor& now);
 /// The same of those of whom something was heard since `told`, one line after the other.
-void tellVerdicts(const diagnosis::ClusterStatus& told, const diagnosis::ClusterStatus& status,
+void tellVerdicts(const diagnosis::MemberStatuses& told, const diagnosis::ClusterStatus& status,
                   const WallAnchor& now, const std::function<void(const std::string&)>& tell);
 /// One "finding"; when it is over it has "until", and a "findingOver" follows.
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now);
-/// One "change", with the time at which it happened.
+/// One "change", with the time at which it happened; of many newcomers one for each.
 std::string changeJson(const diagnosis::Change& change, const WallAnchor& now);
 
 }  // namespace swimscope::headless

@@ -57,12 +57,12 @@ int rankOf(const diagnosis::Judgement& judgement) {
 }
 
 std::vector<std::string> rowOf(const diagnosis::MemberStatus& member, const WallAnchor* now) {
-    return {printableName(member.name),
-            member.address.ip.empty() ? "?" : member.address.toString(),
-            verdictText(member.judgement),
-            std::to_string(member.agree) + "/" + std::to_string(member.of),
-            now ? sinceText(member.since, member.sinceBefore, *now) : "",
-            member.record ? metadataText(member.record->meta, member.ring) : ""};
+    return {printableName(member.name()),
+            member.address().ip.empty() ? "?" : member.address().toString(),
+            verdictText(member.judgement()),
+            std::to_string(member.agree()) + "/" + std::to_string(member.of()),
+            now ? sinceText(member.since(), member.sinceBefore(), *now) : "",
+            member.recorded() ? metadataText(member.identity()->meta(), member.ring()) : ""};
 }
 
 /// "c: suspect for a, b; alive for d"; nothing when all that are present say the same.
@@ -96,7 +96,7 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     std::string opinions;
     std::size_t more = 0;
     for (std::size_t i = 0; i < status.members.size(); ++i) {
-        members.push_back(status.members[i].get());
+        members.push_back(&status.members[i]);
         const std::string said = opinionsText(status.opinions, i);
         if (!said.empty() && more++ < kMaxListed) {
             opinions += said;
@@ -107,11 +107,11 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
             "and " + std::to_string(more - kMaxListed) + " more that are seen differently\n";
     }
     std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
-        return rankOf(a->judgement) < rankOf(b->judgement);
+        return rankOf(a->judgement()) < rankOf(b->judgement());
     });
     // At the first look everything was so before.
     const bool anySeen = std::any_of(members.begin(), members.end(),
-                                     [](const auto* member) { return !member->sinceBefore; });
+                                     [](const auto* member) { return !member->sinceBefore(); });
     std::vector<std::vector<std::string>> rows{
         {"NODE", "ADDRESS", "VERDICT", "AGREE", "SINCE", "TAGS"}};
     for (const diagnosis::MemberStatus* member : members) {

@@ -45,7 +45,7 @@ std::string isoTime(std::chrono::system_clock::time_point wall) {
     using namespace std::chrono;
     const auto day = floor<days>(wall);
     const year_month_day date(day);
-    const hh_mm_ss time(floor<milliseconds>(wall - day));
+    const hh_mm_ss time(floor<std::chrono::milliseconds>(wall - day));
     std::string text = "0000-00-00T00:00:00.000Z";
     const auto put = [&text](std::size_t last, auto value) {
         for (auto rest = static_cast<std::uint64_t>(value); rest > 0; rest /= 10) {

@@ -30,11 +30,11 @@ std::string memberJson(const watch::View& view, const watch::Row& row, const dia
     JsonLine json = line("member", wall);
     json.add("observer", view.observer)
         .add("node", row.name())
-        .add("address", row.record->address.toString())
+        .add("address", row.identity->address().toString())
         .add("state", watch::beliefName(row.belief))
         .add("incarnation", row.incarnation)
-        .addBytes(dialect::shownMeta(row.record->meta), "meta", "metaHex")
-        .add("tags", dialect::readTags(row.record->meta))
+        .addBytes(dialect::shownMeta(row.identity->meta()), "meta", "metaHex")
+        .add("tags", dialect::readTags(row.identity->meta()))
         .add("ageMs", base::toMilliseconds(age));
     if (!ring.empty()) {
         json.add("ring", ring);

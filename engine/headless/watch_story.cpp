@@ -192,7 +192,7 @@ bool WatchStory::measured() const {
 bool WatchStory::anybodyLost() const {
     const auto& members = m_status->members;
     return std::any_of(members.begin(), members.end(),
-                       [](const auto& member) { return member->lost(); });
+                       [](const auto& member) { return member.lost(); });
 }
 
 bool WatchStory::healthy() const {

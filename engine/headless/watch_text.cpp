@@ -17,7 +17,7 @@ namespace swimscope::headless {
 namespace {
 
 /// Silences and the like that are spelled out; the rest is counted.
-constexpr std::size_t kMaxListed = 50;
+constexpr std::size_t kMaxListedRows = 50;
 constexpr std::size_t kMaxNamesListed = 10;
 
 std::string shortTime(base::Duration duration) {
@@ -37,7 +37,7 @@ std::string observerName(const watch::View& view) {
 std::string unreadText(const std::vector<dialect::UnreadPart>& parts) {
     std::string text;
     for (std::size_t i = 0; i < parts.size(); ++i) {
-        if (i == kMaxListed) {
+        if (i == kMaxListedRows) {
             return text + "  ...\n";
         }
         text += "  not read: " + printable(parts[i].name) + ", " + counted(parts[i].size, "byte") +
@@ -75,7 +75,7 @@ struct StateText {
                            std::to_string(state.eventLTime) + " event, " +
                            std::to_string(state.queryLTime) + " query; " +
                            counted(state.leftMembers.size(), "member") + " left\n";
-        std::size_t left = kMaxListed;
+        std::size_t left = kMaxListedRows;
         for (const dialect::SerfEventSlot& slot : dialect::recentEvents(state)) {
             for (const dialect::SerfSlotEvent& event : slot.events) {
                 if (left-- == 0) {
@@ -96,7 +96,7 @@ struct StateText {
                                          : " of organisation " + namesText(state.organisations)) +
             "\n";
         for (std::size_t i = 0; i < state.silences.size(); ++i) {
-            if (i == kMaxListed) {
+            if (i == kMaxListedRows) {
                 text += "  ...\n";
                 break;
             }
@@ -220,9 +220,9 @@ std::string viewText(const watch::View& view, std::string_view dialect) {
     const diagnosis::RingPlaces places(view, state);
     std::vector<std::vector<std::string>> rows{{"NODE", "ADDRESS", "STATE", "INCARNATION", "TAGS"}};
     for (const watch::Row& row : view.rows) {
-        rows.push_back({printableName(row.name()), row.record->address.toString(),
+        rows.push_back({printableName(row.name()), row.identity->address().toString(),
                         watch::beliefName(row.belief), std::to_string(row.incarnation),
-                        metadataText(row.record->meta, places.of(row.name()))});
+                        metadataText(row.identity->meta(), places.of(row.name()))});
     }
     return text + alignColumns(rows) + std::visit(StateText{view}, state);
 }

@@ -13,6 +13,9 @@ struct Batch {
     std::uint64_t dropped = 0;
 };
 
+/// Nothing when it tells of something else.
+const swim::Arrived* arrivedIn(const Report& report);
+
 /// For whoever keeps a row for each member: of many who came at once each has a report of its own.
 void tellOneByOne(std::vector<Report>& reports);
 

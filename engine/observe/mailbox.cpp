@@ -67,8 +67,11 @@ std::size_t sizeOf(const Report& report) {
     if (const auto* roster = std::get_if<Roster>(&report.event)) {
         return roster->members.size() * sizeof(swim::Member);
     }
-    if (const auto* arrived = std::get_if<Arrived>(&report.event)) {
+    if (const auto* arrived = arrivedIn(report)) {
         return arrived->members.size() * sizeof(swim::Member);
+    }
+    if (const auto* change = std::get_if<diagnosis::Change>(&report.event)) {
+        return change->newcomers.size() * sizeof(wire::IdentityRef);
     }
     if (const auto* notice = std::get_if<Notice>(&report.event)) {
         return notice->text.text().size();

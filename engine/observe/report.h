@@ -66,10 +66,6 @@ struct NodeFigures {
     bool encrypted = false;
     PayloadLimitsByKind payloadLimits{};
 };
-/// Many members that came to our table in one moment: a swim::Joined for each.
-struct Arrived {
-    std::vector<swim::Member> members;
-};
 /// The whole table; answers the members command and repairs a mailbox that overflowed.
 struct Roster {
     std::vector<swim::Member> members;
@@ -128,9 +124,9 @@ struct WatchCost {
 };
 
 using Event =
-    std::variant<swim::Event, dialect::Event, Started, Notice, NodeFigures, Arrived, Roster,
-                 DemoNode, Ended, watch::Event, Concluded, diagnosis::Change, diagnosis::Accused,
-                 Diagnosed, WatchCost, ViewpointChanged, ContactState>;
+    std::variant<swim::Event, dialect::Event, Started, Notice, NodeFigures, Roster, DemoNode, Ended,
+                 watch::Event, Concluded, diagnosis::Change, diagnosis::Accused, Diagnosed,
+                 WatchCost, ViewpointChanged, ContactState>;
 
 /// One thing that one observer learned at one moment. Thousands may wait for a reader: what is
 /// large and rare stands elsewhere (base::Shared).

@@ -123,8 +123,8 @@ BroadcastBucket::Run BroadcastBucket::takeRun(std::size_t room, std::size_t over
     const std::size_t fitting = run.length == 0 ? 1 : room / (overhead + run.length);
     const std::size_t wanted = std::min(max, fitting);
     auto& items = shelf->items;
-    // One line of the cache holds four items; they are fetched side by side.
-    for (std::size_t i = 4; i < std::min(wanted, items.size()); i += 4) {
+    // One line of the cache holds eight items; they are fetched side by side.
+    for (std::size_t i = 8; i < std::min(wanted, items.size()); i += 8) {
         __builtin_prefetch(&items[items.size() - 1 - i]);
     }
     for (; run.count < wanted && !items.empty(); items.pop_back()) {

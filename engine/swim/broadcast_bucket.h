@@ -15,9 +15,13 @@ namespace swimscope::swim {
 /// order. Adding and taking cost the same however many there are.
 class BroadcastBucket {
 public:
+    /// Ids last for 10^12 entries without a moment in which the queue is empty; after that the
+    /// newest pass for the oldest once.
+    static constexpr int kIdBits = 40;
+    static constexpr std::uint32_t kMaxSlots = (1u << (64 - kIdBits)) - 1;
     struct Item {
-        std::uint64_t id = 0;
-        std::uint32_t slot = 0;
+        std::uint64_t id : kIdBits = 0;
+        std::uint32_t slot : 64 - kIdBits = 0;
     };
 
     BroadcastBucket() = default;
@@ -59,7 +63,7 @@ public:
     }
 
 private:
-    static constexpr std::uint32_t kGone = 0xffffffff;
+    static constexpr std::uint32_t kGone = kMaxSlots;
 
     struct Shelf {
         Shelf(std::size_t itsLength, std::deque<Item> storage)

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/check.h"
+#include "engine/base/memory.h"
 
 namespace swimscope::swim {
 
@@ -22,9 +23,9 @@ struct Drawn {
 }  // namespace
 
 void BroadcastQueue::reserve(std::size_t entries) {
-    m_entries.reserve(entries);
-    m_messages.reserve(entries);
-    m_told.reserve(entries);
+    base::reserveToFill(m_entries, entries);
+    base::reserveToFill(m_messages, entries);
+    base::reserveToFill(m_told, entries);
     m_bySubject.reserve(entries + 1);
 }
 
@@ -32,6 +33,7 @@ std::uint32_t BroadcastQueue::allocate(Entry entry) {
     std::uint32_t slot = 0;
     if (m_free.empty()) {
         slot = static_cast<std::uint32_t>(m_entries.size());
+        base::check(slot < BroadcastBucket::kMaxSlots);
         m_entries.emplace_back();
         m_messages.emplace_back();
         m_told.emplace_back();
@@ -46,7 +48,7 @@ std::uint32_t BroadcastQueue::allocate(Entry entry) {
 void BroadcastQueue::setMessage(std::uint32_t slot, SharedBytes bytes, std::size_t length,
                                 Ticket ticket) {
     m_messages[slot] = std::move(bytes);
-    m_told[slot] = Told{0, ticket != 0, static_cast<std::uint32_t>(length)};
+    m_told[slot] = Told{0, /*plain=*/false, ticket != 0, static_cast<std::uint32_t>(length)};
     m_tickets.erase(slot);
     if (ticket != 0) {
         m_tickets.emplace(slot, ticket);
@@ -64,7 +66,7 @@ void BroadcastQueue::drop(std::uint32_t slot) {
     if (entry.subject != kNobody) {
         m_bySubject[entry.subject] = 0;
     }
-    m_plainEntries -= entry.plain ? 1 : 0;
+    m_plainEntries -= m_told[slot].plain;
     m_tickets.erase(slot);
     entry = Entry{};
     m_messages[slot] = nullptr;
@@ -146,7 +148,7 @@ void BroadcastQueue::queue(Subject subject, SharedBytes bytes, std::size_t lengt
         note(slot, /*finished=*/true, /*replaced=*/true);
         m_entries[slot].id = id;
     } else {
-        slot = allocate(Entry{id, subject, /*plain=*/false});
+        slot = allocate(Entry{id, subject});
         if (subject != kNobody) {
             m_bySubject[subject] = slot + 1;
         }
@@ -161,7 +163,7 @@ void BroadcastQueue::queuePlain(SharedBytes bytes, const Invalidates& invalidate
         std::vector<std::uint32_t> worthless;
         for (const BroadcastBucket& bucket : m_buckets) {
             bucket.forEach([&](std::uint32_t slot) {
-                if (m_entries[slot].plain && invalidates(*m_messages[slot])) {
+                if (m_told[slot].plain && invalidates(*m_messages[slot])) {
                     worthless.push_back(slot);
                 }
             });
@@ -173,8 +175,9 @@ void BroadcastQueue::queuePlain(SharedBytes bytes, const Invalidates& invalidate
     }
     ++m_plainEntries;
     const std::size_t length = bytes->size();
-    const std::uint32_t slot = allocate(Entry{id, kNobody, /*plain=*/true});
+    const std::uint32_t slot = allocate(Entry{id, kNobody});
     setMessage(slot, std::move(bytes), length, ticket);
+    m_told[slot].plain = true;
     insert(slot);
 }
 

@@ -34,10 +34,10 @@ public:
         bool replaced = false;
     };
 
-    /// Who a piece of news is about, as a small number; memberlist uses names.
+    /// Who a piece of news is about, as a number below kNobody; memberlist uses names.
     using Subject = std::uint32_t;
     /// memberlist's unique broadcast: it never replaces anything and is never replaced.
-    static constexpr Subject kNobody = 0xffffffff;
+    static constexpr Subject kNobody = BroadcastBucket::kMaxSlots;
 
     /// What is to be said about a subject, as long as it was announced.
     using Write = std::function<base::Bytes(Subject)>;
@@ -87,13 +87,13 @@ public:
 
 private:
     struct Entry {
-        std::uint64_t id = 0;
-        Subject subject = kNobody;
-        bool plain = false;
+        std::uint64_t id : BroadcastBucket::kIdBits = 0;
+        Subject subject : 64 - BroadcastBucket::kIdBits = kNobody;
     };
     /// All that a draw changes of an entry, and the length of its message.
     struct Told {
-        std::uint32_t times : 31 = 0;
+        std::uint32_t times : 30 = 0;
+        std::uint32_t plain : 1 = 0;
         std::uint32_t hasTicket : 1 = 0;
         std::uint32_t length = 0;
     };

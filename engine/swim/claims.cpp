@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "engine/base/memory.h"
 #include "engine/swim/limits.h"
 #include "engine/wire/message_codec.h"
 
@@ -17,6 +18,9 @@ IdentityView identityOf(const AliveClaim& claim, const Versions& versions) {
 
 /// Of a name in a sentence.
 constexpr std::size_t kMaxShownName = 80;
+constexpr std::size_t kJoinsOfAPacket = 16;
+/// Of one member: its identity, its row, and its place in the queue.
+constexpr std::size_t kUsualHeapBytes = 96;
 
 }  // namespace
 
@@ -26,13 +30,14 @@ LocalNode Claims::judge() const {
 }
 
 void Claims::expect(std::size_t members) {
+    members = std::min(members, kMaxMembers);
     const std::size_t known = m_core.table.size();
     // Few new ones are taken in as they come, so that room grows by factors.
     if (members > 2 * known) {
         m_core.table.reserve(members + known);
         m_gossip.reserve(members + known);
-        // And some for what is told of the exchange itself.
-        m_core.events.reserve(m_core.events.size() + members + 8);
+        base::growHeap(members * kUsualHeapBytes);
+        m_expected = members;
     }
 }
 
@@ -65,7 +70,9 @@ void Claims::alive(Slot row, const AliveClaim& claim, const base::Endpoint& sour
             if (const Slot inserted = insertRow(claim, source);
                 inserted != MemberTable::kNone &&
                 (claim.incarnation > 0 || m_core.isSelf(claim.node))) {
-                applyAlive(inserted, claim, ticket);
+                retell(inserted, claim, ticket);
+                m_core.table.setState(inserted, State::Alive, m_core.now);
+                tellJoined(inserted);
             }
             return;
         case AliveVerdict::Apply:
@@ -152,8 +159,25 @@ void Claims::applyAlive(Slot row, const AliveClaim& claim, Ticket ticket) {
     const State stateBefore = m_core.table.state(row);
     const Versions versions = claim.vsn.empty() ? before->versions() : versionsFrom(claim.vsn);
     endSuspicion(row);
-    ++m_core.counters.aliveTaken;
     m_core.table.setIdentity(row, identityOf(claim, versions));
+    retell(row, claim, ticket);
+    if (stateBefore != State::Alive) {
+        m_core.table.setState(row, State::Alive, m_core.now);
+    }
+    if (stateBefore == State::Dead || stateBefore == State::Left) {
+        return tellJoined(row);
+    }
+    if (stateBefore == State::Suspect) {
+        m_core.emit(Refuted{m_core.table.member(row)});
+    }
+    if (!base::equal(before->meta(), m_core.table.identity(row).meta())) {
+        m_core.emit(Updated{m_core.table.member(row), before});
+    }
+}
+
+/// Takes the incarnation of a claim whose identity the row has, and passes the claim on.
+void Claims::retell(Slot row, const AliveClaim& claim, Ticket ticket) {
+    ++m_core.counters.aliveTaken;
     m_core.table.setIncarnation(row, claim.incarnation);
     const Identity& identity = m_core.table.identity(row);
     if (claim.vsn.empty()) {
@@ -161,26 +185,27 @@ void Claims::applyAlive(Slot row, const AliveClaim& claim, Ticket ticket) {
         m_gossip.broadcast(Gossip::subjectOf(row),
                            wire::encoded(wire::Alive{claim.incarnation,
                                                      identity.name(),
-                                                     identity.ip().bytes(),
-                                                     identity.address().port,
+                                                     identity.ipBytes(),
+                                                     identity.port(),
                                                      identity.meta(),
                                                      {}}),
                            ticket);
     } else {
         m_gossip.broadcastAlive(row, ticket);
     }
-    if (stateBefore != State::Alive) {
-        m_core.table.setState(row, State::Alive, m_core.now);
-    }
-    if (stateBefore == State::Dead || stateBefore == State::Left) {
+}
+
+void Claims::tellJoined(Slot row) {
+    if (!m_core.options.bulkEvents || row == m_core.self) {
         return m_core.emit(Joined{m_core.table.member(row)});
     }
-    if (stateBefore == State::Suspect) {
-        m_core.emit(Refuted{m_core.table.member(row)});
+    if (m_core.events.empty() || !std::holds_alternative<Arrived>(m_core.events.back())) {
+        Arrived arrived;
+        base::reserveToFill(arrived.members,
+                            std::max(std::exchange(m_expected, 0), kJoinsOfAPacket));
+        m_core.emit(std::move(arrived));
     }
-    if (!base::equal(before->meta(), identity.meta())) {
-        m_core.emit(Updated{m_core.table.member(row), before});
-    }
+    std::get<Arrived>(m_core.events.back()).members.push_back(m_core.table.member(row));
 }
 
 std::optional<MemberView> Claims::knownAt(Slot row) const {

@@ -51,6 +51,8 @@ private:
     /// kNone when the table is full.
     Slot insertRow(const AliveClaim& claim, const base::Endpoint& source);
     void applyAlive(Slot row, const AliveClaim& claim, Ticket ticket);
+    void retell(Slot row, const AliveClaim& claim, Ticket ticket);
+    void tellJoined(Slot row);
     /// False, and rejected, when the accuser's name is longer than we keep.
     bool usableAccuser(std::string_view node, std::string_view from);
     void confirmSuspicion(Slot row, std::uint32_t incarnation, std::string_view from);
@@ -61,6 +63,8 @@ private:
     NodeCore& m_core;
     Gossip& m_gossip;
     std::optional<base::Endpoint> m_nameHolder;
+    /// So many may join next, in one event.
+    std::size_t m_expected = 0;
 };
 
 }  // namespace swimscope::swim

@@ -12,7 +12,7 @@
 #include "engine/base/words.h"
 #include "engine/swim/member.h"
 
-/// Everything a node only tells. Every state change of every row is exactly one event.
+/// Everything a node only tells. Every state change of every row is told exactly once.
 namespace swimscope::swim {
 
 /// Given by whoever submits a command; 0 is nobody.
@@ -21,6 +21,11 @@ using CommandId = std::uint64_t;
 /// New, or back from dead or left. Our own start included.
 struct Joined {
     Member member;
+};
+/// In place of a Joined for each of those who join one after the other, when Options::bulkEvents
+/// asks for it: a table of thousands is then one event.
+struct Arrived {
+    std::vector<Member> members;
 };
 /// Alive became suspect. `from` is the accuser named in the message; for a suspect taken in by
 /// push/pull that is ourselves (protocol.md 6.4).
@@ -138,8 +143,9 @@ struct Outcome {
     std::optional<Reach> reach = std::nullopt;
 };
 
-using Event = std::variant<Joined, Suspected, SuspicionConfirmed, Refuted, Died, Left, Updated,
-                           Conflict, Reaped, SelfRefuted, NameTaken, MessageReceived, ProbeAnswered,
-                           ProbeFailed, UdpBlocked, HealthChanged, PushPullDone, Rejected, Outcome>;
+using Event =
+    std::variant<Joined, Suspected, SuspicionConfirmed, Refuted, Died, Left, Updated, Conflict,
+                 Reaped, SelfRefuted, NameTaken, MessageReceived, ProbeAnswered, ProbeFailed,
+                 UdpBlocked, HealthChanged, PushPullDone, Rejected, Outcome, Arrived>;
 
 }  // namespace swimscope::swim

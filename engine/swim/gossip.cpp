@@ -41,8 +41,8 @@ base::Bytes Gossip::encodedAlive(Slot row) const {
     const Identity& identity = m_core.table.identity(row);
     const auto versions = identity.versions().bytes();
     return wire::encoded(wire::Alive{m_core.table.incarnation(row), identity.name(),
-                                     identity.ip().bytes(), identity.address().port,
-                                     identity.meta(), versions});
+                                     identity.ipBytes(), identity.port(), identity.meta(),
+                                     versions});
 }
 
 SharedBytes Gossip::aliveMessage(Slot row) const {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/check.h"
+#include "engine/base/memory.h"
 
 namespace swimscope::swim {
 
@@ -170,8 +171,8 @@ void IdentityPool::index(Place place) {
 }
 
 void IdentityPool::reserve(std::size_t names) {
-    m_names.reserve(names);
-    m_identities.reserve(names);
+    base::reserveToFill(m_names, names);
+    base::reserveToFill(m_identities, names);
     growIndex(names);
 }
 

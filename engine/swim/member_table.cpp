@@ -32,8 +32,8 @@ std::size_t numberSize(std::uint32_t number) {
 std::size_t entrySize(const Identity& identity) {
     constexpr std::size_t kMapAndKeys =
         1 + std::string_view("_Addr_Incarnation_Meta_Name_Port_State_Vsn").size();
-    return kMapAndKeys + textSize(identity.ip().bytes().size()) + textSize(identity.meta().size()) +
-           textSize(identity.name().size()) + numberSize(identity.address().port) +
+    return kMapAndKeys + textSize(identity.ipBytes().size()) + textSize(identity.meta().size()) +
+           textSize(identity.name().size()) + numberSize(identity.port()) +
            textSize(identity.versions().bytes().size());
 }
 

@@ -101,7 +101,7 @@ struct NodeCore {
 
 /// Where a member is reached: mapped IPv4 as plain IPv4.
 inline base::Endpoint reachedAt(const Identity& identity) {
-    return {identity.ip().unmapped(), identity.address().port};
+    return {identity.address().ip.unmapped(), identity.port()};
 }
 
 }  // namespace swimscope::swim

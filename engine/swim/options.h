@@ -49,6 +49,8 @@ struct Options {
     base::AllowList allowed;
     /// Nothing is sent to an address whose node is not named (protocol.md 6.1).
     bool requireNodeNames = false;
+    /// Other members who join are told as Arrived, and not as Joined. memberlist has none of it.
+    bool bulkEvents = false;
     bool enableCompression = true;
     std::size_t udpBufferSize = 1400;
     /// We announce protocol 1..5 speaking 2; delegate 0..255 speaking what the dialect needs.

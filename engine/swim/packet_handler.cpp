@@ -237,7 +237,7 @@ bool PacketHandler::isOldNews(const wire::Alive& alive, Slot row) const {
         alive.incarnation > m_core.table.incarnation(row)) {
         return false;
     }
-    const base::Endpoint& known = m_core.table.identity(row).address();
+    const base::Endpoint known = m_core.table.identity(row).address();
     return m_core.portOf(alive.port) == known.port && known.ip.consistsOf(alive.addr);
 }
 

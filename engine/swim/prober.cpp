@@ -94,7 +94,7 @@ void Prober::askOthers() {
         const Identity& helper = m_core.table.identity(slot);
         wire::IndirectPing request;
         request.seqNo = m_probe->seqNo();
-        request.target = target.ip().bytes();
+        request.target = target.ipBytes();
         request.port = target.address().port;
         request.node = m_probe->node();
         request.nack = helper.versions().pMax >= 4;

@@ -1,6 +1,5 @@
 #include "engine/swim/state_exchange.h"
 
-#include <array>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -12,40 +11,29 @@ namespace swimscope::swim {
 
 namespace {
 
-using VersionBytes = std::array<std::uint8_t, 6>;
+/// Where a name stands is fetched from memory so many rows before it is looked up.
+constexpr std::size_t kRowsAhead = 8;
 
-/// As it is written; `versions` holds its version bytes.
-wire::PushNodeState written(const MemberView& member, const VersionBytes& versions) {
+/// As it is written.
+wire::PushNodeState written(const MemberView& member) {
     const Identity& identity = *member.identity;
     wire::PushNodeState row;
     row.name = identity.name();
-    row.addr = identity.ip().bytes();
-    row.port = identity.address().port;
+    row.addr = identity.ipBytes();
+    row.port = identity.port();
     row.meta = identity.meta();
     row.incarnation = member.incarnation;
     row.state = static_cast<std::int64_t>(member.state);
-    row.vsn = versions;
+    row.vsn = identity.versionBytes();
     return row;
 }
 
-/// A whole table as it is written.
-class WrittenTable {
-public:
-    explicit WrittenTable(const MemberTable& table) {
-        m_versions.reserve(table.size());
-        m_rows.reserve(table.size());
-        table.forEach([&](Slot slot) {
-            const MemberView member = table.view(slot);
-            m_versions.push_back(member.identity->versions().bytes());
-            m_rows.push_back(written(member, m_versions.back()));
-        });
-    }
-    std::span<const wire::PushNodeState> rows() const { return m_rows; }
-
-private:
-    std::vector<VersionBytes> m_versions;
-    std::vector<wire::PushNodeState> m_rows;
-};
+std::vector<wire::PushNodeState> written(const MemberTable& table) {
+    std::vector<wire::PushNodeState> rows;
+    rows.reserve(table.size());
+    table.forEach([&](Slot slot) { rows.push_back(written(table.view(slot))); });
+    return rows;
+}
 
 }  // namespace
 
@@ -60,8 +48,7 @@ const base::Bytes& StateExchange::ours(bool join) const {
     const bool compress = m_core.options.enableCompression;
     if (last.change != m_core.table.lastChange() || last.join != join ||
         last.compressed != compress || last.userState != userState) {
-        const WrittenTable table(m_core.table);
-        last.bytes = wire::encodePushPull(join, table.rows(), userState);
+        last.bytes = wire::encodePushPull(join, written(m_core.table), userState);
         if (compress) {
             last.bytes = wire::compressedStream(last.bytes);
         }
@@ -83,8 +70,12 @@ base::Status StateExchange::merge(const wire::PushPull& theirs, bool join,
         return status;
     }
     m_claims.expect(theirs.nodes.size());
-    for (const auto& row : theirs.nodes) {
-        takeRow(row, peer);
+    for (std::size_t i = 0; i < theirs.nodes.size(); ++i) {
+        if (i + kRowsAhead < theirs.nodes.size()) {
+            m_core.table.pools()->identities.fetchHash(
+                IdentityPool::hashOf(theirs.nodes[i + kRowsAhead].name));
+        }
+        takeRow(theirs.nodes[i], peer);
     }
     if (!theirs.userState.empty()) {
         m_core.delegate.mergeRemoteState(theirs.userState, join);
@@ -95,16 +86,13 @@ base::Status StateExchange::merge(const wire::PushPull& theirs, bool join,
 base::Status StateExchange::merge(const TableState& theirs, bool join, const base::Endpoint& peer) {
     auto status = checkVersions(theirs.table, m_core.table);
     if (status && join && m_core.delegate.checksMerge()) {
-        status = askApplication(WrittenTable(theirs.table).rows());
+        status = askApplication(written(theirs.table));
     }
     if (!status) {
         return status;
     }
-    m_core.table.forEachNews(theirs.table, [&](Slot slot) {
-        const MemberView member = theirs.table.view(slot);
-        const VersionBytes versions = member.identity->versions().bytes();
-        takeRow(written(member, versions), peer);
-    });
+    m_core.table.forEachNews(theirs.table,
+                             [&](Slot slot) { takeRow(written(theirs.table.view(slot)), peer); });
     if (!theirs.userState.empty()) {
         m_core.delegate.mergeRemoteState(theirs.userState, join);
     }

@@ -28,9 +28,9 @@ AliveVerdict judgeAlive(const MemberView* known, const AliveClaim& claim, const 
     if (known == nullptr) {
         return AliveVerdict::Insert;
     }
-    const base::Endpoint& address = known->identity->address();
     bool takeover = false;
-    if (claim.addr != address.ip || claim.port != address.port) {
+    if (!claim.addr.consistsOf(known->identity->ipBytes()) ||
+        claim.port != known->identity->port()) {
         if (!mayBeTakenOver(*known, judge)) {
             return AliveVerdict::Conflict;
         }

@@ -49,7 +49,7 @@ base::Sentence missingText(std::size_t missing, std::size_t read) {
 
 }  // namespace
 
-Answer readAnswer(base::BytesView body, RecordPool& pool, std::uint16_t port) {
+Answer readAnswer(base::BytesView body, IdentityCache& identities, std::uint16_t port) {
     Answer answer;
     wire::PushPullReader reader(body);
     std::size_t tooLong = 0;
@@ -62,7 +62,8 @@ Answer readAnswer(base::BytesView body, RecordPool& pool, std::uint16_t port) {
             ++tooLong;
             continue;
         }
-        answer.rows.push_back({pool.record(*node, port), node->incarnation, beliefOf(node->state)});
+        answer.rows.push_back(
+            {identities.identityOf(*node, port), node->incarnation, beliefOf(node->state)});
     }
     if (reader.missing() > 0) {
         answer.partial = true;

@@ -5,7 +5,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/words.h"
-#include "engine/watch/record_pool.h"
+#include "engine/watch/identity_cache.h"
 #include "engine/watch/view.h"
 
 namespace swimscope::watch {
@@ -22,6 +22,6 @@ struct Answer {
 
 /// Reads the body of a push/pull, however much of it is there (see StreamDecoder::pushPullSoFar):
 /// at most kMaxRows rows and kMaxKeptState bytes. `port` stands in for rows that name none.
-Answer readAnswer(base::BytesView body, RecordPool& pool, std::uint16_t port);
+Answer readAnswer(base::BytesView body, IdentityCache& identities, std::uint16_t port);
 
 }  // namespace swimscope::watch

@@ -369,19 +369,17 @@ void Examination::readTable(const wire::PushPull& table) {
         if (rows.size() == kMaxRows) {
             break;
         }
-        auto record = std::make_shared<Record>();
-        record->name = node.name;
-        record->versions = base::toBytes(node.vsn);
         const auto ip = base::IpAddress::fromBytes(node.addr);
         const base::Endpoint at{ip.value_or(base::IpAddress{}),
                                 node.port == 0 ? m_context.options.defaultPort : node.port};
         const bool alive = node.state == static_cast<std::int64_t>(wire::NodeState::Alive);
         if (alive) {
-            list({record->name, at});
+            list({std::string(node.name), at});
         } else if (gone.empty() && at.reaches(m_chart.address)) {
-            gone.push_back(record->name);
+            gone.emplace_back(node.name);
         }
-        rows.push_back({std::move(record), node.incarnation, alive ? Belief::Alive : Belief::Dead});
+        rows.push_back({wire::Identity::of(node.name, {}, {}, node.vsn), node.incarnation,
+                        alive ? Belief::Alive : Belief::Dead});
     }
     if (m_chart.here.empty()) {
         m_chart.here = std::move(gone);

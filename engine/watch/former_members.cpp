@@ -8,7 +8,7 @@ namespace swimscope::watch {
 
 void FormerMembers::add(base::Instant now, std::span<const KnownMember> forgotten) {
     for (const KnownMember& contact : forgotten) {
-        add(contact.name, {contact.address, now, contact.livedLast});
+        add(std::string(contact.name()), {contact.address(), now, contact.livedLast});
     }
 }
 

@@ -13,7 +13,18 @@ namespace {
 const std::string kNameless("\0", 1);
 
 bool before(const KnownMember& contact, std::string_view name) {
-    return contact.name < name;
+    return contact.name() < name;
+}
+
+/// As std::lower_bound, for a row that mostly is one of the next two.
+template <typename Iterator>
+Iterator seek(Iterator from, Iterator end, const Row& row) {
+    for (Iterator near = from; near != end && near - from < 2; ++near) {
+        if (near->identity == row.identity) {
+            return near;
+        }
+    }
+    return std::lower_bound(from, end, row.name(), before);
 }
 
 constexpr std::uint8_t kNetworkBits = 24;
@@ -24,14 +35,6 @@ constexpr std::size_t kMaxNetworks = 256;
 bool inNetworks(const std::vector<base::Cidr>& networks, const base::IpAddress& ip) {
     return std::any_of(networks.begin(), networks.end(),
                        [&ip](const base::Cidr& network) { return network.contains(ip); });
-}
-
-/// Most answers of a quiet cluster are those of the round before.
-bool sayTheSame(const View& a, const View& b) {
-    return std::equal(
-        a.rows.begin(), a.rows.end(), b.rows.begin(), b.rows.end(), [](const Row& x, const Row& y) {
-            return x.record == y.record && x.incarnation == y.incarnation && x.belief == y.belief;
-        });
 }
 
 }  // namespace
@@ -59,7 +62,8 @@ void KnownMembers::replace(const std::string& key, const ViewRef& view) {
     }
     const Current before = known == m_views.end() ? Current{} : known->second;
     const bool maySayMore = !before.whole && m_all.size() < kMaxHosts;
-    if (before.view && !maySayMore && sayTheSame(*before.view, *view)) {
+    // Most answers of a quiet cluster are those of the round before.
+    if (before.view && !maySayMore && before.view->rows == view->rows) {
         known->second.view = view;
         return;
     }
@@ -113,7 +117,7 @@ void KnownMembers::countStrangers() {
     m_strangers = 0;
     m_livingStrangers = 0;
     for (const KnownMember& contact : m_all) {
-        const bool strange = isStranger(contact.address);
+        const bool strange = isStranger(contact.address());
         m_strangers += strange ? 1 : 0;
         m_livingStrangers += strange && contact.living() ? 1 : 0;
     }
@@ -140,27 +144,34 @@ void KnownMembers::setTcpOnly(const base::Endpoint& place, bool only) {
 bool KnownMembers::meet(const View& view) {
     bool whole = true;
     std::vector<KnownMember> strangers;
+    strangers.reserve(std::clamp(view.rows.size(), m_all.size(), kMaxHosts) - m_all.size());
     auto next = m_all.begin();
     for (const Row& row : view.rows) {
+        view.fetchAhead(row);
         if (row.name().empty()) {
             continue;
         }
-        next = std::lower_bound(next, m_all.end(), row.name(), before);
-        base::Endpoint address = row.record->address;
+        next = seek(next, m_all.end(), row);
+        if (next == m_all.end() && m_all.size() + strangers.size() >= kMaxHosts) {
+            whole = false;
+            break;
+        }
+        base::Endpoint address = row.identity->address();
         address.port = address.port == 0 ? m_defaultPort : address.port;
         if (view.tcpOnly) {
             setTcpOnly(address, /*only=*/true);
         }
-        if (next == m_all.end() || next->name != row.name()) {
+        if (next == m_all.end() || next->name() != row.name()) {
             if (m_all.size() + strangers.size() < kMaxHosts) {
                 strangers.push_back(
-                    KnownMember{row.name(), address, row.incarnation, 0, 0, false, {}});
+                    KnownMember{row.identity, row.incarnation, 0, 0, false, address.port, {}});
             } else {
                 whole = false;
             }
         } else if (row.incarnation >= next->incarnation) {
-            m_version += next->address == address ? 0 : 1;
-            next->address = address;
+            m_version += next->address() == address ? 0 : 1;
+            next->identity = row.identity;
+            next->port = address.port;
             next->incarnation = row.incarnation;
         }
     }
@@ -169,9 +180,11 @@ bool KnownMembers::meet(const View& view) {
     }
     ++m_version;
     const auto middle = static_cast<std::ptrdiff_t>(m_all.size());
-    std::move(strangers.begin(), strangers.end(), std::back_inserter(m_all));
-    std::inplace_merge(m_all.begin(), m_all.begin() + middle, m_all.end(),
-                       [](const KnownMember& a, const KnownMember& b) { return a.name < b.name; });
+    m_all.insert(m_all.end(), std::make_move_iterator(strangers.begin()),
+                 std::make_move_iterator(strangers.end()));
+    std::inplace_merge(
+        m_all.begin(), m_all.begin() + middle, m_all.end(),
+        [](const KnownMember& a, const KnownMember& b) { return a.name() < b.name(); });
     return whole;
 }
 
@@ -179,8 +192,11 @@ bool KnownMembers::meet(const View& view) {
 void KnownMembers::count(const View& view, bool added) {
     auto next = m_all.begin();
     for (const Row& row : view.rows) {
-        next = std::lower_bound(next, m_all.end(), row.name(), before);
-        if (next == m_all.end() || next->name != row.name()) {
+        next = seek(next, m_all.end(), row);
+        if (next == m_all.end()) {
+            break;
+        }
+        if (next->identity != row.identity && next->name() != row.name()) {
             continue;
         }
         next->livedLast = livingBelief(row.belief);
@@ -204,13 +220,13 @@ void KnownMembers::count(const View& view, bool added) {
 
 const KnownMember* KnownMembers::find(std::string_view name) const {
     const auto found = std::lower_bound(m_all.begin(), m_all.end(), name, before);
-    return found != m_all.end() && found->name == name ? &*found : nullptr;
+    return found != m_all.end() && found->name() == name ? &*found : nullptr;
 }
 
 const KnownMember* KnownMembers::at(const base::Endpoint& address) const {
     const KnownMember* found = nullptr;
     for (const KnownMember& contact : m_all) {
-        if (!contact.address.reaches(address)) {
+        if (!contact.address().reaches(address)) {
             continue;
         }
         if (contact.living()) {
@@ -225,9 +241,10 @@ const KnownMember* KnownMembers::pingableAfter(std::string_view name) const {
     if (m_living == 0) {
         return nullptr;
     }
-    const auto start = std::upper_bound(
-        m_all.begin(), m_all.end(), name,
-        [](std::string_view wanted, const KnownMember& contact) { return wanted < contact.name; });
+    const auto start = std::upper_bound(m_all.begin(), m_all.end(), name,
+                                        [](std::string_view wanted, const KnownMember& contact) {
+                                            return wanted < contact.name();
+                                        });
     const auto wanted = [this](const KnownMember& contact) { return mayBePinged(contact); };
     const auto behind = std::find_if(start, m_all.end(), wanted);
     if (behind != m_all.end()) {
@@ -239,7 +256,7 @@ const KnownMember* KnownMembers::pingableAfter(std::string_view name) const {
 
 void KnownMembers::measured(std::string_view name, base::Duration rtt) {
     const auto found = std::lower_bound(m_all.begin(), m_all.end(), name, before);
-    if (found != m_all.end() && found->name == name) {
+    if (found != m_all.end() && found->name() == name) {
         found->rtt = rtt;
     }
 }

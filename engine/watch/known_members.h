@@ -20,18 +20,21 @@ namespace swimscope::watch {
 
 /// Somebody whom a view names.
 struct KnownMember {
-    std::string name;
-    /// As its newest record says.
-    base::Endpoint address;
+    /// The newest one.
+    wire::IdentityRef identity;
     std::uint32_t incarnation = 0;
     /// Current views that name it at all, and that call it alive or suspect.
     std::uint32_t namedIn = 0;
     std::uint32_t livingIn = 0;
     /// Whether the last view that named it called it alive or suspect.
     bool livedLast = false;
+    /// Its own, or the default one.
+    std::uint16_t port = 0;
     /// Our own last measurement.
     std::optional<base::Duration> rtt;
 
+    std::string_view name() const { return identity->name(); }
+    base::Endpoint address() const { return {identity->address().ip, port}; }
     bool living() const { return livingIn > 0; }
 };
 
@@ -64,7 +67,7 @@ public:
     void setTcpOnly(const base::Endpoint& place, bool only);
     /// May be pinged by datagram.
     bool mayBePinged(const KnownMember& contact) const {
-        return contact.living() && mayBeAsked(contact.address) && !tcpOnly(contact.address);
+        return contact.living() && mayBeAsked(contact.address()) && !tcpOnly(contact.address());
     }
 
     /// Who is named no more since the last call; at most kMaxFormer.

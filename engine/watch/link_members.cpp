@@ -15,9 +15,9 @@ constexpr unsigned kGreetings = 3;
 void LinkMembers::gather(base::Instant now, const std::set<std::string>& among) {
     clear();
     for (const KnownMember& contact : m_context.contacts.all()) {
-        const bool wanted = among.empty() || among.contains(contact.name);
+        const bool wanted = among.empty() || among.contains(std::string(contact.name()));
         if (wanted && m_context.contacts.mayBePinged(contact)) {
-            m_members.push_back({contact.name, contact.address, std::nullopt});
+            m_members.push_back({std::string(contact.name()), contact.address(), std::nullopt});
         }
     }
     m_next = now;

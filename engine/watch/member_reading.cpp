@@ -47,10 +47,10 @@ std::deque<std::string> likelyNames(const View& found, const std::string& first,
             if (row.belief != belief || row.name() == first || row.name().empty()) {
                 continue;
             }
-            if (row.record->address.reaches(found.asked)) {
-                here.push_back(row.name());
+            if (row.identity->address().reaches(found.asked)) {
+                here.emplace_back(row.name());
             } else if (row.name() > after) {
-                others.push_back(row.name());
+                others.emplace_back(row.name());
             }
         }
         if (!here.empty() || !others.empty() || !first.empty()) {
@@ -69,7 +69,7 @@ std::deque<std::string> likelyNames(const View& found, const std::string& first,
 std::string placedAt(const View& found, const std::string& expected) {
     std::string name;
     for (const Row& row : found.rows) {
-        if (!livingBelief(row.belief) || !row.record->address.reaches(found.asked)) {
+        if (!livingBelief(row.belief) || !row.identity->address().reaches(found.asked)) {
             continue;
         }
         if (row.name() == expected) {
@@ -84,7 +84,7 @@ std::string placedAt(const View& found, const std::string& expected) {
 std::string onlyOneAt(const View& found) {
     std::string name;
     for (const Row& row : found.rows) {
-        if (livingBelief(row.belief) && row.record->address.reaches(found.asked)) {
+        if (livingBelief(row.belief) && row.identity->address().reaches(found.asked)) {
             if (!name.empty()) {
                 return {};
             }
@@ -98,7 +98,7 @@ std::string onlyOneAt(const View& found) {
 bool isHome(const View& found, const std::string& name) {
     bool home = false;
     for (const Row& row : found.rows) {
-        if (livingBelief(row.belief) && row.record->address.reaches(found.asked)) {
+        if (livingBelief(row.belief) && row.identity->address().reaches(found.asked)) {
             if (row.name() != name) {
                 return false;
             }
@@ -122,8 +122,9 @@ MemberReading::Trouble silence(const Conversation& with, base::Duration waited) 
 
 }  // namespace
 
-MemberReading::MemberReading(base::Instant now, Context& context, RecordPool& pool, Task task)
-    : m_context(context), m_pool(pool), m_task(std::move(task)), m_askedAt(now) {
+MemberReading::MemberReading(base::Instant now, Context& context, IdentityCache& identities,
+                             Task task)
+    : m_context(context), m_identities(identities), m_task(std::move(task)), m_askedAt(now) {
     Resident& resident = m_task.resident;
     if (resident.name.empty()) {
         resident.name = m_task.expected;
@@ -144,7 +145,7 @@ void MemberReading::dial(base::Instant now) {
     if (m_step == Step::AskingName) {
         m_ping = std::make_unique<StreamPing>(now, m_context, m_task.at, name, left);
     } else {
-        m_table = std::make_unique<PeekTalk>(now, m_context, m_pool, m_task.at, name, left);
+        m_table = std::make_unique<PeekTalk>(now, m_context, m_identities, m_task.at, name, left);
     }
 }
 

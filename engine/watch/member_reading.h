@@ -45,7 +45,7 @@ public:
         std::vector<Pinged> pings;
     };
 
-    MemberReading(base::Instant now, Context& context, RecordPool& pool, Task task);
+    MemberReading(base::Instant now, Context& context, IdentityCache& identities, Task task);
 
     /// The conversation on that stream; nothing when it is not one of this reading. Whoever tells
     /// it something calls expire() then.
@@ -96,7 +96,7 @@ private:
     void giveUp(base::Instant now, Trouble trouble, bool accepted);
 
     Context& m_context;
-    RecordPool& m_pool;
+    IdentityCache& m_identities;
     Task m_task;
     Step m_step = Step::AskingName;
     /// When what it waits for was asked.

@@ -46,10 +46,10 @@ std::string waitText(base::Duration waited) {
                                     : std::to_string(milliseconds) + " ms";
 }
 
-PeekTalk::PeekTalk(base::Instant now, Context& context, RecordPool& pool,
+PeekTalk::PeekTalk(base::Instant now, Context& context, IdentityCache& identities,
                    const base::Endpoint& asked, std::string_view expected, base::Duration patience)
     : Conversation(context, asked, expected, patience),
-      m_pool(pool),
+      m_identities(identities),
       m_asked(asked),
       m_patience(patience),
       m_askedAt(now),
@@ -135,7 +135,8 @@ void PeekTalk::cut(base::Instant now, const base::Words& why) {
 
 /// Takes what can be read. An answer that shows nobody is no answer.
 void PeekTalk::answered(base::Instant now, NoAnswer how, const base::Words& cutBecause) {
-    Answer answer = readAnswer(m_decoder->pushPullSoFar(), m_pool, context().options.defaultPort);
+    Answer answer =
+        readAnswer(m_decoder->pushPullSoFar(), m_identities, context().options.defaultPort);
     if (answer.rows.empty()) {
         return giveUp(how, !cutBecause.empty() ? cutBecause
                            : answer.partial

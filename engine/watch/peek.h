@@ -8,7 +8,7 @@
 #include "engine/watch/answer.h"
 #include "engine/watch/conversation.h"
 #include "engine/watch/event.h"
-#include "engine/watch/record_pool.h"
+#include "engine/watch/identity_cache.h"
 #include "engine/wire/stream_codec.h"
 
 namespace swimscope::watch {
@@ -20,8 +20,8 @@ NoAnswer noAnswerOf(machine::Failure failure);
 /// not in it.
 class PeekTalk final : public Conversation {
 public:
-    PeekTalk(base::Instant now, Context& context, RecordPool& pool, const base::Endpoint& asked,
-             std::string_view expected, base::Duration patience);
+    PeekTalk(base::Instant now, Context& context, IdentityCache& identities,
+             const base::Endpoint& asked, std::string_view expected, base::Duration patience);
 
     void ended(base::Instant now) override;
     void expire(base::Instant now) override;
@@ -47,7 +47,7 @@ private:
     base::Sentence faultText() const;
     NoAnswer faultKind() const;
 
-    RecordPool& m_pool;
+    IdentityCache& m_identities;
     base::Endpoint m_asked;
     base::Duration m_patience;
     base::Instant m_askedAt;

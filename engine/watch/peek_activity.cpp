@@ -142,9 +142,9 @@ void PeekActivity::startRound(base::Instant now) {
     }
     for (const bool answersUsually : {true, false}) {
         for (const KnownMember& contact : contacts.all()) {
-            if (contact.living() && contacts.mayBeAsked(contact.address) &&
-                answersUsually == (contacts.viewOf(contact.name) != nullptr)) {
-                standing.round->addKnown({contact.address, contact.name});
+            if (contact.living() && contacts.mayBeAsked(contact.address()) &&
+                answersUsually == (contacts.viewOf(contact.name()) != nullptr)) {
+                standing.round->addKnown({contact.address(), std::string(contact.name())});
             }
         }
     }
@@ -327,9 +327,10 @@ bool PeekActivity::lookForTheGone() {
     }
     bool any = false;
     for (const KnownMember& contact : context().contacts.all()) {
-        if (context().contacts.mayBeAsked(contact.address) &&
-            (!contact.living() || m_standing->round->passedOver(contact.name, contact.address))) {
-            any = lookFor(contact.name, contact.address) || any;
+        if (context().contacts.mayBeAsked(contact.address()) &&
+            (!contact.living() ||
+             m_standing->round->passedOver(std::string(contact.name()), contact.address()))) {
+            any = lookFor(std::string(contact.name()), contact.address()) || any;
         }
     }
     for (const auto& [name, former] : m_former.all()) {
@@ -378,7 +379,7 @@ void PeekActivity::endRoundIfComplete(base::Instant now) {
 
 std::string PeekActivity::placedAt(const base::Endpoint& place) const {
     const KnownMember* contact = context().contacts.at(place);
-    return contact == nullptr ? std::string() : contact->name;
+    return contact == nullptr ? std::string() : std::string(contact->name());
 }
 
 void PeekActivity::answered(base::Instant now, const Readings::Request& request,

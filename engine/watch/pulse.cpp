@@ -62,24 +62,24 @@ void PulseActivity::askNext(base::Instant now) {
         m_next = now + kLookAgain;
         return;
     }
-    m_next = context().budget.readyAt(now, helper->address);
+    m_next = context().budget.readyAt(now, helper->address());
     if (m_next > now) {
         return;
     }
-    m_lastAsked = helper->name;
+    m_lastAsked = helper->name();
     const auto living = static_cast<base::Duration::rep>(context().contacts.living());
     m_next = now + m_every / living;
     const std::uint32_t seqNo = context().sender.nextSeqNo();
     Asked asked;
-    asked.name = helper->name;
+    asked.name = helper->name();
     asked.token = kPulseToken + std::to_string(seqNo);
-    context().budget.spend(now, helper->address);
-    asked.requests = context().budget.askedOf(helper->address);
+    context().budget.spend(now, helper->address());
+    asked.requests = context().budget.askedOf(helper->address());
     const std::string token = asked.token;
     if (m_asked.add(seqNo, now + kNackWait, std::move(asked))) {
         ++context().borrowed;
-        context().sender.borrowedPing(helper->address, seqNo,
-                                      context().options.selfFor(helper->address), token);
+        context().sender.borrowedPing(helper->address(), seqNo,
+                                      context().options.selfFor(helper->address()), token);
     }
 }
 

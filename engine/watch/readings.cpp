@@ -212,7 +212,8 @@ void Readings::start(base::Instant now, Request request) {
     Running running;
     running.ofRound = !request.request && !request.heldGone;
     running.request = std::move(request);
-    running.reading = std::make_unique<MemberReading>(now, m_context, m_pool, std::move(task));
+    running.reading =
+        std::make_unique<MemberReading>(now, m_context, m_identities, std::move(task));
     running.due = dueOf(running);
     m_running.emplace(place, std::move(running));
 }

@@ -4,8 +4,8 @@
 #include <map>
 #include <optional>
 
+#include "engine/watch/identity_cache.h"
 #include "engine/watch/member_reading.h"
-#include "engine/watch/record_pool.h"
 #include "engine/watch/sweep.h"
 #include "engine/watch/throttle.h"
 
@@ -84,7 +84,7 @@ private:
 
     Context& m_context;
     Owner& m_owner;
-    RecordPool m_pool;
+    IdentityCache m_identities;
     Throttle m_throttle;
     std::map<base::Endpoint, Running> m_running;
     std::map<base::Endpoint, Resident> m_residents;

@@ -18,6 +18,11 @@ constexpr std::size_t kMaxOtherPlaces = 3;
 constexpr std::size_t kMaxFailuresTold = 3;
 constexpr std::size_t kMaxConsidered = 8 * kMaxHosts;
 
+bool isUsable(const base::IpAddress& ip, const base::Endpoint& seenFrom) {
+    return (ip.isV4() || ip.isV6()) && !ip.isUnspecified() &&
+           (!ip.isLoopback() || seenFrom.ip.isLoopback());
+}
+
 /// Why an address that somebody names can not be asked; nothing when it can.
 base::Sentence unusableBecause(const base::Endpoint& place, const base::Endpoint& seenFrom) {
     const base::IpAddress ip = place.ip.unmapped();
@@ -27,7 +32,7 @@ base::Sentence unusableBecause(const base::Endpoint& place, const base::Endpoint
     if (ip.isUnspecified()) {
         return base::sentence("it advertises a wildcard address, which nobody can dial");
     }
-    if (ip.isLoopback() && !seenFrom.ip.unmapped().isLoopback()) {
+    if (!isUsable(ip, seenFrom)) {
         return base::sentence(
             "it advertises a loopback address, where everybody finds nobody but itself");
     }
@@ -110,15 +115,16 @@ void SweepRound::answered(const Target& asked, const View& view,
         m_names[asked.name].asking = false;
     }
     for (const Row& row : view.rows) {
+        view.fetchAhead(row);
         if (full()) {
             break;
         }
         if (!livingBelief(row.belief) || row.name().empty() || leavesAlone(row, view) ||
-            m_considered.contains(row.record)) {
+            m_considered.contains(row.identity.get())) {
             continue;
         }
         if (m_considered.size() < kMaxConsidered) {
-            m_considered.insert(row.record);
+            m_considered.emplace(row.identity.get(), row.identity);
         }
         consider(row, view, unusable);
     }
@@ -127,16 +133,16 @@ void SweepRound::answered(const Target& asked, const View& view,
 
 /// An address that nobody can dial is told even so.
 bool SweepRound::leavesAlone(const Row& row, const View& view) const {
-    const base::Endpoint& place = row.record->address;
-    return m_mayBeAsked && !m_mayBeAsked(place) && unusableBecause(place, view.asked).empty();
+    const base::Endpoint place = row.identity->address();
+    return m_mayBeAsked && !m_mayBeAsked(place) && isUsable(place.ip, view.asked);
 }
 
 void SweepRound::lookElsewhere(const View& view) {
     const Row* own = view.find(view.observer);
-    if (own && own->record->address.reaches(view.asked)) {
+    if (own && own->identity->address().reaches(view.asked)) {
         m_someAtHome = true;
-    } else if (own && unusableBecause(own->record->address, view.asked).empty()) {
-        m_elsewhere.push_back({own->record->address, view.observer});
+    } else if (own && unusableBecause(own->identity->address(), view.asked).empty()) {
+        m_elsewhere.push_back({own->identity->address(), view.observer});
     }
     if (m_someAtHome) {
         for (const Target& home : std::exchange(m_elsewhere, {})) {
@@ -173,11 +179,11 @@ bool SweepRound::answeredAt(const base::Endpoint& place) const {
 }
 
 void SweepRound::consider(const Row& row, const View& view, std::vector<Unanswered>& unusable) {
-    const base::Endpoint& place = row.record->address;
+    const base::Endpoint place = row.identity->address();
     if (full() || m_places.contains(place)) {
         return;
     }
-    Known& known = m_names[row.name()];
+    Known& known = m_names[std::string(row.name())];
     if (known.answered) {
         return;
     }
@@ -185,10 +191,10 @@ void SweepRound::consider(const Row& row, const View& view, std::vector<Unanswer
         if (!known.asking) {
             m_places.emplace(place, Place::Unusable);
             addUnusable(row.name(), why);
-            unusable.push_back({place, row.name(), why, NoAnswer::NotAsked});
+            unusable.push_back({place, std::string(row.name()), why, NoAnswer::NotAsked});
         }
     } else if (!known.asking) {
-        add({place, row.name()});
+        add({place, std::string(row.name())});
     } else if (known.others.size() < kMaxOtherPlaces) {
         known.others.push_back(place);
     }

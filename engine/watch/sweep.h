@@ -7,7 +7,6 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
-#include <unordered_set>
 #include <vector>
 
 #include "engine/base/address.h"
@@ -94,8 +93,8 @@ private:
     std::deque<Target> m_waiting;
     std::unordered_map<base::Endpoint, Place, base::EndpointHash> m_places;
     std::unordered_map<std::string, Known> m_names;
-    /// Records looked at: most rows of a sweep say what an earlier one said.
-    std::unordered_set<RecordRef> m_considered;
+    /// Identities looked at: most rows of a sweep say what an earlier one said.
+    std::unordered_map<const wire::Identity*, wire::IdentityRef> m_considered;
     /// Somebody answered where it says that it is.
     bool m_someAtHome = false;
     /// Where those say that they are who answered somewhere else.

@@ -120,7 +120,7 @@ const KnownMember* TapActivity::whoIsNext() {
     }
     const KnownMember* next = context().contacts.pingableAfter(m_last);
     if (next != nullptr) {
-        m_last = next->name;
+        m_last = next->name();
     }
     return next;
 }
@@ -137,9 +137,10 @@ void TapActivity::pingNext(base::Instant now) {
         return;
     }
     const std::uint32_t seqNo = context().sender.nextSeqNo();
-    if (m_sent.add(seqNo, now + context().options.pingTimeout, {next->name, next->address, now})) {
+    if (m_sent.add(seqNo, now + context().options.pingTimeout,
+                   {std::string(next->name()), next->address(), now})) {
         ++context().pings;
-        context().sender.ping(next->address, seqNo, next->name);
+        context().sender.ping(next->address(), seqNo, next->name());
     }
 }
 
@@ -171,7 +172,7 @@ bool TapActivity::gossip(base::Instant, const base::Endpoint& from, wire::Messag
         return true;
     }
     if (const KnownMember* teller = context().contacts.at(from)) {
-        heard->teller = teller->name;
+        heard->teller = teller->name();
     }
     heard->tellerAddress = from;
     m_book.enter(*heard);

@@ -44,7 +44,7 @@ struct Range {
 std::vector<Group> grouped(std::span<const Row> rows) {
     std::map<std::pair<Vsn, bool>, std::vector<const Row*>> found;
     for (const Row& row : rows) {
-        const base::Bytes& said = row.record->versions;
+        const base::BytesView said = row.identity->versionBytes();
         Vsn vsn{};
         if (said.size() >= kVersions) {
             std::copy_n(said.begin(), kVersions, vsn.begin());
@@ -120,7 +120,7 @@ std::optional<VersionClash> findVersionClash(std::span<const Row> rows) {
     clash.what = describe(groups, *culprit);
     clash.culpritCount = culprit->rows.size();
     for (std::size_t i = 0; i < std::min(kMaxCulprits, culprit->rows.size()); ++i) {
-        clash.culprits.push_back(culprit->rows[i]->name());
+        clash.culprits.emplace_back(culprit->rows[i]->name());
     }
     return clash;
 }
@@ -131,7 +131,7 @@ std::optional<base::Sentence> findNewcomerClash(std::span<const Row> rows,
         return std::nullopt;
     }
     std::vector<Row> all(rows.begin(), rows.end());
-    all.push_back({std::make_shared<const Record>(Record{{}, {}, {}, versions}), 0, Belief::Alive});
+    all.push_back({wire::Identity::of({}, {}, {}, versions), 0, Belief::Alive});
     const std::vector<Group> groups = grouped(all);
     if (agree(groups, nullptr)) {
         return std::nullopt;

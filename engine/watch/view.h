@@ -9,6 +9,7 @@
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
 #include "engine/base/words.h"
+#include "engine/wire/identity.h"
 
 /// What one member said about all members: the answer to a peek (protocol.md 6.5).
 namespace swimscope::watch {
@@ -23,25 +24,16 @@ enum class Belief : std::uint8_t {
 /// "alive", "suspect", "dead", "left", "unknown".
 const char* beliefName(Belief belief);
 
-/// What a row says about a member beside its state. Shared and immutable: equal records of many
-/// observers are one, so that a thousand tables of a thousand rows stay small.
-struct Record {
-    std::string name;
-    base::Endpoint address;
-    base::Bytes meta;
-    /// pMin pMax pCur dMin dMax dCur; any length is possible.
-    base::Bytes versions;
-
-    bool operator==(const Record&) const = default;
-};
-using RecordRef = std::shared_ptr<const Record>;
-
 struct Row {
-    RecordRef record;
+    /// Equal ones of many observers are one, so that a thousand tables of a thousand rows stay
+    /// small.
+    wire::IdentityRef identity;
     std::uint32_t incarnation = 0;
     Belief belief = Belief::Unknown;
 
-    const std::string& name() const { return record->name; }
+    std::string_view name() const { return identity->name(); }
+    /// With the very same identity.
+    bool operator==(const Row&) const = default;
 };
 
 /// One answer, whole or partial. Immutable and shared between threads.
@@ -78,6 +70,12 @@ struct View {
 
     /// Nothing when the observer does not list the name.
     const Row* find(std::string_view name) const;
+    /// As IdentityRef::fetch, for who is at this one of `rows`.
+    void fetchAhead(const Row& row) const {
+        if (static_cast<std::size_t>(&rows.back() - &row) >= wire::IdentityRef::kAhead) {
+            (&row)[wire::IdentityRef::kAhead].identity.fetch();
+        }
+    }
     base::Duration took() const { return answeredAt - askedAt; }
 };
 using ViewRef = std::shared_ptr<const View>;

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cstring>
+
+#include "engine/base/memory.h"
 
 namespace swimscope::wire {
 
@@ -13,6 +16,11 @@ constexpr std::uint32_t kEnd = 257;
 constexpr unsigned kFirstWidth = 9;
 constexpr unsigned kMaxWidth = 12;
 constexpr std::uint32_t kCodes = 1u << kMaxWidth;
+/// A string up to this long is copied as one piece of this length, whatever its own.
+constexpr std::uint32_t kPiece = 32;
+/// Room is set aside for so many times the input, as tables need it, and touched in such steps.
+constexpr std::size_t kUsualRatio = 16;
+constexpr std::size_t kGrowthStep = 65536;
 
 /// Packs codes from the least significant bit upwards; the caller guarantees the room.
 class BitWriter {
@@ -47,6 +55,13 @@ public:
         : m_next(input.data()), m_end(input.data() + input.size()) {}
 
     bool get(unsigned width, std::uint32_t& code) {
+        if (m_count < width && m_end - m_next >= 4) {
+            const std::uint32_t word =
+                m_next[0] | m_next[1] << 8 | m_next[2] << 16 | std::uint32_t{m_next[3]} << 24;
+            m_bits |= std::uint64_t{word} << m_count;
+            m_next += 4;
+            m_count += 32;
+        }
         while (m_count < width) {
             if (m_next == m_end) {
                 return false;
@@ -69,39 +84,35 @@ private:
 
 }  // namespace
 
-/// Open addressing over (code, next byte) -> code. An entry is generation, key (20 bits) and code
-/// (12 bits); one of an older generation counts as free, which makes a reset cost nothing.
+/// Open addressing over (code, next byte) -> code. An entry is key (20 bits) and code (12 bits), or
+/// 0. A short input uses only the front: a member that wakes to send one packet finds a cold cache.
 struct LzwEncoder::Table {
-    static constexpr std::size_t kSlots = 8192;  // at most 3838 are in use
+    static constexpr std::size_t kSlots = 16384;  // at most 3838 are in use
 
-    std::array<std::uint64_t, kSlots> slots{};
-    std::uint64_t generation = 0;
+    std::array<std::uint32_t, kSlots> slots;
+    /// A power of two.
+    std::size_t size = kSlots;
 
-    void reset() {
-        if (++generation > 0xffffffff) {
-            slots.fill(0);
-            generation = 1;
-        }
+    void begin(std::size_t inputBytes) {
+        size = std::min(kSlots, std::bit_ceil(inputBytes + inputBytes / 4 + 1));
+        reset();
     }
+    void reset() { std::fill_n(slots.begin(), size, 0); }
 
     /// The slot of the key, or the free one where it belongs; `child` is its code or 0.
     std::size_t find(std::uint32_t code, std::uint8_t next, std::uint32_t& child) const {
         const std::uint32_t key = code << 8 | next;
-        const std::uint64_t wanted = generation << 20 | key;
-        std::size_t slot = (key * 0x9e3779b1u) >> 19;
-        while (slots[slot] >> 32 == generation) {
-            if (slots[slot] >> 12 == wanted) {
-                child = static_cast<std::uint32_t>(slots[slot] & (kCodes - 1));
-                return slot;
-            }
-            slot = (slot + 1) % kSlots;
+        std::size_t slot = (code ^ (next * 0x9e3779b1u >> 18)) & (size - 1);
+        // Neighbouring codes have neighbouring slots, so each key has a stride of its own.
+        while (slots[slot] >> kMaxWidth != key && slots[slot] != 0) {
+            slot = (slot + (key * 0x9e3779b1u >> 18 | 1)) & (size - 1);
         }
-        child = 0;
+        child = slots[slot] & (kCodes - 1);
         return slot;
     }
 
     void put(std::size_t slot, std::uint32_t code, std::uint8_t next, std::uint32_t child) {
-        slots[slot] = generation << 32 | std::uint64_t{code << 8 | next} << 12 | child;
+        slots[slot] = (code << 8 | next) << kMaxWidth | child;
     }
 };
 
@@ -153,7 +164,7 @@ void LzwEncoder::encode(base::BytesView input, base::Bytes& out) {
     // Every byte makes at most one code of 12 bits, every 3838 codes a clear of 12 bits.
     const std::size_t start = out.size();
     out.resize(start + input.size() + input.size() / 2 + input.size() / 1024 + 16);
-    m_table->reset();
+    m_table->begin(input.size());
     Run run{*m_table, BitWriter(out.data() + start)};
     run.bits.put(kClear, kFirstWidth);
     if (!input.empty()) {
@@ -194,10 +205,13 @@ struct LzwDecoder::Run {
             return false;
         }
         if (size + more > out.size()) {
-            const std::size_t grown = std::max(size + more, out.size() + out.size() / 2);
-            // Without this the vector would set aside twice as much as it has.
-            out.reserve(std::min(limit, grown));
-            out.resize(std::min(limit, grown));
+            const std::size_t grown = std::min(limit, size + more + std::min(size, kGrowthStep));
+            if (grown > out.capacity()) {
+                // Without this the vector would set aside twice as much as it has.
+                out.reserve(std::min(limit, grown + grown / 2));
+            }
+            base::prefault(out.data() + out.size(), grown - out.size());
+            out.resize(grown);
         }
         return true;
     }
@@ -206,7 +220,13 @@ struct LzwDecoder::Run {
         const std::uint8_t* from = out.data() + begin + entry.start;
         std::uint8_t* to = out.data() + size;
         if (entry.start + entry.length <= size - begin) {
-            std::memcpy(to, from, entry.length);
+            if (entry.length <= kPiece && size + kPiece <= out.size()) {
+                std::array<std::uint8_t, kPiece> piece;
+                std::memcpy(piece.data(), from, kPiece);
+                std::memcpy(to, piece.data(), kPiece);
+            } else {
+                std::memcpy(to, from, entry.length);
+            }
             return;
         }
         // The string ends with the byte that is being written first (code equal to the next free
@@ -257,7 +277,8 @@ struct LzwDecoder::Run {
         previous = {};
     }
 
-    LzwResult all(base::BytesView input) {
+    /// In one piece, so that the run stays in registers: a written byte might else be part of it.
+    [[gnu::flatten, gnu::always_inline]] LzwResult all(base::BytesView input) {
         BitReader bits(input);
         std::uint32_t code = 0;
         while (bits.get(width, code)) {
@@ -295,7 +316,8 @@ LzwResult LzwDecoder::decodeFront(base::BytesView input, std::size_t maxOutput, 
     const std::size_t begin = out.size();
     const std::size_t limit = begin + maxOutput;
     Run run{*m_table, out, begin, limit, begin};
-    out.resize(std::min(limit, begin + input.size() * 4));
+    out.reserve(std::min(limit, begin + input.size() * kUsualRatio));
+    out.resize(std::min(limit, begin + std::min(input.size() * 4, kGrowthStep)));
     const LzwResult result = run.all(input);
     out.resize(run.size);
     return result;

@@ -14,8 +14,8 @@ enum class LzwResult {
 };
 
 /// Compresses in Go's flavour of LZW: least significant bit first, eight bit literals, codes of 9
-/// to 12 bits, a leading clear code (protocol.md 3.1). The string table is kept between calls and
-/// never cleared: each entry carries the generation that wrote it.
+/// to 12 bits, a leading clear code (protocol.md 3.1). The room for the string table is kept
+/// between calls.
 class LzwEncoder {
 public:
     LzwEncoder();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/memory.h"
 #include "engine/base/snappy.h"
 #include "engine/wire/cipher.h"
 #include "engine/wire/foreign.h"
@@ -409,7 +410,7 @@ StreamDecoder::Progress StreamDecoder::finishPushPull(base::BytesView body) {
     }
     // A node of a real cluster takes over 60 bytes, so this is enough without believing the count.
     const auto count = static_cast<std::size_t>(header->nodes);
-    out.nodes.reserve(std::min(count, body.size() / 48));
+    base::reserveToFill(out.nodes, std::min(count, body.size() / 48));
     for (std::size_t i = 0; i < count; ++i) {
         if (body.empty()) {
             return fail(Fault::Truncated, sentence("the push/pull has fewer nodes than it says"));

@@ -1,6 +1,8 @@
 swimscope_gui_floor(app LINKS swimscope_lab swimscope_views swimscope_bridge Qt6::DBus)
+swimscope_optimise_lightly(swimscope_app)
 
 add_executable(swimscope main.cpp)
+swimscope_optimise_lightly(swimscope)
 target_link_libraries(swimscope PRIVATE swimscope_app)
 target_compile_definitions(swimscope PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 

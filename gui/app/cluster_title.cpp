@@ -119,3 +119,5 @@ void ClusterTitle::onConcluded() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_cluster_title.cpp"

@@ -252,3 +252,5 @@ void ConnectionFlow::save() const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_connection_flow.cpp"

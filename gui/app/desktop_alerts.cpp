@@ -131,3 +131,5 @@ void DesktopAlerts::summon(const QString& findingKey) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_desktop_alerts.cpp"

@@ -74,3 +74,5 @@ void DesktopNotifier::onAction(quint32 id, const QString&) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_desktop_notifier.cpp"

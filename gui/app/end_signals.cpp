@@ -59,3 +59,5 @@ EndSignals::~EndSignals() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_end_signals.cpp"

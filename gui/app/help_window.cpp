@@ -222,3 +222,5 @@ bool DialogHelp::eventFilter(QObject* watched, QEvent* event) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_help_window.cpp"

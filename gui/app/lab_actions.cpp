@@ -38,11 +38,17 @@ void LabActions::connectStart() {
     connect(welcome, &WelcomeView::openRunRequested, &m_labs, [this] { m_labs.open(); });
     connect(welcome, &WelcomeView::newLabRequested, &m_labs, &LabFlow::ask);
     connect(welcome, &WelcomeView::lessonRequested, &m_labs, &LabFlow::startLesson);
+    connect(&m_labs, &LabFlow::started, this, &LabActions::connectLessons,
+            Qt::SingleShotConnection);
+}
+
+void LabActions::connectLessons() {
     PredictionPanel& asked = m_parts.lab->lesson().prediction();
     connect(&asked, &PredictionPanel::nextWanted, &m_labs,
             [this] { m_labs.startLesson(m_labs.nextLesson().value_or(-1)); });
-    connect(&m_labs, &LabFlow::started, &asked,
-            [this, &asked] { asked.setHasNext(m_labs.nextLesson().has_value()); });
+    const auto offerNext = [this, &asked] { asked.setHasNext(m_labs.nextLesson().has_value()); };
+    connect(&m_labs, &LabFlow::started, &asked, offerNext);
+    offerNext();
 }
 
 void LabActions::connectMenus(LabModel& lab) {
@@ -87,3 +93,5 @@ void LabActions::offerLessons() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lab_actions.cpp"

@@ -26,6 +26,7 @@ public:
 
 private:
     void connectStart();
+    void connectLessons();
     void connectMenus(LabModel& lab);
 
     LabFlow& m_labs;

@@ -235,3 +235,5 @@ void LabFlow::exportCounters() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lab_flow.cpp"

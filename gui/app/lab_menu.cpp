@@ -87,3 +87,5 @@ void LabMenu::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lab_menu.cpp"

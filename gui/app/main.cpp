@@ -1,6 +1,7 @@
 #include <QApplication>
 #include <QScopeGuard>
 #include <QSettings>
+#include <QStyle>
 #include <QTimer>
 #include <algorithm>
 #include <cstdio>
@@ -12,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/base/memory.h"
 #include "gui/app/command_line.h"
 #include "gui/app/end_signals.h"
 #include "gui/app/main_window.h"
@@ -96,6 +98,14 @@ void leaveAtExit() {
     }
 }
 
+/// Qt works out the style sheet's rules for the widgets of all pages, and keeps over 10 kB for
+/// each, though one page is shown. What is needed again it works out again.
+void forgetStyleRules() {
+    QApplication::style()->unpolish(qApp);
+    QApplication::style()->polish(qApp);
+    swimscope::base::trimHeap();
+}
+
 int run(const StartOptions& options) {
     Translator translator;
     translator.setLanguage(saved(options.language, "language"));
@@ -121,6 +131,7 @@ int run(const StartOptions& options) {
     const EndSignals signals;
     QObject::connect(&signals, &EndSignals::received, &window, &QWidget::close);
     window.show();
+    forgetStyleRules();
     if (shooting) {
         ScreenshotTour::shootFirstScreen(window, options.shootDirectory);
     }

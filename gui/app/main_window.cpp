@@ -316,3 +316,5 @@ void MainWindow::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_main_window.cpp"

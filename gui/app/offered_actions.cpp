@@ -170,3 +170,5 @@ void OfferedActions::refreshLab() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_offered_actions.cpp"

@@ -62,13 +62,19 @@ void PageNavigator::connectPages() {
     connect(m_parts.headline, &HeadlineBar::dismissRequested, this, &PageNavigator::dismiss);
     connect(m_parts.details, &NodeDetailsView::messageRequested, this, &PageNavigator::writeTo);
     connect(m_parts.details, &NodeDetailsView::beliefRequested, this, &PageNavigator::showBelief);
+    connect(m_parts.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadline);
+    connect(&m_bridge, &SessionBridge::labBegins, this, &PageNavigator::connectLab,
+            Qt::SingleShotConnection);
+}
+
+void PageNavigator::connectLab() {
+    m_parts.lab->setBare(m_layout.isProjecting());
     connect(&m_parts.lab->lesson().cues(), &LessonCues::viewWanted, this,
             [this](sim::ShowView::View view) {
                 showPage(view == sim::ShowView::View::Beliefs ? ViewRail::Beliefs : ViewRail::Lab);
             });
-    connect(&m_parts.lab->lesson(), &LessonCard::captioned, &pages.beliefs(),
+    connect(&m_parts.lab->lesson(), &LessonCard::captioned, &m_parts.pages->beliefs(),
             &BeliefsView::setCaption);
-    connect(m_parts.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadline);
 }
 
 void PageNavigator::connectSession() {
@@ -221,3 +227,5 @@ void PageNavigator::focusFilter() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_page_navigator.cpp"

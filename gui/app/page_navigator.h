@@ -45,6 +45,7 @@ Q_SIGNALS:
 private:
     void connectMenus(const WindowMenus& menus);
     void connectPages();
+    void connectLab();
     void connectSession();
     void step(int rows);
     void focusFilter();

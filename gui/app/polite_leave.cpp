@@ -61,3 +61,5 @@ void PoliteLeave::onStopped() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_polite_leave.cpp"

@@ -288,3 +288,5 @@ void ScreenshotTour::finish() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_screenshot_tour.cpp"

@@ -49,8 +49,8 @@ QStringList deafAmong(const NodeTableModel& nodes, QStringList names, bool serf)
         if (record == nullptr || record->demo || dialect::isSwimscope(record->meta)) {
             return true;
         }
-        const diagnosis::MemberStatus* told = record->told.get();
-        return !serf && (told == nullptr || (told->role->product.empty() && told->ring->empty()));
+        const auto& told = record->told;
+        return !serf && (!told || (told->role()->product.empty() && told->ring()->empty()));
     });
     return names;
 }
@@ -204,3 +204,5 @@ void SendFlow::submitLine(const QString& line) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_send_flow.cpp"

@@ -39,3 +39,5 @@ void Translator::setLanguage(const QString& language) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_translator.cpp"

@@ -142,7 +142,9 @@ void WindowLayout::setProjector(bool on) {
     m_window.menuBar()->setVisible(!on);
     m_window.statusBar()->setVisible(!on);
     m_parts.pages->setBare(on);
-    m_parts.lab->setBare(on);
+    if (m_parts.lab != nullptr) {
+        m_parts.lab->setBare(on);
+    }
     m_menus.projector->setChecked(on);
     m_leaveProjector->setEnabled(on);
     setOpen(m_open);
@@ -151,3 +153,5 @@ void WindowLayout::setProjector(bool on) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_window_layout.cpp"

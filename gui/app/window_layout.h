@@ -35,6 +35,7 @@ public:
 
     /// Large type, high contrast, and nothing but the view, the strip and the time.
     void setProjector(bool on);
+    bool isProjecting() const { return m_zoomBefore.has_value(); }
     /// In percent, as it is without the projector.
     int zoom() const;
 

@@ -136,3 +136,5 @@ void WindowLook::save(const WindowLayout& layout, NodesView& nodes,
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_window_look.cpp"

@@ -283,3 +283,5 @@ QList<QAction*> WindowMenus::withShortcuts() const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_window_menus.cpp"

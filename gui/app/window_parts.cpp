@@ -144,8 +144,12 @@ void WindowParts::makeMiddle(QMainWindow& window, SessionBridge& bridge) {
     pages = new SessionPages({bridge.nodes(), bridge.beliefs(), bridge.links(), bridge.findings(),
                               bridge.events(), bridge.messages(), bridge.status()},
                              middle);
-    lab = new LabPage(bridge.lab(), &pages->views());
-    pages->addView(lab);
+    const auto makeLab = [this, &bridge] {
+        lab = new LabPage(bridge.lab(), &pages->views());
+        pages->addView(lab);
+        orderTabs(*middle);
+    };
+    QObject::connect(&bridge, &SessionBridge::labBegins, pages, makeLab, Qt::SingleShotConnection);
     // An open console leaves it less than it needs.
     middle->addWidget(makeScroll(middle, QStringLiteral("welcomeScroll"), welcome));
     middle->addWidget(pages);

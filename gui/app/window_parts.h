@@ -49,7 +49,8 @@ public:
     QStackedWidget* middle;
     WelcomeView* welcome;
     SessionPages* pages;
-    LabPage* lab;
+    /// Half of all widgets, so it is made when the first lab begins (SessionBridge::labBegins).
+    LabPage* lab = nullptr;
     /// At the right and below, or wherever a person puts them.
     QDockWidget* detailsDock;
     NodeDetailsView* details;

@@ -119,3 +119,5 @@ void ConnectionDoctor::drain() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_connection_doctor.cpp"

@@ -76,3 +76,5 @@ void LabBridge::look() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lab_bridge.cpp"

@@ -26,7 +26,7 @@ Lesson readLesson(const QFileInfo& info) {
     Lesson lesson;
     QFile file(info.filePath());
     if (file.open(QIODevice::ReadOnly)) {
-        lesson.script = file.read(kMostLessonBytes);
+        lesson.script = file.read(std::min<qint64>(file.size(), kMostLessonBytes));
     }
     if (const auto script = sim::readScript(lesson.script.toStdString())) {
         lesson.title = script->title;
@@ -91,3 +91,5 @@ void LessonLibrary::watch() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lesson_library.cpp"

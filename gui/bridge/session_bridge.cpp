@@ -167,6 +167,7 @@ QString SessionBridge::open(const ConnectionSettings& settings) {
     m_status.starting(settings.name, settings.demoNodes > 0, settings.contact, settings.labKind());
     m_session = *std::move(session);
     if (settings.lab) {
+        Q_EMIT labBegins();
         m_labBridge.attach(static_cast<session::Lab&>(*m_session));
     }
     m_timer.start(kDrainMilliseconds);
@@ -413,3 +414,5 @@ void SessionBridge::settle() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_session_bridge.cpp"

@@ -85,6 +85,8 @@ public:
 
 Q_SIGNALS:
     void started();
+    /// The session that starts is a lab, and the lab's model is about to hear of it.
+    void labBegins();
     /// The session has left and ended. What it said last may still be on its way to the models.
     void gone();
     void stopped();

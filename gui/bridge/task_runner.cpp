@@ -50,3 +50,5 @@ void TaskRunner::work() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_task_runner.cpp"

@@ -1,1 +1,2 @@
 swimscope_gui_floor(lab LINKS swimscope_views)
+swimscope_optimise_lightly(swimscope_lab)

@@ -268,3 +268,5 @@ void LabPage::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lab_page.cpp"

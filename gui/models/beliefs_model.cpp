@@ -46,11 +46,11 @@ std::vector<PlainField<Belief>> beliefFields(const WallClock& clock) {
     };
     using diagnosis::Opinion;
     return {
-        {"node", [](const Belief& b) { return TextFormat::nodeName(b.about.name); }},
+        {"node", [](const Belief& b) { return TextFormat::nodeName(b.about.name()); }},
         {"verdict",
-         [](const Belief& b) { return memberStateName(memberState(b.about.judgement)); }},
-        {"agree", [](const Belief& b) { return b.about.agree; }},
-        {"of", [](const Belief& b) { return b.about.of; }},
+         [](const Belief& b) { return memberStateName(memberState(b.about.judgement())); }},
+        {"agree", [](const Belief& b) { return b.about.agree(); }},
+        {"of", [](const Belief& b) { return b.about.of(); }},
         {"observer", [](const Belief& b) { return TextFormat::nodeName(b.observer); }},
         {"listed", [](const Belief& b) { return b.opinion.listed; }},
         {"state", listed([](const Opinion& o) { return watch::beliefName(o.belief); })},
@@ -269,7 +269,7 @@ qint64 BeliefsModel::answeredAt(int column) const {
 
 BeliefFacts BeliefsModel::facts(int row, int column) const {
     const std::size_t observed = observedAt(row);
-    const std::string& raw = opinions().members()[observed];
+    const std::string_view raw = opinions().members()[observed];
     BeliefFacts facts;
     facts.node = rowName(row);
     facts.observer = columnName(column);
@@ -282,10 +282,10 @@ BeliefFacts BeliefsModel::facts(int row, int column) const {
     }
     const diagnosis::MemberStatus& status = member(row);
     facts.partial = partialWhy(column);
-    facts.agreeing = static_cast<int>(status.agree);
-    facts.observers = static_cast<int>(status.of);
-    facts.judgement = status.judgement;
-    for (const std::string& accuser : status.accusers) {
+    facts.agreeing = static_cast<int>(status.agree());
+    facts.observers = static_cast<int>(status.of());
+    facts.judgement = status.judgement();
+    for (const std::string& accuser : status.accusers()) {
         facts.accusers << TextFormat::nodeName(accuser);
     }
     findFirstNotice(observed, facts);
@@ -327,7 +327,7 @@ PlainTable BeliefsModel::plainRows(const QList<int>& rows) const {
         const std::size_t member = digest->rows[static_cast<std::size_t>(rows[at / observers])];
         const std::size_t observer = digest->columns[static_cast<std::size_t>(at % observers)];
         const diagnosis::OpinionTable& opinions = digest->status->opinions;
-        return Belief{*digest->status->members[member], *opinions.view(observer),
+        return Belief{digest->status->members[member], *opinions.view(observer),
                       opinions.observers()[observer], opinions.opinion(member, observer)};
     };
     return plainTable(QStringLiteral("beliefs"), beliefFields(m_digest->clock),
@@ -335,3 +335,5 @@ PlainTable BeliefsModel::plainRows(const QList<int>& rows) const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_beliefs_model.cpp"

@@ -92,7 +92,7 @@ public:
     bool isPast(int column) const { return !opinions().isPresent(observerAt(column)); }
     /// What is concluded of the row's member.
     const diagnosis::MemberStatus& member(int row) const {
-        return *m_digest->status->members[observedAt(row)];
+        return m_digest->status->members[observedAt(row)];
     }
     /// Milliseconds since the epoch at which the column's observer answered.
     qint64 answeredAt(int column) const;

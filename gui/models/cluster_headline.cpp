@@ -10,7 +10,7 @@ QStringList forgottenAmong(const std::vector<std::string>& nodes,
     QStringList names;
     for (const std::string& node : nodes) {
         const diagnosis::MemberStatus* member = status.find(node);
-        if (member != nullptr && member->forgottenSince) {
+        if (member != nullptr && member->forgottenSince()) {
             names << TextFormat::nodeName(node);
         }
     }

@@ -104,3 +104,5 @@ void ConsoleModel::setHistory(const QStringList& lines) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_console_model.cpp"

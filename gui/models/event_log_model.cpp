@@ -337,3 +337,5 @@ bool EventLogModel::matches(const EventLine& line) const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_event_log_model.cpp"

@@ -234,3 +234,5 @@ PlainTable FindingsModel::plainRows(const QList<int>& rows) const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_findings_model.cpp"

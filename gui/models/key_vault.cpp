@@ -179,3 +179,5 @@ void KeyVault::heed(Fate fate) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_key_vault.cpp"

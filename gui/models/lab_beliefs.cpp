@@ -58,7 +58,7 @@ bool isObserved(const sim::LabNode& node) {
 
 /// How many say what the verdict says. Whoever has forgotten a member takes it for gone.
 void countVoices(const diagnosis::OpinionTable& opinions, std::size_t row,
-                 diagnosis::MemberStatus& member) {
+                 diagnosis::Assessment& member) {
     for (std::size_t observer = 0; observer < opinions.observers().size(); ++observer) {
         const watch::Row* held = opinions.row(row, observer);
         const bool alive = held != nullptr && held->belief == watch::Belief::Alive;
@@ -140,24 +140,24 @@ void LabBeliefs::keepRecords(const sim::LabFrame& frame) {
     m_identities = frame.identities;
     m_records.clear();
     for (std::size_t i = 0; i < frame.nodes.size(); ++i) {
-        watch::Record record;
+        wire::IdentityView record;
         if (m_identities != nullptr && i < m_identities->size()) {
             record.name = (*m_identities)[i].name;
             record.address = (*m_identities)[i].address;
         }
-        m_records.push_back(std::make_shared<const watch::Record>(std::move(record)));
+        m_records.push_back(wire::Identity::of(record));
     }
 }
 
 void LabBeliefs::hear(const sim::LabFrame& frame, const Shown& shown) {
     const std::vector<sim::LabBelief> beliefs = byObserver(frame);
     // Tables are by name.
-    std::vector<std::pair<watch::RecordRef, HostId>> records;
+    std::vector<std::pair<wire::IdentityRef, HostId>> records;
     for (const HostId host : shown.observed) {
         records.emplace_back(recordOf(host), host);
     }
     std::sort(records.begin(), records.end(),
-              [](const auto& a, const auto& b) { return a.first->name < b.first->name; });
+              [](const auto& a, const auto& b) { return a.first->name() < b.first->name(); });
     auto held = beliefs.begin();
     std::vector<std::optional<swim::State>> word(frame.nodes.size() + 1);
     for (const HostId observer : shown.observers) {
@@ -169,7 +169,7 @@ void LabBeliefs::hear(const sim::LabFrame& frame, const Shown& shown) {
             word[held->subject] = held->state;
         }
         auto view = std::make_shared<watch::View>();
-        view->observer = recordOf(observer)->name;
+        view->observer = recordOf(observer)->name();
         view->askedAt = answeredAt(frame, observer);
         view->answeredAt = view->askedAt;
         for (const auto& [record, host] : records) {
@@ -188,24 +188,22 @@ diagnosis::ClusterStatusRef LabBeliefs::conclude(const sim::LabFrame& frame,
     status->at = frame.now;
     status->opinions = m_opinions;
     status->opinions.settle();
-    std::vector<std::shared_ptr<diagnosis::MemberStatus>> members;
-    for (const std::string& name : m_opinions.members()) {
-        members.push_back(std::make_shared<diagnosis::MemberStatus>());
-        members.back()->name = name;
+    const auto unknown = base::Ref<diagnosis::Assessment>::make();
+    for (const std::string_view name : m_opinions.members()) {
+        status->members.append({wire::Identity::of({name}), unknown});
     }
     for (const HostId host : shown.observed) {
         const sim::LabNode& node = frame.nodes[sim::indexOf(host)];
-        const auto row = m_opinions.findMember(recordOf(host)->name);
+        const auto row = m_opinions.findMember(recordOf(host)->name());
         if (row) {
-            diagnosis::MemberStatus& member = *members[*row];
-            member.address = recordOf(host)->address;
-            member.record = recordOf(host);
+            diagnosis::Assessment member;
+            member.recorded = true;
             member.incarnation = node.incarnation;
             member.judgement = node.common;
             countVoices(m_opinions, *row, member);
+            status->members.edit(*row) = {recordOf(host), std::move(member)};
         }
     }
-    status->members.assign(members.begin(), members.end());
     const diagnosis::MemberContacts none;
     const diagnosis::MemberBook book(status->members);
     const diagnosis::Situation situation(frame.now, status->opinions, book, none, {});

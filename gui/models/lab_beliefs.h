@@ -38,12 +38,12 @@ private:
     void hear(const sim::LabFrame& frame, const Shown& shown);
     /// By host; the same objects as long as nobody comes or moves, so that tables compare quickly.
     void keepRecords(const sim::LabFrame& frame);
-    const watch::RecordRef& recordOf(sim::HostId host) const {
+    const wire::IdentityRef& recordOf(sim::HostId host) const {
         return m_records[sim::indexOf(host)];
     }
 
     std::shared_ptr<const std::vector<sim::LabIdentity>> m_identities;
-    std::vector<watch::RecordRef> m_records;
+    std::vector<wire::IdentityRef> m_records;
     diagnosis::ClusterStatusRef conclude(const sim::LabFrame& frame, const Shown& shown) const;
 
     diagnosis::OpinionTable m_opinions;

@@ -122,3 +122,5 @@ QByteArray LabHistory::csv() const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lab_history.cpp"

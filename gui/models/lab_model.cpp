@@ -107,3 +107,5 @@ void LabModel::select(const QList<sim::HostId>& hosts) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lab_model.cpp"

@@ -140,25 +140,26 @@ void LinksModel::apply(const std::vector<observe::Report>& reports) {
 bool LinksModel::follow(const WallClock& clock, const diagnosis::ClusterStatus& status) {
     std::map<std::uint32_t, Presence> presence;
     int newcomers = 0;
-    for (const diagnosis::MemberStatusRef& member : status.members) {
-        const auto known = m_ids.find(member->name);
-        const bool isNew = member->came && member->verdict() == diagnosis::Verdict::Alive &&
-                           !member->swimscope &&
+    for (const diagnosis::MemberStatus& member : status.members) {
+        const auto known = m_ids.find(std::string(member.name()));
+        const bool isNew = member.came() && member.verdict() == diagnosis::Verdict::Alive &&
+                           !member.swimscope() &&
                            (known == m_ids.end() || !m_members.contains(known->second));
         newcomers += isNew ? 1 : 0;
         if (known == m_ids.end()) {
             continue;
         }
-        const bool ended = member->verdict() == diagnosis::Verdict::Dead ||
-                           member->verdict() == diagnosis::Verdict::Left;
+        const bool ended = member.verdict() == diagnosis::Verdict::Dead ||
+                           member.verdict() == diagnosis::Verdict::Left;
         Presence its;
-        if (member->past->away || ended) {
-            its.goneSince = clock.at(member->past->away ? member->past->away->from : member->since);
+        if (member.past()->away || ended) {
+            its.goneSince =
+                clock.at(member.past()->away ? member.past()->away->from : member.since());
         }
         if (status.blindSince) {
             its.linksFrom = std::numeric_limits<qint64>::max();
-        } else if (member->linksFrom) {
-            its.linksFrom = clock.at(*member->linksFrom);
+        } else if (member.linksFrom()) {
+            its.linksFrom = clock.at(*member.linksFrom());
         }
         if (its != Presence()) {
             presence.emplace(known->second, its);
@@ -369,3 +370,5 @@ PlainTable LinksModel::plainRows(const QList<int>& from) const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_links_model.cpp"

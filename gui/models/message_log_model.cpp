@@ -404,3 +404,5 @@ void MessageLogModel::announce(std::uint64_t number) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_message_log_model.cpp"

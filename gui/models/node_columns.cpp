@@ -100,13 +100,13 @@ QString ageToolTip(const Node& node, qint64) {
 }
 
 int flapsOf(const Node& node) {
-    return node.told ? static_cast<int>(node.told->flaps) : 0;
+    return node.told ? static_cast<int>(node.told->flaps()) : 0;
 }
 
 /// What the product's own list of members says; empty where the metadata does not.
 template <std::string dialect::MemberRole::*Part>
 QString roleText(const Node& node, qint64) {
-    return node.told ? TextFormat::text((*node.told->role).*Part) : QString();
+    return node.told ? TextFormat::text((*node.told->role()).*Part) : QString();
 }
 
 QString equals(const char* field, const QString& value) {

@@ -87,7 +87,7 @@ std::optional<double> silence(const NodeRecord& record, qint64 now) {
 }
 
 std::optional<double> flaps(const NodeRecord& record, qint64) {
-    return record.told ? std::optional<double>(record.told->flaps) : std::nullopt;
+    return record.told ? std::optional<double>(record.told->flaps()) : std::nullopt;
 }
 
 const std::array<NumberField, 6>& numberFields() {

@@ -57,7 +57,7 @@ std::optional<double> NodeRecord::presentRtt() const {
 
 std::optional<double> NodeRecord::lossPercent() const {
     if (told) {
-        return told->loss ? std::optional(100 * *told->loss) : std::nullopt;
+        return told->loss() ? std::optional(100 * *told->loss()) : std::nullopt;
     }
     if (rtt.empty()) {
         return std::nullopt;

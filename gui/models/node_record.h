@@ -87,7 +87,7 @@ struct NodeRecord {
     /// Serf's word for it, when the cluster speaks Serf: alive, leaving, left, failed.
     QString status;
     /// What the engine concluded of it; null in a lab, where the viewpoint's own word counts.
-    diagnosis::MemberStatusRef told;
+    std::optional<diagnosis::MemberStatus> told;
     /// Told by a session that only reads.
     bool read = false;
     /// Since when nobody lists it any more (ms since the epoch); it stays until it is dismissed.
@@ -107,15 +107,15 @@ struct NodeRecord {
     MemberState state() const { return memberState(judgement); }
     /// Present witnesses that say what the verdict says, of how many; 0 of 0 when there are none,
     /// and once we have left, since nobody was asked about that.
-    int agreeing() const { return isJudged() ? static_cast<int>(told->agree) : 0; }
-    int observers() const { return isJudged() ? static_cast<int>(told->of) : 0; }
+    int agreeing() const { return isJudged() ? static_cast<int>(told->agree()) : 0; }
+    int observers() const { return isJudged() ? static_cast<int>(told->of()) : 0; }
     /// Observers differ about it.
     bool disagreed() const { return agreeing() < observers(); }
     /// Share of the observers that hold the state shown, 0..100; nothing without observers.
     std::optional<double> agreement() const;
     QStringList accuserNames() const;
     /// Only an application's list names it: no table has a record of it.
-    bool onlyNamed() const { return told && !told->record; }
+    bool onlyNamed() const { return told && !told->recorded(); }
     /// What was concluded is about the state that is shown; of our own leaving we know first.
     bool isJudged() const {
         const bool justLeft = self && state() == MemberState::Left;

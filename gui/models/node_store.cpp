@@ -377,7 +377,7 @@ void NodeStore::fill(NodeRecord& record, const swim::Member& member) {
 void NodeStore::readTags(NodeRecord& record) {
     record.tags = dialect::readTags(record.meta);
     if (record.told) {
-        record.tags.insert(record.told->ring->begin(), record.told->ring->end());
+        record.tags.insert(record.told->ring()->begin(), record.told->ring()->end());
     }
 }
 
@@ -449,26 +449,26 @@ void NodeStore::on(const observe::Report&, const observe::Concluded& event) {
     const std::vector<int> places = std::exchange(m_places, {});
     m_places.reserve(m_status->members.size());
     std::size_t old = 0;
-    const auto dropUntil = [&](const std::string* name) {
-        while (old < places.size() && (!name || before->members[old]->name < *name)) {
+    const auto dropUntil = [&](std::optional<std::string_view> name) {
+        while (old < places.size() && (!name || before->members[old].name() < *name)) {
             drop(places[old++]);
         }
     };
-    for (const diagnosis::MemberStatusRef& told : m_status->members) {
+    for (const diagnosis::MemberStatus& told : m_status->members) {
         if (old < places.size() && before->members[old] == told) {
             m_places.push_back(places[old++]);
             continue;
         }
-        dropUntil(&told->name);
-        old += old < places.size() && before->members[old]->name == told->name ? 1 : 0;
-        NodeRecord& record = recordOf(told->name, told->judgement, wallOf(told->since));
+        dropUntil(told.name());
+        old += old < places.size() && before->members[old].name() == told.name() ? 1 : 0;
+        NodeRecord& record = recordOf(told.name(), told.judgement(), wallOf(told.since()));
         m_places.push_back(static_cast<int>(&record - m_records.data()));
         // Our own node knows best whether it has left; others may still remember an earlier one.
-        if (!record.self || (!m_hasLeft && told->verdict() != diagnosis::Verdict::Left)) {
+        if (!record.self || (!m_hasLeft && told.verdict() != diagnosis::Verdict::Left)) {
             show(record, told);
         }
     }
-    dropUntil(nullptr);
+    dropUntil(std::nullopt);
     if (!before) {
         for (int i = 0; i < size(); ++i) {
             if (!at(i).told) {
@@ -482,42 +482,43 @@ void NodeStore::on(const observe::Report&, const observe::Concluded& event) {
         m_status->blindSince ? std::optional(wallOf(*m_status->blindSince)) : std::nullopt;
 }
 
-void NodeStore::show(NodeRecord& record, const diagnosis::MemberStatusRef& told) {
-    const diagnosis::MemberStatusRef before = std::exchange(record.told, told);
+void NodeStore::show(NodeRecord& record, const diagnosis::MemberStatus& told) {
+    const std::optional<diagnosis::MemberStatus> before = std::exchange(record.told, told);
     record.read = m_self.isEmpty();
-    record.status = TextFormat::text(std::string(told->serfStatus));
-    const bool same =
-        before && before->record == told->record && before->incarnation == told->incarnation;
-    if (told->record && !same) {
-        fill(record, diagnosis::memberOf({told->record, told->incarnation, watch::Belief::Unknown},
-                                         watch::Belief::Unknown));
-    } else if (!told->record) {
+    record.status = TextFormat::text(std::string(told.serfStatus()));
+    const bool same = before && before->identity() == told.identity() &&
+                      before->incarnation() == told.incarnation();
+    if (told.recorded() && !same) {
+        fill(record,
+             diagnosis::memberOf({told.identity(), told.incarnation(), watch::Belief::Unknown},
+                                 watch::Belief::Unknown));
+    } else if (!told.recorded()) {
         record.address =
-            told->address.ip.empty() ? QString() : TextFormat::text(told->address.toString());
-        record.incarnation = told->incarnation;
+            told.address().ip.empty() ? QString() : TextFormat::text(told.address().toString());
+        record.incarnation = told.incarnation();
     }
-    if (!(told->ring == (before ? before->ring : base::Shared<dialect::Tags>()))) {
+    if (!(told.ring() == (before ? before->ring() : base::Shared<dialect::Tags>()))) {
         readTags(record);
         if (before) {
             changed(record, Metadata);
         }
     }
     m_changes.states =
-        m_changes.states || record.forgottenSince.has_value() != told->forgottenSince.has_value();
+        m_changes.states || record.forgottenSince.has_value() != told.forgottenSince().has_value();
     record.forgottenSince =
-        told->forgottenSince ? std::optional(wallOf(*told->forgottenSince)) : std::nullopt;
-    record.forgottenBefore = told->forgottenBefore;
-    if (told->lastAnswer) {
-        const qint64 at = wallOf(*told->lastAnswer);
+        told.forgottenSince() ? std::optional(wallOf(*told.forgottenSince())) : std::nullopt;
+    record.forgottenBefore = told.forgottenBefore();
+    if (told.lastAnswer()) {
+        const qint64 at = wallOf(*told.lastAnswer());
         record.lastHeard = std::max(record.lastHeard.value_or(at), at);
     }
     // A further observer that says the same is no news.
-    if (before && before->of - before->agree != told->of - told->agree) {
+    if (before && before->of() - before->agree() != told.of() - told.agree()) {
         changed(record, Agreement);
     }
-    enter(record, told->judgement, wallOf(told->since));
-    record.since = wallOf(told->since);
-    record.sinceBefore = told->sinceBefore;
+    enter(record, told.judgement(), wallOf(told.since()));
+    record.since = wallOf(told.since());
+    record.sinceBefore = told.sinceBefore();
     nameAccusers(record);
 }
 
@@ -548,17 +549,17 @@ void NodeStore::nameAccusers(NodeRecord& record) {
     if (told.verdict() == diagnosis::Verdict::Left) {
         return;
     }
-    if (const auto accused = m_accused.find(told.name); accused != m_accused.end()) {
+    if (const auto accused = m_accused.find(told.name()); accused != m_accused.end()) {
         for (const diagnosis::Accusation& one : accused->second) {
-            if (one.incarnation >= told.incarnation) {
+            if (one.incarnation >= told.incarnation()) {
                 record.addAccuser(
                     {TextFormat::nodeName(one.accuser), handFrom(one.hand), one.dead});
             }
         }
     }
     const diagnosis::OpinionTable& opinions = m_status->opinions;
-    const auto member = opinions.findMember(told.name);
-    for (const std::string& accuser : told.accusers) {
+    const auto member = opinions.findMember(told.name());
+    for (const std::string& accuser : told.accusers()) {
         const auto observer = opinions.findObserver(accuser);
         const watch::Row* row = member && observer ? opinions.row(*member, *observer) : nullptr;
         const bool dead = row && row->belief == watch::Belief::Dead;
@@ -566,7 +567,7 @@ void NodeStore::nameAccusers(NodeRecord& record) {
         record.addAccuser({TextFormat::nodeName(accuser),
                            holds ? Accuser::Hand::Table : Accuser::Hand::Second, dead});
     }
-    if (member && !told.accusers.empty()) {
+    if (member && !told.accusers().empty()) {
         const diagnosis::Tally tally = opinions.tally(*member);
         record.accuserCount =
             std::max(record.accuserCount, static_cast<int>(tally.suspect + tally.dead));
@@ -585,7 +586,7 @@ void NodeStore::heardFrom(const std::string& node, qint64 at) {
 std::vector<WhoSays> NodeStore::whoSays(const QString& name) const {
     const int index = find(name);
     const auto member = m_status && index >= 0 && at(index).told
-                            ? m_status->opinions.findMember(at(index).told->name)
+                            ? m_status->opinions.findMember(at(index).told->name())
                             : std::nullopt;
     if (!member) {
         return {};

@@ -111,7 +111,7 @@ private:
     void on(const observe::Report& report, const observe::Concluded& event);
     void on(const observe::Report& report, const diagnosis::Accused& event);
 
-    void show(NodeRecord& record, const diagnosis::MemberStatusRef& told);
+    void show(NodeRecord& record, const diagnosis::MemberStatus& told);
     static void readTags(NodeRecord& record);
     void nameAccusers(NodeRecord& record);
     void drop(int index);

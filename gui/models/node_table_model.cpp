@@ -307,9 +307,9 @@ void NodeTableModel::recount() {
         ++m_counts.states[static_cast<std::size_t>(record.state())];
         m_counts.forgotten += record.forgottenSince ? 1 : 0;
         if (record.told &&
-            (record.told->role->product == "Consul" || record.told->role->product == "Nomad")) {
+            (record.told->role()->product == "Consul" || record.told->role()->product == "Nomad")) {
             m_counts.told << Type << Build << Datacenter;
-            if (!record.told->role->segment.empty()) {
+            if (!record.told->role()->segment.empty()) {
                 m_counts.told << Segment;
             }
         }
@@ -317,3 +317,5 @@ void NodeTableModel::recount() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_node_table_model.cpp"

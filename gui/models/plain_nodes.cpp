@@ -17,7 +17,7 @@ struct PlainNode {
     diagnosis::Judgement judgement;
     qint64 since = 0;
     bool sinceBefore = false;
-    diagnosis::MemberStatusRef told;
+    std::optional<diagnosis::MemberStatus> told;
     QStringList accusers;
     std::optional<double> rtt;
     std::optional<double> loss;
@@ -40,16 +40,18 @@ PlainNode plainNode(const NodeRecord& node) {
 }
 
 /// How many observers agree, and of how many; nothing where none has answered.
-NodeField countField(const char* name, std::uint32_t diagnosis::MemberStatus::*count) {
+NodeField countField(const char* name, std::uint32_t diagnosis::Assessment::*count) {
     return {name, [count](const PlainNode& node) {
-                return node.told && node.told->of > 0 ? QVariant((*node.told).*count) : QVariant();
+                return node.told && node.told->of() > 0
+                           ? QVariant((*node.told->assessment()).*count)
+                           : QVariant();
             }};
 }
 
 /// What the product's own list of members says.
 NodeField roleField(const char* name, std::string dialect::MemberRole::*part) {
     return {name, [part](const PlainNode& node) {
-                return node.told ? plainText(TextFormat::text((*node.told->role).*part))
+                return node.told ? plainText(TextFormat::text((*node.told->role()).*part))
                                  : QVariant();
             }};
 }
@@ -76,14 +78,15 @@ std::vector<NodeField> nodeFields() {
         {"unread", [](const PlainNode& n) { return n.judgement.unread; }},
         {"since", [](const PlainNode& n) { return plainTime(n.since); }},
         {"sinceBefore", [](const PlainNode& n) { return n.sinceBefore; }},
-        countField("agree", &diagnosis::MemberStatus::agree),
-        countField("of", &diagnosis::MemberStatus::of),
+        countField("agree", &diagnosis::Assessment::agree),
+        countField("of", &diagnosis::Assessment::of),
         {"accusers", [](const PlainNode& n) { return n.accusers; }},
         {"rttMs", [](const PlainNode& n) { return plainNumber(n.rtt); }},
         {"lossPercent", [](const PlainNode& n) { return plainNumber(n.loss); }},
         {"lastHeard", [](const PlainNode& n) { return plainTime(n.lastHeard.value_or(0)); }},
         {"forgotten", [](const PlainNode& n) { return plainTime(n.forgottenSince.value_or(0)); }},
-        {"flaps", [](const PlainNode& n) { return n.told ? QVariant(n.told->flaps) : QVariant(); }},
+        {"flaps",
+         [](const PlainNode& n) { return n.told ? QVariant(n.told->flaps()) : QVariant(); }},
         {"incarnation", [](const PlainNode& n) { return n.incarnation; }},
         {"status", [](const PlainNode& n) { return plainText(n.status); }},
         roleField("product", &dialect::MemberRole::product),
@@ -92,7 +95,8 @@ std::vector<NodeField> nodeFields() {
         roleField("datacenter", &dialect::MemberRole::datacenter),
         roleField("segment", &dialect::MemberRole::segment),
         {"tags", [](const PlainNode& n) { return plainTags(n.tags); }},
-        {"ring", [](const PlainNode& n) { return n.told ? plainTags(n.told->ring) : QVariant(); }},
+        {"ring",
+         [](const PlainNode& n) { return n.told ? plainTags(n.told->ring()) : QVariant(); }},
         {"meta", [](const PlainNode& n) { return plainWords(otherMeta(n)); }},
         {"metaHex", [](const PlainNode& n) { return plainHex(otherMeta(n)); }},
     };

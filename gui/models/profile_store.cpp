@@ -372,3 +372,5 @@ void adoptLastConnection(ProfileStore& store) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_profile_store.cpp"

@@ -155,3 +155,5 @@ QString contactWord(ContactLevel contact) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_recent_clusters.cpp"

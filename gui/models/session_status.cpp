@@ -375,3 +375,5 @@ SessionStatus::Flow SessionStatus::flow() const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_session_status.cpp"

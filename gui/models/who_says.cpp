@@ -203,3 +203,5 @@ QVariant WhoSaysModel::data(const QModelIndex& index, int role) const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_who_says.cpp"

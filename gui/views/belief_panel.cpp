@@ -225,3 +225,5 @@ void BeliefPanel::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_belief_panel.cpp"

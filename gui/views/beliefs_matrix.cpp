@@ -202,13 +202,13 @@ void BeliefsMatrix::paintBelief(QPainter& painter, const QRect& cell, int row, i
 QString BeliefsMatrix::rowNote(int row) const {
     const diagnosis::MemberStatus& member = m_model.member(row);
     return tr("%1 %2/%3", "verdict, observers that agree, of all")
-        .arg(TextFormat::stateWord(memberState(member.judgement)))
-        .arg(member.agree)
-        .arg(member.of);
+        .arg(TextFormat::stateWord(memberState(member.judgement())))
+        .arg(member.agree())
+        .arg(member.of());
 }
 
 QColor BeliefsMatrix::rowNoteColour(int row) const {
-    return coloursOf(memberState(m_model.member(row).judgement)).text;
+    return coloursOf(memberState(m_model.member(row).judgement())).text;
 }
 
 QString BeliefsMatrix::columnNote(int column) const {
@@ -241,3 +241,5 @@ void BeliefsMatrix::paintOver(QPainter& painter) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_beliefs_matrix.cpp"

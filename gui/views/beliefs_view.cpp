@@ -213,3 +213,5 @@ void BeliefsView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_beliefs_view.cpp"

@@ -80,3 +80,5 @@ bool ButtonKeys::eventFilter(QObject* watched, QEvent* event) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_button_keys.cpp"

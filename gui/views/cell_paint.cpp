@@ -223,3 +223,5 @@ void RowDelegate::paintContent(QPainter& painter, const QRect& content,
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_cell_paint.cpp"

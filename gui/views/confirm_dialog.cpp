@@ -88,3 +88,5 @@ bool ConfirmDialog::ask(const Confirmation& question, QWidget* parent) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_confirm_dialog.cpp"

@@ -155,3 +155,5 @@ void ConnectionCheck::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_connection_check.cpp"

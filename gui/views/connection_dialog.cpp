@@ -331,3 +331,5 @@ void ConnectionDialog::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_connection_dialog.cpp"

@@ -432,3 +432,5 @@ void ConnectionForm::retranslateIdentity() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_connection_form.cpp"

@@ -196,3 +196,5 @@ void ConsoleView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_console_view.cpp"

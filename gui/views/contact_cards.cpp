@@ -116,3 +116,5 @@ void ContactCards::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_contact_cards.cpp"

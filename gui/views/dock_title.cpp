@@ -49,3 +49,5 @@ void DockTitle::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_dock_title.cpp"

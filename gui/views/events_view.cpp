@@ -233,3 +233,5 @@ void EventsView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_events_view.cpp"

@@ -42,3 +42,5 @@ QString FactGrid::value(int row) const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_fact_grid.cpp"

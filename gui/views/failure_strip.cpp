@@ -110,3 +110,5 @@ void FailureStrip::refresh() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_failure_strip.cpp"

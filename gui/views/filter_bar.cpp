@@ -202,3 +202,5 @@ void FilterBar::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_filter_bar.cpp"

@@ -183,3 +183,5 @@ void FindingCard::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_finding_card.cpp"

@@ -307,3 +307,5 @@ void FindingsView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_findings_view.cpp"

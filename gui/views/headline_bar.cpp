@@ -223,3 +223,5 @@ void HeadlineBar::resizeEvent(QResizeEvent* event) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_headline_bar.cpp"

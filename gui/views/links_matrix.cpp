@@ -110,3 +110,5 @@ void LinksMatrix::paintLink(QPainter& painter, const QRect& box, const LinkRecor
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_links_matrix.cpp"

@@ -391,3 +391,5 @@ void LinksView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_links_view.cpp"

@@ -450,3 +450,5 @@ void MatrixView::describe() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_matrix_view.cpp"

@@ -427,3 +427,5 @@ void MessageComposer::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_message_composer.cpp"

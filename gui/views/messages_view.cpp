@@ -201,3 +201,5 @@ void MessagesView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_messages_view.cpp"

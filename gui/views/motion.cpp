@@ -87,3 +87,5 @@ QString Motion::wordOf(Choice choice) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_motion.cpp"

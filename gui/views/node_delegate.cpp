@@ -24,7 +24,7 @@ constexpr int kNumberRoom = 52;
 constexpr int kChipHeight = 18;
 constexpr int kChipPadding = 4;
 constexpr int kChipGap = 4;
-constexpr int kBarWidth = 26;
+constexpr int kNodeBarWidth = 26;
 constexpr int kBarHeight = 4;
 /// A shorter bar says nothing.
 constexpr int kBarLeast = 10;
@@ -125,7 +125,7 @@ void paintAgreement(QPainter& painter, const QRect& content, Record record, cons
                    {{text, differs ? theme().suspT : theme().text2, typeFont(TypeRole::Body)}});
     const int room =
         content.width() - QFontMetrics(typeFont(TypeRole::Body)).horizontalAdvance(text) - kChipGap;
-    const int width = std::min(kBarWidth, room);
+    const int width = std::min(kNodeBarWidth, room);
     if (!differs || width < kBarLeast) {
         return;
     }
@@ -261,7 +261,7 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
         case NodeTableModel::Flaps:
             return paintNumber(
                 painter, content, index,
-                record->told && record->told->flaps > 0 ? theme().suspT : theme().text3);
+                record->told && record->told->flaps() > 0 ? theme().suspT : theme().text3);
         case NodeTableModel::Tags:
             return paintMeta(painter, content, *record);
         default:
@@ -283,3 +283,5 @@ QSize NodeDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelInd
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_node_delegate.cpp"

@@ -246,3 +246,5 @@ void NodeDetailsView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_node_details_view.cpp"

@@ -24,7 +24,7 @@ QString metaName(const NodeRecord& record) {
 QString unreadText(const NodeRecord& record) {
     QStringList lines;
     if (record.told) {
-        for (const dialect::UnreadPart& part : record.told->unreadParts) {
+        for (const dialect::UnreadPart& part : record.told->unreadParts()) {
             const QString size = TextFormat::size(static_cast<qint64>(part.size));
             lines << (part.name.empty() ? size
                                         : NodeFacts::tr("%1, %2", "the name of a part, 5 KB")
@@ -107,7 +107,7 @@ void NodeFacts::showMetadata(const NodeRecord& record) {
         lines << metaName(record).toHtmlEscaped();
     }
     m_meta.value->setText(lines.join(QStringLiteral("<br>")));
-    const bool inRings = record.told && !record.told->ring->empty();
+    const bool inRings = record.told && !record.told->ring()->empty();
     m_meta.title->setText(
         record.onlyNamed() ? tr("Metadata")
         : inRings          ? tr("Tags")
@@ -125,3 +125,5 @@ void NodeFacts::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_node_facts.cpp"

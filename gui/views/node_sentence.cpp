@@ -109,13 +109,13 @@ QString nodeSentence(const NodeRecord& record, qint64 now) {
     };
     const QString forgotten =
         !record.told ? NodeSentence::tr("Our member has forgotten it.")
-        : record.told->serfStatus.empty()
+        : record.told->serfStatus().empty()
             ? NodeSentence::tr("Forgotten by the cluster since %1.").arg(since())
             : NodeSentence::tr(
                   "In no member's table since %1; the list of 'serf members' keeps it "
                   "as %2.")
                   .arg(since(),
-                       TextFormat::text(std::string(record.told->serfStatus)).toHtmlEscaped());
+                       TextFormat::text(std::string(record.told->serfStatus())).toHtmlEscaped());
     return sentence.isEmpty() ? forgotten : sentence.trimmed() + QLatin1Char(' ') + forgotten;
 }
 

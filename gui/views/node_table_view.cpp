@@ -294,3 +294,5 @@ void NodeTableView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_node_table_view.cpp"

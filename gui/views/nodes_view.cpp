@@ -159,3 +159,5 @@ void NodesView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_nodes_view.cpp"

@@ -51,3 +51,5 @@ void NoticeBanner::refresh() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_notice_banner.cpp"

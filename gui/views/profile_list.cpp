@@ -16,7 +16,7 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kSideWidth = 208;
+constexpr int kProfilesWidth = 208;
 constexpr int kSwatchSize = 10;
 
 /// The mark is a word of its own at the right end, so a row is a widget over the item.
@@ -52,7 +52,7 @@ ProfileList::ProfileList(const ProfileStore& store, QWidget* parent)
     : QFrame(parent), m_store(store) {
     setObjectName(QStringLiteral("profileSide"));
     setProperty("panel", QStringLiteral("profiles"));
-    setFixedWidth(kSideWidth);
+    setFixedWidth(kProfilesWidth);
     m_title = makeLabel(this, QStringLiteral("profilesTitle"), TypeRole::Small, "secondary");
     m_list = new QListWidget(this);
     m_list->setObjectName(QStringLiteral("profileList"));
@@ -174,3 +174,5 @@ void ProfileList::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_profile_list.cpp"

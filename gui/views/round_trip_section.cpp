@@ -58,3 +58,5 @@ QString RoundTripSection::figures(const NodeRecord& record) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_round_trip_section.cpp"

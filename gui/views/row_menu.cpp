@@ -211,3 +211,5 @@ QString RowMenu::whyNoMessage(const NodeRecord& node) const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_row_menu.cpp"

@@ -208,3 +208,5 @@ void RttChart::leaveEvent(QEvent*) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_rtt_chart.cpp"

@@ -409,3 +409,5 @@ void SafetyStrip::paintHatch(QPainter& painter, QColor stripe) const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_safety_strip.cpp"

@@ -47,3 +47,5 @@ void SelectionKeeper::restore() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_selection_keeper.cpp"

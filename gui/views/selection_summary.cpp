@@ -88,3 +88,5 @@ void SelectionSummary::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_selection_summary.cpp"

@@ -152,3 +152,5 @@ void SessionPages::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_session_pages.cpp"

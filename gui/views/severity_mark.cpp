@@ -7,19 +7,17 @@
 
 namespace swimscope::gui {
 
-using Level = ClusterHeadline::Level;
-
 Glyph glyphOf(Level level) {
     switch (level) {
-        case Level::Critical:
+        case ClusterHeadline::Level::Critical:
             return Glyph::Error;
-        case Level::Warning:
+        case ClusterHeadline::Level::Warning:
             return Glyph::Warning;
-        case Level::Note:
+        case ClusterHeadline::Level::Note:
             return Glyph::Info;
-        case Level::Healthy:
+        case ClusterHeadline::Level::Healthy:
             return Glyph::Ok;
-        case Level::Unknown:
+        case ClusterHeadline::Level::Unknown:
             break;
     }
     return Glyph::Notice;
@@ -39,7 +37,7 @@ Glyph glyphOf(diagnosis::Severity severity) {
 
 QIcon markedIcon(Level level) {
     const QIcon plain = applicationIcon();
-    if (level != Level::Critical && level != Level::Warning) {
+    if (level != ClusterHeadline::Level::Critical && level != ClusterHeadline::Level::Warning) {
         return plain;
     }
     QIcon marked;

@@ -108,3 +108,5 @@ void StateCounts::refresh() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_state_counts.cpp"

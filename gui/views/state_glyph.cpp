@@ -15,7 +15,7 @@ struct Paint {
 };
 
 /// Coordinates of the shapes below run from -1 to 1 around the centre.
-QPolygonF scaled(const QPolygonF& unit, const QPointF& centre, double radius) {
+QPolygonF placedAround(const QPolygonF& unit, const QPointF& centre, double radius) {
     QPolygonF result;
     for (const QPointF& point : unit) {
         result << centre + point * radius;
@@ -85,11 +85,11 @@ void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool
             return;
         case Glyph::Suspect:
             mark(t.suspF, t.suspO, 1.2);
-            painter.drawPolygon(scaled(triangleShape(), c, r));
+            painter.drawPolygon(placedAround(triangleShape(), c, r));
             return;
         case Glyph::Dead:
             mark(t.deadF, t.deadO, 1.1);
-            painter.drawPolygon(scaled(crossShape(), c, r * 0.92));
+            painter.drawPolygon(placedAround(crossShape(), c, r * 0.92));
             return;
         case Glyph::Left:
             setPaint(painter, {QColor(), t.leftO}, 1.5);
@@ -106,7 +106,7 @@ void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool
         }
         case Glyph::Self:
             setPaint(painter, {QColor(), t.text}, 1.2);
-            painter.drawPolygon(scaled(starShape(1.05, 0.48), c, r));
+            painter.drawPolygon(placedAround(starShape(1.05, 0.48), c, r));
             return;
         default: {
             QPen pen(t.unkO, 1.3);
@@ -127,12 +127,12 @@ void paintSeverity(QPainter& painter, const QPointF& c, double r, Glyph glyph) {
             return;
         case Glyph::Warning:
             setPaint(painter, {t.warnB, t.warn}, 1.2);
-            painter.drawPolygon(scaled(diamondShape(), c, r));
+            painter.drawPolygon(placedAround(diamondShape(), c, r));
             paintStroke(painter, c, r, t.warn, /*dotOnTop=*/false);
             return;
         case Glyph::Error:
             setPaint(painter, {t.danger, t.danger}, 1.0);
-            painter.drawPolygon(scaled(octagonShape(), c, r));
+            painter.drawPolygon(placedAround(octagonShape(), c, r));
             paintStroke(painter, c, r, t.onAccent, /*dotOnTop=*/false);
             return;
         default:
@@ -222,3 +222,5 @@ void GlyphLabel::paintEvent(QPaintEvent*) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_state_glyph.cpp"

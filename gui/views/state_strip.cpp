@@ -147,3 +147,5 @@ void StateStrip::mouseMoveEvent(QMouseEvent* event) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_state_strip.cpp"

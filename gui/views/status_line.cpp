@@ -176,3 +176,5 @@ void StatusLine::refresh() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_status_line.cpp"

@@ -279,3 +279,5 @@ void ThemeNotifier::apply(ThemeChoice choice) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_theme.cpp"

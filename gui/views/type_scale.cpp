@@ -40,7 +40,7 @@ QStringList wordsOf(const QString& text) {
     return words;
 }
 
-QFont scaled(double size, QFont::Weight weight) {
+QFont fontOfSize(double size, QFont::Weight weight) {
     QFont font = QApplication::font();
     font.setPointSizeF(font.pointSizeF() * size / kBodySize);
     font.setWeight(weight);
@@ -58,25 +58,25 @@ QFont monoFont() {
 QFont typeFont(TypeRole role) {
     switch (role) {
         case TypeRole::Body:
-            return scaled(13, QFont::Normal);
+            return fontOfSize(13, QFont::Normal);
         case TypeRole::BodyStrong:
-            return scaled(13, QFont::Medium);
+            return fontOfSize(13, QFont::Medium);
         case TypeRole::Small:
-            return scaled(12, QFont::Normal);
+            return fontOfSize(12, QFont::Normal);
         case TypeRole::SmallStrong:
-            return scaled(12, QFont::DemiBold);
+            return fontOfSize(12, QFont::DemiBold);
         case TypeRole::Tiny:
-            return scaled(11, QFont::Normal);
+            return fontOfSize(11, QFont::Normal);
         case TypeRole::TinyStrong:
-            return scaled(11, QFont::DemiBold);
+            return fontOfSize(11, QFont::DemiBold);
         case TypeRole::Heading:
-            return scaled(13, QFont::DemiBold);
+            return fontOfSize(13, QFont::DemiBold);
         case TypeRole::Title:
-            return scaled(15, QFont::DemiBold);
+            return fontOfSize(15, QFont::DemiBold);
         case TypeRole::Page:
-            return scaled(20, QFont::DemiBold);
+            return fontOfSize(20, QFont::DemiBold);
         case TypeRole::Poster:
-            return scaled(44, QFont::DemiBold);
+            return fontOfSize(44, QFont::DemiBold);
         case TypeRole::Mono:
             return monoFont();
     }

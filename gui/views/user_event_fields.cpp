@@ -59,3 +59,5 @@ void UserEventFields::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_user_event_fields.cpp"

@@ -146,3 +146,5 @@ void VerdictPanel::refresh() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_verdict_panel.cpp"

@@ -16,7 +16,7 @@ constexpr int kWideWidth = 168;
 constexpr int kCompactWidth = 48;
 constexpr int kItemHeight = 30;
 constexpr int kIconSize = 18;
-constexpr int kTitleHeight = 22;
+constexpr int kRailTitleHeight = 22;
 constexpr int kMarkSize = 12;
 
 QColor groundOf(std::optional<Glyph> mark) {
@@ -114,7 +114,7 @@ ViewRail::ViewRail(QWidget* parent) : QFrame(parent) {
     // Margins of a hidden label do not survive a change of the style sheet.
     for (QLabel* title : {m_watch, m_wire, m_learn}) {
         title->setIndent(16);
-        title->setMinimumHeight(scaled(kTitleHeight));
+        title->setMinimumHeight(scaled(kRailTitleHeight));
         title->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     }
     m_items << new RailItem(QStringLiteral("railNodes"), QStringLiteral("nodes"), this)
@@ -204,3 +204,5 @@ void ViewRail::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_view_rail.cpp"

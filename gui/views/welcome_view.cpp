@@ -388,3 +388,5 @@ void WelcomeView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_welcome_view.cpp"

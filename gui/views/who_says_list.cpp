@@ -173,3 +173,5 @@ void WhoSaysList::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_who_says_list.cpp"

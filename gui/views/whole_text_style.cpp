@@ -22,7 +22,7 @@ namespace swimscope::gui {
 namespace {
 
 /// Rounding may take that from a text that was given just its width.
-constexpr int kSlack = 2;
+constexpr int kTextSlack = 2;
 /// Beside the text of a field, with its icons.
 constexpr int kFieldPadding = 64;
 /// On both sides of a column's title, with the mark of its order.
@@ -109,9 +109,10 @@ void widenList(QWidget& list) {
     }
     const int beside = list.width() - view->viewport()->width();
     const QRect room = list.screen()->availableGeometry();
-    const int width = std::min(
-        std::max(list.width(), view->sizeHintForColumn(choice->modelColumn()) + beside + kSlack),
-        room.width());
+    const int width =
+        std::min(std::max(list.width(),
+                          view->sizeHintForColumn(choice->modelColumn()) + beside + kTextSlack),
+                 room.width());
     list.setGeometry(std::min(list.x(), room.right() + 1 - width), list.y(), width, list.height());
 }
 
@@ -153,7 +154,7 @@ void WholeTextStyle::drawItemText(QPainter* painter, const QRect& rect, int flag
     const bool isLine =
         (flags & (Qt::TextWordWrap | Qt::TextDontClip)) == 0 && !text.contains(QLatin1Char('\n'));
     const QFontMetrics metrics = painter->fontMetrics();
-    const bool fits = !isLine || metrics.size(flags, text).width() <= rect.width() + kSlack;
+    const bool fits = !isLine || metrics.size(flags, text).width() <= rect.width() + kTextSlack;
     const QString shown = fits ? text : elideText(text, painter->font(), rect.width());
     QProxyStyle::drawItemText(painter, rect, flags, palette, enabled, shown, textRole);
 }
@@ -177,3 +178,5 @@ bool WholeTextStyle::eventFilter(QObject* watched, QEvent* event) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_whole_text_style.cpp"

@@ -85,3 +85,5 @@ void fixHeight(QWidget& widget, int pixels) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_zoom.cpp"

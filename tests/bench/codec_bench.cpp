@@ -67,7 +67,7 @@ public:
         const auto alive = wire::decodeAlive(body, m_scratch);
         good += alive && alive->incarnation == 12;
     }
-    void fault(wire::PacketFault, const std::string&, base::BytesView) override { std::abort(); }
+    void fault(wire::PacketFault, const base::Words&, base::BytesView) override { std::abort(); }
     std::int64_t good = 0;
 
 private:

@@ -26,17 +26,16 @@ base::Endpoint placeOf(std::size_t number) {
             7946};
 }
 
-std::vector<watch::RecordRef> records(std::size_t members = kMembers) {
-    std::vector<watch::RecordRef> all;
+std::vector<wire::IdentityRef> records(std::size_t members = kMembers) {
+    std::vector<wire::IdentityRef> all;
     for (std::size_t i = 0; i < members; ++i) {
-        all.push_back(std::make_shared<const watch::Record>(
-            watch::Record{nameOf(i), placeOf(i), {}, {1, 5, 2, 2, 5, 4}}));
+        all.push_back(wire::Identity::of({nameOf(i), placeOf(i), {}, {1, 5, 2, 2, 5, 4}}));
     }
     return all;
 }
 
 /// `observer`'s table; of every hundredth member it says something else at each `turn`.
-watch::Answered tableOf(const std::vector<watch::RecordRef>& all, std::size_t observer,
+watch::Answered tableOf(const std::vector<wire::IdentityRef>& all, std::size_t observer,
                         std::size_t turn, watch::Belief odd = watch::Belief::Alive) {
     auto view = std::make_shared<watch::View>();
     view->observer = nameOf(observer);
@@ -50,7 +49,7 @@ watch::Answered tableOf(const std::vector<watch::RecordRef>& all, std::size_t ob
     return {std::move(view)};
 }
 
-void fill(diagnosis::ClusterRecord& record, const std::vector<watch::RecordRef>& all,
+void fill(diagnosis::ClusterRecord& record, const std::vector<wire::IdentityRef>& all,
           watch::Belief odd = watch::Belief::Alive) {
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
         record.hear(base::Instant{} + 1s, tableOf(all, observer, 0, odd));
@@ -120,7 +119,7 @@ void ConcludeASplit(benchmark::State& state) {
 BENCHMARK(ConcludeASplit)->Unit(benchmark::kMillisecond);
 
 /// Our own node's table is all that there is, and two hundred do not answer.
-void joinMany(diagnosis::ClusterRecord& record, const std::vector<watch::RecordRef>& all) {
+void joinMany(diagnosis::ClusterRecord& record, const std::vector<wire::IdentityRef>& all) {
     record.joinedAs(nameOf(0));
     watch::SweepProgress round;
     round.done = true;

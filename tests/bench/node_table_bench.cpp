@@ -23,20 +23,20 @@ class Cluster {
 public:
     explicit Cluster(std::size_t members) {
         for (std::size_t i = 0; i < members; ++i) {
-            auto record = std::make_shared<watch::Record>();
-            record->name = nameOf(i);
-            record->address = {base::IpAddress::v4(10, 0, static_cast<std::uint8_t>(i / 250),
-                                                   static_cast<std::uint8_t>(i % 250 + 1)),
-                               7946};
-            record->meta = base::toBytes(std::string_view("role=web"));
+            auto record =
+                wire::Identity::of(nameOf(i),
+                                   {base::IpAddress::v4(10, 0, static_cast<std::uint8_t>(i / 250),
+                                                        static_cast<std::uint8_t>(i % 250 + 1)),
+                                    7946},
+                                   base::toBytes(std::string_view("role=web")), {});
             m_records.push_back(std::move(record));
         }
     }
     using Belief = std::function<watch::Belief(std::size_t member)>;
     std::vector<observe::Report> answer(std::size_t observer, const Belief& belief) {
         auto view = std::make_shared<watch::View>();
-        view->observer = m_records[observer]->name;
-        view->asked = m_records[observer]->address;
+        view->observer = m_records[observer]->name();
+        view->asked = m_records[observer]->address();
         for (std::size_t i = 0; i < m_records.size(); ++i) {
             view->rows.push_back({m_records[i], 1, belief(i)});
         }
@@ -50,7 +50,7 @@ public:
     }
 
 private:
-    std::vector<watch::RecordRef> m_records;
+    std::vector<wire::IdentityRef> m_records;
     base::Instant m_now{};
 };
 

@@ -19,15 +19,15 @@ void readState(base::BytesView state) {
 }
 
 void readTable(base::BytesView body) {
-    static watch::RecordPool pool;
-    const watch::Answer answer = watch::readAnswer(body, pool, 7946);
+    static watch::IdentityCache identities;
+    const watch::Answer answer = watch::readAnswer(body, identities, 7946);
     require(answer.partial == !answer.why.empty());
     for (std::size_t i = 0; i < answer.rows.size(); ++i) {
-        const watch::Record& record = *answer.rows[i].record;
-        require(record.name.size() <= watch::kMaxNameBytes);
-        require(i == 0 || answer.rows[i - 1].name() < record.name);
-        require(dialect::readTags(record.meta).size() <= record.meta.size());
-        require(dialect::shownMeta(record.meta).size() <= record.meta.size());
+        const wire::Identity& record = *answer.rows[i].identity;
+        require(record.name().size() <= watch::kMaxNameBytes);
+        require(i == 0 || answer.rows[i - 1].name() < record.name());
+        require(dialect::readTags(record.meta()).size() <= record.meta().size());
+        require(dialect::shownMeta(record.meta()).size() <= record.meta().size());
     }
     readState(answer.userState);
 }

@@ -4,6 +4,7 @@ endif()
 find_package(Qt6 REQUIRED COMPONENTS Test)
 find_program(SWIMSCOPE_XVFB_RUN xvfb-run)
 set(CMAKE_AUTOMOC ON)
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 
 # Terminals without a screen ask for these too.
 foreach(option help version)
@@ -25,8 +26,8 @@ foreach(folder models bridge views lab app)
   set(program gui_${folder}_test)
   add_executable(${program} ${sources} support/test_program.cpp)
   target_link_libraries(${program} PRIVATE swimscope_${folder} Qt6::Test)
-  # The Qt headers take most of a small test's compile time; eight files share them.
-  set_target_properties(${program} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 8)
+  # The Qt headers take most of a small test's compile time; all files share them.
+  set_target_properties(${program} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
   target_compile_definitions(${program} PRIVATE
     SWIMSCOPE_RESOURCES="${CMAKE_SOURCE_DIR}/resources")
   if(folder MATCHES "^(models|bridge)$")

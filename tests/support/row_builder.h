@@ -19,8 +19,7 @@ inline base::Endpoint placeOf(std::uint8_t number) {
 inline watch::Row rowAt(const std::string& name, const base::Endpoint& place,
                         watch::Belief belief = watch::Belief::Alive,
                         std::uint32_t incarnation = 1) {
-    return {std::make_shared<const watch::Record>(watch::Record{name, place, {}, {}}), incarnation,
-            belief};
+    return {wire::Identity::of(name, place, {}, {}), incarnation, belief};
 }
 
 inline watch::View viewFrom(std::string observer, const base::Endpoint& asked,

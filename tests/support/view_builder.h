@@ -55,24 +55,23 @@ public:
     }
     ViewBuilder& row(const std::string& name, watch::Belief belief, std::uint32_t incarnation) {
         m_name = name;
-        watch::Record record{name, addressOf(name), {}, {1, 5, 2, 2, 5, 4}};
-        put({std::make_shared<watch::Record>(std::move(record)), incarnation, belief});
+        put({wire::Identity::of({name, addressOf(name), {}, {1, 5, 2, 2, 5, 4}}), incarnation,
+             belief});
         return *this;
     }
 
     // What follows changes the last row.
     ViewBuilder& meta(std::string_view text) {
-        return edit([&](watch::Record& record) { record.meta = base::toBytes(text); });
+        return edit([&](Said& said) { said.meta = base::toBytes(text); });
     }
     ViewBuilder& tags(const dialect::Tags& tags) {
-        return edit([&](watch::Record& record) { record.meta = dialect::encodeTagMap(tags); });
+        return edit([&](Said& said) { said.meta = dialect::encodeTagMap(tags); });
     }
     ViewBuilder& versions(base::Bytes versions) {
-        return edit([&](watch::Record& record) { record.versions = std::move(versions); });
+        return edit([&](Said& said) { said.versions = std::move(versions); });
     }
     ViewBuilder& address(const std::string& endpoint) {
-        return edit(
-            [&](watch::Record& record) { record.address = *base::Endpoint::parse(endpoint); });
+        return edit([&](Said& said) { said.address = *base::Endpoint::parse(endpoint); });
     }
 
     ViewBuilder& state(base::Bytes state) {
@@ -96,7 +95,13 @@ public:
     watch::Answered answered() const { return {build()}; }
 
 private:
-    static bool byName(const watch::Row& row, const std::string& name) { return row.name() < name; }
+    struct Said {
+        base::Endpoint address;
+        base::Bytes meta;
+        base::Bytes versions;
+    };
+
+    static bool byName(const watch::Row& row, std::string_view name) { return row.name() < name; }
 
     void put(watch::Row row) {
         const auto at =
@@ -110,9 +115,10 @@ private:
     template <typename Change>
     ViewBuilder& edit(Change change) {
         const auto at = std::lower_bound(m_view.rows.begin(), m_view.rows.end(), m_name, byName);
-        auto record = std::make_shared<watch::Record>(*at->record);
-        change(*record);
-        at->record = std::move(record);
+        const wire::Identity& was = *at->identity;
+        Said said{was.address(), base::toBytes(was.meta()), base::toBytes(was.versionBytes())};
+        change(said);
+        at->identity = wire::Identity::of(m_name, said.address, said.meta, said.versions);
         return *this;
     }
 

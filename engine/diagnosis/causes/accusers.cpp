@@ -68,7 +68,7 @@ bool proposeMutualDoubts(const Evidence& evidence, Hypotheses& out) {
     std::vector<std::string> living;
     for (const std::size_t member : situation.notable()) {
         if (situation.answers(member)) {
-            living.push_back(situation.member(member));
+            living.emplace_back(situation.member(member));
         }
     }
     out.prove(finding.build(), std::move(living));
@@ -79,7 +79,7 @@ void proposeFalseAccusers(const Evidence& evidence, Hypotheses& out) {
     for (const FalseAccuser& accuser : evidence.accusations.falseAccusers(evidence.situation)) {
         const std::string& name = accuser.name;
         const auto who = evidence.situation.opinions().findMember(name);
-        if (who && evidence.situation.status(*who).swimscope) {
+        if (who && evidence.situation.status(*who).swimscope()) {
             continue;
         }
         // A doubt that has just begun may be right, or be refuted; and everybody is wrong once.

@@ -30,27 +30,27 @@ bool accepts(const MemberContact* contact) {
 
 Sentence whatIsSeen(const MemberStatus& status, const MemberContact* contact, const Tally& tally) {
     if (refuses(contact)) {
-        return sentence("{0} is dead: nothing listens at {1} any more", status.name,
+        return sentence("{0} is dead: nothing listens at {1} any more", status.name(),
                         contact->address.toString());
     }
     if (contact && contact->failing()) {
-        return sentence("{0} is dead, or cut off from the others and from here", status.name);
+        return sentence("{0} is dead, or cut off from the others and from here", status.name());
     }
     if (tally.listed() == 0) {
         return sentence(
             "{0} is dead for the others, which have forgotten its address: it could "
             "not be asked itself",
-            status.name);
+            status.name());
     }
-    return sentence("{0} is dead for all who could tell", status.name);
+    return sentence("{0} is dead for all who could tell", status.name());
 }
 
 /// Of whom only a name is left, and of a guest, the others tell what their agents are.
 std::string productOf(const Situation& situation, const MemberStatus& status) {
-    std::string product = status.swimscope ? std::string() : status.role->product;
+    std::string product = status.swimscope() ? std::string() : status.role()->product;
     for (std::size_t member = 0; member < situation.members() && product.empty(); ++member) {
         const MemberStatus& other = situation.status(member);
-        product = other.swimscope ? std::string() : other.role->product;
+        product = other.swimscope() ? std::string() : other.role()->product;
     }
     return product;
 }
@@ -60,21 +60,22 @@ void advise(const Situation& situation, const MemberStatus& status, const Member
             const Tally& tally, FindingBuilder& finding) {
     const bool gone = refuses(contact) && tally.holding() == 0;
     const std::string command =
-        gone ? dialect::forceLeaveCommand(productOf(situation, status), status.name)
+        gone ? dialect::forceLeaveCommand(productOf(situation, status), status.name())
              : std::string();
     if (!gone) {
         finding.advice(
             sentence("Look whether the host of {0} runs and has its network; silence "
                      "alone does not prove that it is gone.",
-                     status.name));
+                     status.name()));
     } else if (command.empty()) {
         finding.advice(
             sentence("Start {0} again; if it is gone for good, nothing needs to be "
                      "done: the cluster forgets it by itself.",
-                     status.name));
+                     status.name()));
     } else {
         finding
-            .advice(sentence("Start {0} again; if it is gone for good: {1}", status.name, command))
+            .advice(
+                sentence("Start {0} again; if it is gone for good: {1}", status.name(), command))
             .removes();
     }
 }
@@ -115,12 +116,12 @@ void proposeDead(const Evidence& evidence, Hypotheses& out) {
                                    [](const auto& entry) { return forbidden(&entry.second); });
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
-        const OwnRemains::Remains* ours = evidence.remains.find(status.name);
+        const OwnRemains::Remains* ours = evidence.remains.find(status.name());
         if (ours && status.verdict() == Verdict::Dead) {
             noteRemains(situation, status, *ours, out);
             continue;
         }
-        const MemberContact* contact = situation.contacts().find(status.name);
+        const MemberContact* contact = situation.contacts().find(status.name());
         const Tally tally = situation.opinions().tally(member);
         // Whom others hold alive may refuse us alone.
         const bool dead =
@@ -128,16 +129,16 @@ void proposeDead(const Evidence& evidence, Hypotheses& out) {
             (status.verdict() != Verdict::Left && refuses(contact) && !blind &&
              tally.holding() == 0 &&
              (situation.once() || situation.now() > *contact->failedSince + kLeaveTold));
-        if (!dead || status.swimscope || accepts(contact) || mayLiveBeyond(evidence, member) ||
+        if (!dead || status.swimscope() || accepts(contact) || mayLiveBeyond(evidence, member) ||
             (forbidden(contact) && tally.suspect + tally.dead == 0)) {
             continue;
         }
-        FindingBuilder finding(CauseCode::Dead, Severity::Critical, status.name);
-        finding.text(whatIsSeen(status, contact, tally)).culprit(status.name);
+        FindingBuilder finding(CauseCode::Dead, Severity::Critical, status.name());
+        finding.text(whatIsSeen(status, contact, tally)).culprit(status.name());
         if (status.verdict() == Verdict::Dead) {
-            finding.since(status.since, status.sinceBefore);
+            finding.since(status.since(), status.sinceBefore());
         }
-        for (const Accusation& accusation : evidence.accusations.standing(status.name)) {
+        for (const Accusation& accusation : evidence.accusations.standing(status.name())) {
             finding.evidence(evidenceOf(accusation, evidence.self));
         }
         advise(situation, status, contact, tally, finding);

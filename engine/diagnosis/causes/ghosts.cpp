@@ -113,7 +113,7 @@ Finding living(const Ghost& ghost, const Sides& sides) {
 
 /// The others have forgotten it and these still bury it: harmless, a dead row is never believed.
 Finding buried(const Situation& situation, std::size_t member, const Sides& sides) {
-    const std::string& name = situation.member(member);
+    const std::string_view name = situation.member(member);
     const std::vector<std::size_t> holders = joined(sides.dead, sides.left);
     FindingBuilder finding(CauseCode::Ghost, Severity::Info, name);
     finding.text(
@@ -148,7 +148,7 @@ bool findBuried(const Situation& situation, std::size_t member, const Sides& sid
 /// Some still hold alive who is gone for most.
 void findLiving(const Situation& situation, std::size_t member, const Sides& sides,
                 std::vector<Finding>& out) {
-    Ghost ghost{situation, member, situation.member(member), {}, {}, {}};
+    Ghost ghost{situation, member, std::string(situation.member(member)), {}, {}, {}};
     ghost.gone = joined(joined(sides.dead, sides.left), sides.absent);
     ghost.buriedAt = highest(situation, member, joined(sides.dead, sides.left));
     if (ghost.gone.size() <= sides.holding()) {
@@ -177,7 +177,8 @@ void ghost(const Situation& situation, std::size_t member, const Sides& sides, H
         findLiving(situation, member, sides, found);
     }
     for (Finding& finding : found) {
-        out.propose(std::move(finding), std::vector<std::string>{situation.member(member)});
+        out.propose(std::move(finding),
+                    std::vector<std::string>{std::string(situation.member(member))});
     }
 }
 
@@ -202,7 +203,7 @@ void neverLearnt(const Situation& situation, std::size_t member, const Sides& si
         situation.wait(due);
         return;
     }
-    const std::string& name = situation.member(member);
+    const std::string_view name = situation.member(member);
     FindingBuilder finding(CauseCode::NeverLearnt, Severity::Warning, name);
     finding
         .text(plural(holders.size(),
@@ -227,7 +228,7 @@ void neverLearnt(const Situation& situation, std::size_t member, const Sides& si
 /// it has forgotten the old (protocol.md 4.4). False when it is no such thing.
 bool replacedMachine(const Situation& situation, std::size_t member, const Sides& sides,
                      Hypotheses& out) {
-    const base::Endpoint& place = sides.own->record->address;
+    const base::Endpoint place = sides.own->identity->address();
     const auto own = situation.find(situation.member(member));
     std::vector<std::size_t> holders;
     // Behind a translation of addresses it only says that it is there.
@@ -235,15 +236,16 @@ bool replacedMachine(const Situation& situation, std::size_t member, const Sides
         return false;
     }
     for (const std::size_t witness : sides.dead) {
-        if (!situation.row(member, witness)->record->address.reaches(place)) {
+        if (!situation.row(member, witness)->identity->address().reaches(place)) {
             holders.push_back(witness);
         }
     }
     if (holders.empty()) {
         return false;
     }
-    const std::string& name = situation.member(member);
-    const std::string before = situation.row(member, holders.front())->record->address.toString();
+    const std::string_view name = situation.member(member);
+    const std::string before =
+        situation.row(member, holders.front())->identity->address().toString();
     FindingBuilder finding(CauseCode::SameName, Severity::Warning, name);
     finding
         .text(sentence("{0} runs at {1}, and {2} refuse it there: they still know its name at {3}, "
@@ -262,7 +264,7 @@ void proposeGhosts(const Evidence& evidence, Hypotheses& out) {
     const Situation& situation = evidence.situation;
     for (const std::size_t member : situation.notable()) {
         const Tally tally = situation.opinions().tally(member);
-        if (tally.alive == tally.all() || situation.status(member).swimscope) {
+        if (tally.alive == tally.all() || situation.status(member).swimscope()) {
             continue;
         }
         const Sides sides = situation.sides(member);

@@ -8,6 +8,7 @@
 #include "engine/base/endpoint_hash.h"
 #include "engine/diagnosis/causes/causes.h"
 #include "engine/diagnosis/finding_ledger.h"
+#include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/places.h"
 #include "engine/diagnosis/wording.h"
 
@@ -32,7 +33,7 @@ constexpr base::Duration kLeaving = 10s;
 constexpr base::Duration kAskedAgain = 30s;
 
 bool present(const MemberStatus& status) {
-    return status.record && !status.swimscope && status.verdict() != Verdict::Dead &&
+    return status.recorded() && !status.swimscope() && status.verdict() != Verdict::Dead &&
            status.verdict() != Verdict::Left;
 }
 
@@ -48,10 +49,10 @@ bool advertises(const Situation& situation, const std::string& name,
     const auto witness = situation.find(name);
     const watch::Row* own = member && witness ? situation.row(*member, *witness) : nullptr;
     if (own) {
-        return own->record->address.reaches(address);
+        return own->identity->address().reaches(address);
     }
-    return member && situation.status(*member).record &&
-           situation.status(*member).record->address.reaches(address);
+    return member && situation.status(*member).recorded() &&
+           situation.status(*member).address().reaches(address);
 }
 
 /// More than one name has answered at an address, and they go on doing so in turn.
@@ -61,7 +62,7 @@ void twoHosts(const Situation& situation, const AnsweringNames::Place& place, Hy
     // Whoever has left does not run there any more, and nodes of ours come and go.
     std::erase_if(names, [&situation](const std::string& name) {
         const MemberStatus* status = statusOf(situation, name);
-        return status && (status->swimscope || status->verdict() == Verdict::Left);
+        return status && (status->swimscope() || status->verdict() == Verdict::Left);
     });
     if (names.size() < 2) {
         return;
@@ -118,7 +119,7 @@ void door(const Situation& situation, std::set<base::Endpoint>& explained, Hypot
     }
     std::set<base::Endpoint> known;
     for (std::size_t member = 0; member < situation.members(); ++member) {
-        known.insert(situation.status(member).address);
+        known.insert(situation.status(member).address());
     }
     for (const auto& [name, contact] : contacts) {
         const MemberStatus* status = statusOf(situation, name);
@@ -132,7 +133,7 @@ void door(const Situation& situation, std::set<base::Endpoint>& explained, Hypot
         finding
             .text(sentence("{0} is a forward or a load balancer: {1} answers there, and says that "
                            "it is at {2}",
-                           address, name, status->address.toString()))
+                           address, name, status->address().toString()))
             .advice(sentence("Ask each member at its own address to be sure who speaks."))
             .culprit(name);
         out.prove(finding.build());
@@ -145,17 +146,17 @@ std::string whoIsThere(const std::string& last, const std::vector<const MemberSt
     std::vector<const MemberStatus*> living;
     std::copy_if(members.begin(), members.end(), std::back_inserter(living),
                  [](const MemberStatus* member) {
-                     return member->verdict() == Verdict::Alive && !member->past->away;
+                     return member->verdict() == Verdict::Alive && !member->past()->away;
                  });
-    const auto isLast = [&last](const MemberStatus* member) { return member->name == last; };
+    const auto isLast = [&last](const MemberStatus* member) { return member->name() == last; };
     if (living.empty() || std::any_of(living.begin(), living.end(), isLast)) {
         return last;
     }
     const auto answers = std::find_if(living.begin(), living.end(), [](const MemberStatus* member) {
-        return !member->judgement.unread;
+        return !member->judgement().unread;
     });
-    return answers != living.end() ? (*answers)->name
-           : living.size() == 1    ? living.front()->name
+    return answers != living.end() ? std::string((*answers)->name())
+           : living.size() == 1    ? std::string(living.front()->name())
                                    : last;
 }
 
@@ -168,10 +169,10 @@ void renamed(const Evidence& evidence, const base::Endpoint& address,
     // Whoever answers elsewhere only says that it is here.
     std::set<base::Endpoint> answering;
     for (const MemberStatus* member : members) {
-        const bool answers =
-            member->verdict() == Verdict::Alive && !member->judgement.unread && !member->past->away;
+        const bool answers = member->verdict() == Verdict::Alive && !member->judgement().unread &&
+                             !member->past()->away;
         if (answers) {
-            const MemberContact* contact = evidence.situation.contacts().find(member->name);
+            const MemberContact* contact = evidence.situation.contacts().find(member->name());
             answering.insert(contact && contact->read ? contact->address : address);
         }
     }
@@ -179,8 +180,8 @@ void renamed(const Evidence& evidence, const base::Endpoint& address,
         return;
     }
     for (const MemberStatus* member : members) {
-        if (member->name != now) {
-            gone.push_back(member->name);
+        if (member->name() != now) {
+            gone.emplace_back(member->name());
         }
     }
     const bool loop = gone.size() >= kNamesOfALoop;
@@ -210,22 +211,30 @@ void renamed(const Evidence& evidence, const base::Endpoint& address,
     out.prove(finding.nodes(gone).build());
 }
 
-/// Members that may stand at one place with another: all that do, and a few more.
-std::vector<std::size_t> crowded(const Situation& situation) {
-    const auto counts = [&](std::size_t member) {
-        const MemberTraits& traits = situation.traits(member);
-        return !traits.swimscope && traits.verdict() != Verdict::Left;
-    };
-    std::vector<std::uint8_t> taken(std::bit_ceil(16 * situation.members()));
-    for (std::size_t member = 0; member < situation.members(); ++member) {
-        std::uint8_t& by = taken[situation.traits(member).place & (taken.size() - 1)];
-        by += counts(member) && by < 2 ? 1 : 0;
-    }
+/// Of the members that count, those that may stand at one place with another: all that do, and a
+/// few more. In order.
+template <typename Counts>
+std::vector<std::size_t> crowded(const Situation& situation, Counts counts) {
     std::vector<std::size_t> found;
+    found.reserve(situation.members());
     for (std::size_t member = 0; member < situation.members(); ++member) {
-        if (taken[situation.traits(member).place & (taken.size() - 1)] > 1 && counts(member)) {
+        if (counts(situation.traits(member))) {
             found.push_back(member);
         }
+    }
+    // Each sieve looks at other bits of the place, and lets one in sixteen through by chance.
+    for (const int turn : {0, 16}) {
+        const std::size_t size = std::bit_ceil(16 * found.size());
+        std::vector<bool> once(size);
+        std::vector<bool> twice(size);
+        const auto bitOf = [&](std::size_t member) {
+            return std::rotr(situation.traits(member).place, turn) & (size - 1);
+        };
+        for (const std::size_t member : found) {
+            const std::size_t bit = bitOf(member);
+            (once[bit] ? twice : once)[bit] = true;
+        }
+        std::erase_if(found, [&](std::size_t member) { return !twice[bitOf(member)]; });
     }
     return found;
 }
@@ -234,10 +243,13 @@ std::vector<std::size_t> crowded(const Situation& situation) {
 void atOnePlace(const Evidence& evidence, const std::set<base::Endpoint>& shared, Hypotheses& out) {
     const Situation& situation = evidence.situation;
     std::vector<std::pair<base::Endpoint, const MemberStatus*>> places;
-    for (const std::size_t member : crowded(situation)) {
+    const auto counts = [](const MemberTraits& traits) {
+        return !traits.swimscope && traits.verdict() != Verdict::Left;
+    };
+    for (const std::size_t member : crowded(situation, counts)) {
         const MemberStatus& status = situation.status(member);
         // Whom only Serf's list names has an address when it was known before.
-        const base::Endpoint& address = status.record ? status.record->address : status.address;
+        const base::Endpoint address = status.address();
         const bool placed = address.ip.isV4() || address.ip.isV6();
         if (placed) {
             places.push_back({{address.ip.unmapped(), address.port}, &status});
@@ -265,20 +277,20 @@ void crossed(const Evidence& evidence, std::set<base::Endpoint>& explained, Hypo
     const Situation& situation = evidence.situation;
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& a = situation.status(member);
-        if (!a.record) {
+        if (!a.recorded()) {
             continue;
         }
-        const std::string& there = evidence.names.lastAt(a.record->address);
-        if (there.empty() || there <= a.name) {
+        const std::string& there = evidence.names.lastAt(a.address());
+        if (there.empty() || there <= a.name()) {
             continue;
         }
         const MemberStatus* b = statusOf(situation, there);
-        if (!b || !b->record || evidence.names.lastAt(b->record->address) != a.name) {
+        if (!b || !b->recorded() || evidence.names.lastAt(b->address()) != a.name()) {
             continue;
         }
-        out.prove(tellCrossed(a.name, b->name, a.record->address, b->record->address));
-        explained.insert(a.record->address);
-        explained.insert(b->record->address);
+        out.prove(tellCrossed(a.name(), b->name(), a.address(), b->address()));
+        explained.insert(a.address());
+        explained.insert(b->address());
     }
 }
 
@@ -300,21 +312,21 @@ struct Arrivals {
     explicit Arrivals(const Situation& situation) {
         for (std::size_t member = 0; member < situation.members(); ++member) {
             const MemberStatus& status = situation.status(member);
-            if (!status.record || status.swimscope) {
+            if (!status.recorded() || status.swimscope()) {
                 continue;
             }
-            if (status.came && situation.now() >= *status.came + kMergeTold) {
+            if (status.came() && situation.now() >= *status.came() + kMergeTold) {
                 continue;
             }
-            (status.came ? newcomers : formers).push_back(&status);
-            if (status.past->away || status.verdict() == Verdict::Left) {
+            (status.came() ? newcomers : formers).push_back(&status);
+            if (status.past()->away || status.verdict() == Verdict::Left) {
                 gone[placeOf(status)].push_back(&status);
             }
         }
     }
 
     static base::Endpoint placeOf(const MemberStatus& status) {
-        return {status.record->address.ip.unmapped(), status.record->address.port};
+        return {status.address().ip.unmapped(), status.address().port};
     }
 
     /// Those who have gone from where the newcomer is now.
@@ -332,7 +344,7 @@ struct Arrivals {
     std::size_t strangers(const MemberStatus& first) const {
         return static_cast<std::size_t>(
             std::count_if(newcomers.begin(), newcomers.end(), [&](const MemberStatus* one) {
-                const auto apart = *one->came - *first.came;
+                const auto apart = *one->came() - *first.came();
                 return apart < kMergeTogether && apart > -kMergeTogether && before(*one).empty();
             }));
     }
@@ -341,7 +353,11 @@ struct Arrivals {
 /// Strangers came at once, and one of them sits where a former member was: two clusters have met.
 /// False when nothing speaks for it.
 bool merged(const Situation& situation, Hypotheses& out) {
-    if (!anybodyCame(situation)) {
+    const auto isGone = [&](std::size_t member) {
+        return situation.status(member).past()->away || situation.verdict(member) == Verdict::Left;
+    };
+    if (std::none_of(situation.notable().begin(), situation.notable().end(), isGone) ||
+        !anybodyCame(situation)) {
         return false;
     }
     const Arrivals arrivals(situation);
@@ -351,7 +367,7 @@ bool merged(const Situation& situation, Hypotheses& out) {
         const auto before =
             present(*newcomer) ? arrivals.before(*newcomer) : std::vector<const MemberStatus*>();
         // Several, one after the other, are a process that starts anew under other names.
-        if (before.size() == 1 && !before.front()->came) {
+        if (before.size() == 1 && !before.front()->came()) {
             former = before.front();
             there = newcomer;
         }
@@ -362,7 +378,7 @@ bool merged(const Situation& situation, Hypotheses& out) {
     std::vector<std::string> residents;
     for (const MemberStatus* one : arrivals.formers) {
         if (present(*one)) {
-            residents.push_back(one->name);
+            residents.emplace_back(one->name());
         }
     }
     if (residents.empty()) {
@@ -371,18 +387,18 @@ bool merged(const Situation& situation, Hypotheses& out) {
     // Who said goodbye was probably started anew under another name, and somebody may have come
     // beside it.
     const std::size_t strangers = arrivals.strangers(*there);
-    if (strangers < (former->past->away ? 1u : 2u)) {
+    if (strangers < (former->past()->away ? 1u : 2u)) {
         return false;
     }
     const bool certain = strangers > 1;
     FindingBuilder finding(CauseCode::Merged, certain ? Severity::Critical : Severity::Info,
-                           there->name);
+                           there->name());
     std::vector<std::string> names;
     for (const MemberStatus* newcomer : arrivals.newcomers) {
-        const auto apart = *newcomer->came - *there->came;
+        const auto apart = *newcomer->came() - *there->came();
         if (present(*newcomer) && apart < kMergeTogether && apart > -kMergeTogether) {
-            names.push_back(newcomer->name);
-            finding.culprit(newcomer->name);
+            names.emplace_back(newcomer->name());
+            finding.culprit(newcomer->name());
         }
     }
     finding
@@ -391,12 +407,12 @@ bool merged(const Situation& situation, Hypotheses& out) {
                       : sentence("two clusters have probably become one: {0} and {1}",
                                  listed(residents), listed(names)))
         .evidence(sentence("they met at {0}, where {1} was and {2} is now",
-                           there->record->address.toString(), former->name, there->name))
+                           there->address().toString(), former->name(), there->name()))
         .advice(sentence("Give each cluster a label or a key of its own, and start the strangers "
                          "anew with theirs."))
-        .since(*there->came)
+        .since(*there->came())
         .nodes(residents)
-        .node(former->name);
+        .node(former->name());
     out.prove(finding.build());
     return true;
 }
@@ -430,19 +446,19 @@ void leftButRuns(const Situation& situation, Hypotheses& out) {
         // Whatever the others think of it: who has forgotten its goodbye may take it back from an
         // old table.
         const bool saysSo = callsItselfLeft(situation.opinions(), member);
-        if (status.swimscope || (status.verdict() != Verdict::Left && !saysSo)) {
+        if (status.swimscope() || (status.verdict() != Verdict::Left && !saysSo)) {
             continue;
         }
-        const MemberContact* contact = situation.contacts().find(status.name);
+        const MemberContact* contact = situation.contacts().find(status.name());
         if (!contact || contact->silent()) {
             continue;
         }
         // Others heard its goodbye before it was left for all.
         std::vector<std::size_t> heard = situation.sides(member).left;
-        if (const auto own = situation.find(status.name); own && saysSo) {
+        if (const auto own = situation.find(status.name()); own && saysSo) {
             heard.push_back(*own);
         }
-        base::Instant since = status.verdict() == Verdict::Left ? status.since : situation.now();
+        base::Instant since = status.verdict() == Verdict::Left ? status.since() : situation.now();
         for (const std::size_t witness : heard) {
             since = std::min(since, situation.since(member, witness));
         }
@@ -459,13 +475,13 @@ void leftButRuns(const Situation& situation, Hypotheses& out) {
         if (!answers || !current || last <= since + kLeaving) {
             continue;
         }
-        FindingBuilder finding(CauseCode::LeftButRuns, Severity::Warning, status.name);
+        FindingBuilder finding(CauseCode::LeftButRuns, Severity::Warning, status.name());
         finding
-            .text(
-                sentence("{0} has left the cluster, and its process goes on running", status.name))
+            .text(sentence("{0} has left the cluster, and its process goes on running",
+                           status.name()))
             .evidence(sentence("it answers us, and calls itself left"))
-            .advice(sentence("Let {0} join again, or end its process.", status.name))
-            .culprit(status.name)
+            .advice(sentence("Let {0} join again, or end its process.", status.name()))
+            .culprit(status.name())
             .since(since);
         out.prove(finding.build());
     }
@@ -476,42 +492,50 @@ void cameTogether(const Situation& situation, Hypotheses& out) {
     if (!anybodyCame(situation)) {
         return;
     }
-    std::map<base::Instant, std::vector<const MemberStatus*>> arrivals;
+    struct Together {
+        std::size_t count = 0;
+        /// As many as a finding shows, and beyond them whoever may have a symptom to be explained.
+        std::vector<std::string> names;
+    };
+    std::map<base::Instant, Together> arrivals;
+    const auto sharing = crowded(situation, [](const MemberTraits& traits) { return traits.came; });
+    const auto isAmong = [](const std::vector<std::size_t>& all, std::size_t member) {
+        return std::binary_search(all.begin(), all.end(), member);
+    };
     std::unordered_set<base::Endpoint, base::EndpointHash> places;
     std::size_t residents = 0;
     for (std::size_t member = 0; member < situation.members(); ++member) {
         const MemberStatus& status = situation.status(member);
-        if (status.swimscope || !status.record) {
+        if (status.swimscope() || !status.recorded()) {
             continue;
         }
-        if (!status.came || situation.now() > *status.came + kMergeTold) {
+        if (!status.came() || situation.now() > *status.came() + kMergeTold) {
             residents += present(status) ? 1 : 0;
             continue;
         }
-        auto near = arrivals.lower_bound(*status.came - kMergeTogether);
-        if (near == arrivals.end() || near->first > *status.came + kMergeTogether) {
-            near = arrivals.emplace(*status.came, std::vector<const MemberStatus*>()).first;
+        auto near = arrivals.lower_bound(*status.came() - kMergeTogether);
+        if (near == arrivals.end() || near->first > *status.came() + kMergeTogether) {
+            near = arrivals.emplace(*status.came(), Together()).first;
         }
         // Several names at one place are one process after the other.
-        if (places.insert(status.record->address).second) {
-            near->second.push_back(&status);
+        if (isAmong(sharing, member) && !places.insert(status.address()).second) {
+            continue;
+        }
+        if (++near->second.count <= kMaxFindingNodes || isAmong(situation.notable(), member)) {
+            near->second.names.emplace_back(status.name());
         }
     }
     for (const auto& [when, arrived] : arrivals) {
-        if (arrived.size() < kManyAtOnce || 4 * arrived.size() < residents) {
+        if (arrived.count < kManyAtOnce || 4 * arrived.count < residents) {
             continue;
         }
-        std::vector<std::string> names;
-        names.reserve(arrived.size());
-        for (const MemberStatus* one : arrived) {
-            names.push_back(one->name);
-        }
+        const std::vector<std::string>& names = arrived.names;
         FindingBuilder finding(CauseCode::Merged, Severity::Info, names.front());
         finding
             .text(sentence(
                 "{0} members came at once: somebody started them, or two clusters have become one",
-                names.size()))
-            .evidence(sentence("they are {0}", listed(names, 12)))
+                arrived.count))
+            .evidence(sentence("they are {0}", listed(names, 12, arrived.count)))
             .advice(sentence("If that was not meant, give each cluster a label or a key of its "
                              "own."))
             .since(when)
@@ -531,10 +555,10 @@ void alike(const Situation& situation, Hypotheses& out) {
         }
         const MemberStatus& status = situation.status(member);
         if (!traits.plainName) {
-            names[plainName(status.name)].push_back(status.name);
+            names[plainName(std::string(status.name()))].emplace_back(status.name());
         }
-        if (!status.role->nodeId.empty()) {
-            ids[status.role->nodeId].push_back(status.name);
+        if (!status.role()->nodeId.empty()) {
+            ids[status.role()->nodeId].emplace_back(status.name());
         }
     }
     for (auto& [plain, all] : names) {

@@ -99,10 +99,10 @@ std::vector<std::string> takeStreamsOnly(const Evidence& evidence) {
     std::vector<std::string> names;
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
-        const MemberContact* contact = situation.contacts().find(status.name);
+        const MemberContact* contact = situation.contacts().find(status.name());
         if (contact && status.verdict() != Verdict::Left && contact->takesStreamsOnly() &&
             !contact->misplaced() && !sharesPlace(situation, evidence.names, member)) {
-            names.push_back(status.name);
+            names.emplace_back(status.name());
         }
     }
     return names;
@@ -133,7 +133,7 @@ bool isOwnUdpClosed(const Evidence& evidence) {
     std::size_t acking = 0;
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
-        const MemberContact* contact = situation.contacts().find(status.name);
+        const MemberContact* contact = situation.contacts().find(status.name());
         acking += contact && status.verdict() != Verdict::Left && contact->acked &&
                           contact->lostInARow < kLostInARow
                       ? 1

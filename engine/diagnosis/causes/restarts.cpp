@@ -58,14 +58,14 @@ Restarts restartsOf(const Situation& situation) {
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
         // Who is gone again has not come back.
-        if (!status.past->absences.empty() && !status.swimscope && !status.past->away &&
+        if (!status.past()->absences.empty() && !status.swimscope() && !status.past()->away &&
             status.verdict() != Verdict::Dead &&
-            situation.now() < status.past->absences.back().until + kRestartWindow &&
-            status.past->absences.back().refused) {
-            const Absence& last = status.past->absences.back();
-            restarts.done.push_back(status.name);
+            situation.now() < status.past()->absences.back().until + kRestartWindow &&
+            status.past()->absences.back().refused) {
+            const Absence& last = status.past()->absences.back();
+            restarts.done.emplace_back(status.name());
             if (situation.now() < last.until + kToldOn) {
-                restarts.justBack.push_back(status.name);
+                restarts.justBack.emplace_back(status.name());
             }
             restarts.lastBack = std::max(restarts.lastBack, last.until);
             longest = std::max(longest, last.until - last.from);
@@ -78,15 +78,16 @@ Restarts restartsOf(const Situation& situation) {
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
         // Whom the cluster has forgotten already was away for longer than we have looked.
-        if (!status.past->away || status.swimscope || status.verdict() == Verdict::Left ||
-            status.forgottenSince || situation.now() >= status.past->away->from + patience) {
+        if (!status.past()->away || status.swimscope() || status.verdict() == Verdict::Left ||
+            status.forgottenSince() || situation.now() >= status.past()->away->from + patience) {
             continue;
         }
         // A process that is there and hangs is no restart.
-        const MemberContact* contact = situation.contacts().find(status.name);
+        const MemberContact* contact = situation.contacts().find(status.name());
         if (!contact || !contact->failing() || contact->how != watch::NoAnswer::Unresponsive) {
-            restarts.away.push_back(status.name);
-            restarts.slow = restarts.slow || situation.now() >= status.past->away->from + kRestart;
+            restarts.away.emplace_back(status.name());
+            restarts.slow =
+                restarts.slow || situation.now() >= status.past()->away->from + kRestart;
         }
     }
     return restarts;
@@ -138,9 +139,9 @@ void inTurn(const Evidence& evidence, Hypotheses& out) {
     const Restarts restarts = restartsOf(situation);
     std::vector<std::string> next;
     for (const std::size_t member : situation.notable()) {
-        if (!restarts.done.empty() && !situation.status(member).swimscope &&
+        if (!restarts.done.empty() && !situation.status(member).swimscope() &&
             isNext(evidence, member)) {
-            next.push_back(situation.member(member));
+            next.emplace_back(situation.member(member));
         }
     }
     // Several that go at once are no restart in turn, unless as many came back before.
@@ -178,23 +179,23 @@ void loops(const Evidence& evidence, Hypotheses& out) {
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
         const auto lately =
-            std::count_if(status.past->absences.begin(), status.past->absences.end(),
+            std::count_if(status.past()->absences.begin(), status.past()->absences.end(),
                           [&](const Absence& absence) {
                               return absence.refused && !absence.goodbye &&
                                      situation.now() < absence.until + kRestartWindow;
                           });
         // Two processes at one address seem to be one that begins anew.
-        if (lately < kAbsencesOfALoop || status.swimscope ||
+        if (lately < kAbsencesOfALoop || status.swimscope() ||
             sharesPlace(situation, evidence.names, member)) {
             continue;
         }
-        FindingBuilder finding(CauseCode::CrashLoop, Severity::Critical, status.name);
-        finding.text(sentence("{0} ends and starts again and again", status.name))
+        FindingBuilder finding(CauseCode::CrashLoop, Severity::Critical, status.name());
+        finding.text(sentence("{0} ends and starts again and again", status.name()))
             .evidence(sentence("its port was closed and open again {0} times in ten minutes",
                                static_cast<std::uint64_t>(lately)))
-            .advice(sentence("Read the log of {0} from before it ended.", status.name))
-            .culprit(status.name)
-            .began(status.past->absences.front().from);
+            .advice(sentence("Read the log of {0} from before it ended.", status.name()))
+            .culprit(status.name())
+            .began(status.past()->absences.front().from);
         out.prove(finding.build());
     }
 }
@@ -213,7 +214,7 @@ void flapping(const Evidence& evidence, Hypotheses& out) {
         if (!situation.flaps(member)) {
             continue;
         }
-        flapping.push_back(situation.member(member));
+        flapping.emplace_back(situation.member(member));
         const std::int64_t returns = situation.returns(member);
         if (!worst || returns > situation.returns(*worst)) {
             second = worst ? situation.returns(*worst) : 0;
@@ -230,17 +231,17 @@ void flapping(const Evidence& evidence, Hypotheses& out) {
         return;
     }
     const MemberStatus& status = situation.status(*worst);
-    FindingBuilder finding(CauseCode::Flapping, Severity::Critical, status.name);
+    FindingBuilder finding(CauseCode::Flapping, Severity::Critical, status.name());
     finding
         .text(sentence("{0} is dead and alive in turn for the others: it is doubted again and "
                        "again, and refutes each time",
-                       status.name))
+                       status.name()))
         .advice(sentence("Measure the links of {0}: packets to it or from it are lost, or it is "
                          "too busy to answer in time.",
-                         status.name))
-        .culprit(status.name);
-    if (!status.accusers.empty()) {
-        finding.evidence(sentence("the last doubts came from {0}", listed(status.accusers)));
+                         status.name()))
+        .culprit(status.name());
+    if (!status.accusers().empty()) {
+        finding.evidence(sentence("the last doubts came from {0}", listed(status.accusers())));
     }
     out.propose(finding.build(), flapping);
 }

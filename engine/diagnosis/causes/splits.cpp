@@ -84,7 +84,7 @@ Groups groupsOfTheirs(const Evidence& evidence) {
     const Situation& situation = evidence.situation;
     const auto isTheirs = [&](std::size_t witness) {
         const auto known = situation.opinions().findMember(situation.name(witness));
-        return !(known && situation.status(*known).swimscope);
+        return !(known && situation.status(*known).swimscope());
     };
     Groups groups;
     for (const auto& group : evidence.islands.groups()) {
@@ -97,7 +97,7 @@ Groups groupsOfTheirs(const Evidence& evidence) {
 
 /// A doubt that is refuted at once cuts nobody off, and whoever was restarted has to be heard of.
 bool isDeniedForLong(const Situation& situation, std::size_t member) {
-    const auto& since = situation.status(member).past->deniedSince;
+    const auto& since = situation.status(member).past()->deniedSince;
     return since && (situation.once() || situation.now() > *since + Situation::kRefuting);
 }
 
@@ -105,10 +105,10 @@ bool isDeniedForLong(const Situation& situation, std::size_t member) {
 /// as such, and the others doubt it for that.
 bool isDeniedForItself(const Evidence& evidence, std::size_t member) {
     const MemberStatus& status = evidence.situation.status(member);
-    const std::string& there =
-        status.record ? evidence.names.lastAt(status.record->address) : status.name;
-    return evidence.situation.writesWithOtherKey(status.name) ||
-           (!there.empty() && there != status.name);
+    const std::string_view there =
+        status.recorded() ? evidence.names.lastAt(status.address()) : status.name();
+    return evidence.situation.writesWithOtherKey(status.name()) ||
+           (!there.empty() && there != status.name());
 }
 
 /// Nobody knows anybody of the others: whoever asks both asks two clusters.
@@ -182,7 +182,7 @@ bool isAloneBeyond(const Evidence& evidence, const std::string& lone) {
     std::size_t doubted = 0;
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
-        if (status.name == lone || status.swimscope || !situation.answers(member)) {
+        if (status.name() == lone || status.swimscope() || !situation.answers(member)) {
             continue;
         }
         const Sides sides = situation.sides(member);
@@ -205,9 +205,9 @@ void cutOffMembers(const Evidence& evidence, Hypotheses& out) {
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
         const Tally tally = situation.opinions().tally(member);
-        if (isDeniedForLong(situation, member) && !status.swimscope && tally.all() > 1 &&
+        if (isDeniedForLong(situation, member) && !status.swimscope() && tally.all() > 1 &&
             !situation.flaps(member) && !isDeniedForItself(evidence, member)) {
-            names.push_back(status.name);
+            names.emplace_back(status.name());
             of = tally;
         }
     }
@@ -256,23 +256,23 @@ void oneSidedSplit(const Evidence& evidence, Hypotheses& out) {
     base::Instant last = base::Instant::min();
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
-        if (status.verdict() != Verdict::Dead || status.swimscope) {
+        if (status.verdict() != Verdict::Dead || status.swimscope()) {
             continue;
         }
         // Of whom memberlist had forgotten when we came nobody knows that they went together.
         const bool longGone =
-            status.sinceBefore && situation.opinions().tally(member).listed() == 0;
-        if (longGone || hostIsThere(situation.contacts().find(status.name))) {
+            status.sinceBefore() && situation.opinions().tally(member).listed() == 0;
+        if (longGone || hostIsThere(situation.contacts().find(status.name()))) {
             continue;
         }
-        gone.push_back(status.name);
-        const MemberContact* contact = situation.contacts().find(status.name);
+        gone.emplace_back(status.name());
+        const MemberContact* contact = situation.contacts().find(status.name());
         asked = asked && contact && contact->failing();
         // Whom only Serf's list names has no address.
-        const bool placed = status.address.ip.isV4() || status.address.ip.isV6();
-        placed ? void(places.insert(status.address)) : void(++unplaced);
-        first = std::min(first, status.since);
-        last = std::max(last, status.since);
+        const bool placed = status.address().ip.isV4() || status.address().ip.isV6();
+        placed ? void(places.insert(status.address())) : void(++unplaced);
+        first = std::min(first, status.since());
+        last = std::max(last, status.since());
     }
     // Several names at one place were one process after the other.
     if (places.size() + unplaced < 2 || last - first > kTogether || situation.witnesses() == 0) {
@@ -301,9 +301,9 @@ void oneSidedSplit(const Evidence& evidence, Hypotheses& out) {
 bool mayLiveBeyond(const Evidence& evidence, std::size_t member) {
     const Situation& situation = evidence.situation;
     const MemberStatus& status = situation.status(member);
-    const bool placed = status.address.ip.isV4() || status.address.ip.isV6();
-    return evidence.islands.split() && status.verdict() == Verdict::Dead && !status.swimscope &&
-           placed && !situation.contacts().find(status.name);
+    const bool placed = status.address().ip.isV4() || status.address().ip.isV6();
+    return evidence.islands.split() && status.verdict() == Verdict::Dead && !status.swimscope() &&
+           placed && !situation.contacts().find(status.name());
 }
 
 void proposeSplits(const Evidence& evidence, Hypotheses& out) {

@@ -18,7 +18,7 @@ bool accepts(const MemberContact& contact) {
 }
 
 /// It answers pings by datagram, and its table cannot be read.
-void datagramsOnly(const std::string& name, const MemberContact& contact, Hypotheses& out) {
+void datagramsOnly(std::string_view name, const MemberContact& contact, Hypotheses& out) {
     if (accepts(contact)) {
         FindingBuilder finding(CauseCode::OutOfHandles, Severity::Warning, name);
         finding
@@ -48,7 +48,7 @@ void datagramsOnly(const std::string& name, const MemberContact& contact, Hypoth
 }
 
 /// Its streams pass, and a share of its datagrams does not.
-void lossy(const std::string& name, const MemberContact& contact, Hypotheses& out) {
+void lossy(std::string_view name, const MemberContact& contact, Hypotheses& out) {
     FindingBuilder finding(CauseCode::Lossy, Severity::Warning, name);
     finding.text(sentence("datagrams to {0} or from it get lost, more than elsewhere", name))
         .evidence(counted(static_cast<std::size_t>(std::popcount(contact.lostBits)),
@@ -62,7 +62,7 @@ void lossy(const std::string& name, const MemberContact& contact, Hypotheses& ou
 }
 
 void hung(const MemberStatus& status, const MemberContact& contact, Hypotheses& out) {
-    const std::string& name = status.name;
+    const std::string_view name = status.name();
     FindingBuilder finding(CauseCode::Hung, Severity::Critical, name);
     finding
         .text(sentence("{0} hangs: its host accepts connections, and nothing in it answers", name))
@@ -75,7 +75,7 @@ void hung(const MemberStatus& status, const MemberContact& contact, Hypotheses& 
     out.propose(finding.build());
 }
 
-void stuck(const std::string& name, Hypotheses& out) {
+void stuck(std::string_view name, Hypotheses& out) {
     FindingBuilder finding(CauseCode::StuckCallback, Severity::Critical, name);
     finding.text(sentence("{0} runs, but its gossip stands still: it never gives its table", name))
         .evidence(sentence("it answers a ping by stream, and nothing else on a stream"))
@@ -93,7 +93,7 @@ void proposeUnresponsive(const Evidence& evidence, Hypotheses& out) {
     const bool ownUdpClosed = isOwnUdpClosed(evidence);
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
-        const MemberContact* contact = situation.contacts().find(status.name);
+        const MemberContact* contact = situation.contacts().find(status.name());
         if (!contact || status.verdict() == Verdict::Left) {
             continue;
         }
@@ -106,18 +106,18 @@ void proposeUnresponsive(const Evidence& evidence, Hypotheses& out) {
             situation.once() || (contact->failures > (contact->losesSome() ? 3u : 1u) &&
                                  situation.now() > *contact->failedSince + kTwice);
         if (!misplaced && loses) {
-            lossy(status.name, *contact, out);
+            lossy(status.name(), *contact, out);
         } else if (lasts && contact->takesStreamPings() && accepts(*contact) &&
                    (situation.once() || contact->failsThoughStreamAcked > 0)) {
-            stuck(status.name, out);
+            stuck(status.name(), out);
         } else if (contact->acksThough() &&
                    (situation.once() ||
                     contact->failsThoughAcked > (contact->losesSome() ? 3u : 0u))) {
-            datagramsOnly(status.name, *contact, out);
+            datagramsOnly(status.name(), *contact, out);
         } else if (lasts && contact->failing() && contact->how == watch::NoAnswer::Unresponsive) {
             hung(status, *contact, out);
         } else if (!misplaced && contact->takesStreamsOnly() && !ownUdpClosed) {
-            out.prove(udpBlocked(status.name).build());
+            out.prove(udpBlocked(status.name()).build());
         }
     }
 }

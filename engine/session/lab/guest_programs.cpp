@@ -9,7 +9,7 @@ namespace swimscope::session {
 namespace {
 
 /// As a string of Python, Go and C++ alike.
-std::string quoted(std::string_view text) {
+std::string stringLiteral(std::string_view text) {
     std::string all = "\"";
     for (const char one : text) {
         const auto byte = static_cast<unsigned char>(one);
@@ -31,8 +31,8 @@ std::string filledIn(std::string_view source, const std::string& address,
     constexpr std::string_view kLabel = "\"\"";
     std::string text(source);
     const std::size_t place = text.find(kAddress);
-    text.replace(text.find(kLabel, place), kLabel.size(), quoted(label));
-    return text.replace(place, kAddress.size(), quoted(address));
+    text.replace(text.find(kLabel, place), kLabel.size(), stringLiteral(label));
+    return text.replace(place, kAddress.size(), stringLiteral(address));
 }
 
 }  // namespace

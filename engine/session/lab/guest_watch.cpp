@@ -11,7 +11,7 @@ namespace swimscope::session {
 namespace {
 
 /// Nothing for a number that memberlist does not know.
-std::optional<swim::State> stateOf(watch::Belief belief) {
+std::optional<swim::State> stateHeld(watch::Belief belief) {
     switch (belief) {
         case watch::Belief::Alive:
             return swim::State::Alive;
@@ -33,7 +33,7 @@ void addBeliefs(const sim::Truth& truth, sim::HostId observer, const watch::View
     for (std::size_t i = 0; i < truth.size(); ++i) {
         const auto subject = static_cast<sim::HostId>(i + 1);
         const watch::Row* row = view.find(truth.host(subject).name);
-        const auto held = row != nullptr ? stateOf(row->belief) : std::nullopt;
+        const auto held = row != nullptr ? stateHeld(row->belief) : std::nullopt;
         if (held != swim::State::Alive && (row == nullptr || held)) {
             beliefs.push_back({observer, subject, held});
         }

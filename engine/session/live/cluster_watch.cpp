@@ -170,8 +170,8 @@ std::size_t ClusterWatch::living() const {
     const auto& members = m_record.status().members;
     return static_cast<std::size_t>(
         std::count_if(members.begin(), members.end(), [](const auto& member) {
-            return member->verdict() == diagnosis::Verdict::Alive ||
-                   member->verdict() == diagnosis::Verdict::Suspect;
+            return member.verdict() == diagnosis::Verdict::Alive ||
+                   member.verdict() == diagnosis::Verdict::Suspect;
         }));
 }
 
@@ -272,11 +272,11 @@ void ClusterWatch::left() {
 /// Whoever the seeds do not know any more may live on the other side of a split.
 void ClusterWatch::seekTheKnown() {
     std::size_t left = kMaxKnownSought;
-    for (const diagnosis::MemberStatusRef& member : m_record.status().members) {
-        if (left > 0 && member->verdict() != diagnosis::Verdict::Left &&
-            !member->address.ip.empty()) {
+    for (const diagnosis::MemberStatus& member : m_record.status().members) {
+        if (left > 0 && member.verdict() != diagnosis::Verdict::Left &&
+            !member.address().ip.empty()) {
             --left;
-            m_known.push_back(member->address.toString());
+            m_known.push_back(member.address().toString());
         }
     }
 }
@@ -563,7 +563,9 @@ void ClusterWatch::followAddress() {
 }
 
 void ClusterWatch::tick() {
-    tellCost();
+    if (m_settings.given.tellsFigures) {
+        tellCost();
+    }
     followAddress();
     if (m_findsLost) {
         askForTheLost();
@@ -585,11 +587,12 @@ void ClusterWatch::tellCost() {
 }
 
 void ClusterWatch::later(base::Duration delay, std::function<void(ClusterWatch&)> work) {
-    m_loop.after(delay, [weak = std::weak_ptr<ClusterWatch*>(m_alive), work = std::move(work)] {
-        if (const auto alive = weak.lock()) {
-            work(**alive);
-        }
-    });
+    m_loop.afterAbout(delay,
+                      [weak = std::weak_ptr<ClusterWatch*>(m_alive), work = std::move(work)] {
+                          if (const auto alive = weak.lock()) {
+                              work(**alive);
+                          }
+                      });
 }
 
 }  // namespace swimscope::session

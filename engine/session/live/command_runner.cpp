@@ -217,10 +217,9 @@ void CommandRunner::operator()(const Ping& ping) {
     } else if (std::as_const(member()).host().dialectNode().node().table().find(ping.node) ==
                swim::MemberTable::kNone) {
         // Whoever is not let in lists nobody, and still knows from the others' tables who is where.
-        for (const diagnosis::MemberStatusRef& known :
-             m_engine.m_watch->record().status().members) {
-            if (known->name == ping.node) {
-                asked.to = known->address;
+        for (const diagnosis::MemberStatus& known : m_engine.m_watch->record().status().members) {
+            if (known.name() == ping.node) {
+                asked.to = known.address();
             }
         }
     }

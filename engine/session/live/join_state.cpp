@@ -45,7 +45,9 @@ JoinState::Kind JoinState::kindOf(base::Instant now, const JoinFacts& facts) {
                : facts.read > 0         ? Kind::Joining
                                         : Kind::Looking;
     }
-    if (facts.listedBy > 0) {
+    // Whoever is suspected is a member still.
+    if (facts.listedBy > 0 ||
+        (m_wasIn && facts.suspectFor > 0 && !facts.unrefutable && facts.deadFor == 0)) {
         m_wasIn = true;
         m_unlistedSince.reset();
         return Kind::Joined;
@@ -58,7 +60,7 @@ JoinState::Kind JoinState::kindOf(base::Instant now, const JoinFacts& facts) {
         return m_wasIn ? Kind::Joined : Kind::Joining;
     }
     m_unlistedSince = m_unlistedSince.value_or(now);
-    const bool forget = facts.heldFor || facts.deadFor > 0 || facts.unrefutable;
+    const bool forget = facts.heldFor || facts.deadFor + facts.suspectFor > 0 || facts.unrefutable;
     const base::Duration patience = forget ? kNameIsTaken : kRefusedAfter;
     return now >= *m_unlistedSince + patience ? Kind::Refused : Kind::Joining;
 }

@@ -25,6 +25,9 @@ struct JoinFacts {
     /// Members whose tables were read lately, and those of them that list us as alive.
     std::uint32_t read = 0;
     std::uint32_t listedBy = 0;
+    /// Those that suspect us, and the highest incarnation at which one of them does.
+    std::uint32_t suspectFor = 0;
+    std::uint32_t suspectedAt = 0;
     /// Those that hold us dead.
     std::uint32_t deadFor = 0;
     /// We were accused at the highest incarnation there is, which nobody can refute.

@@ -20,9 +20,9 @@ std::optional<base::Endpoint> holderOf(const std::string& name,
                                        const diagnosis::ClusterStatus& status) {
     const diagnosis::MemberStatus* member = status.find(name);
     const bool answers = member && member->verdict() == diagnosis::Verdict::Alive &&
-                         !member->judgement.unread && member->record &&
-                         !dialect::isSwimscope(member->record->meta);
-    return answers ? std::optional(member->address) : std::nullopt;
+                         !member->judgement().unread && member->recorded() &&
+                         !dialect::isSwimscope(member->identity()->meta());
+    return answers ? std::optional(member->address()) : std::nullopt;
 }
 
 }  // namespace
@@ -255,7 +255,7 @@ base::Status LiveEngine::giveWay(const base::Endpoint& holder) {
     const auto isFree = [this](const std::string& wanted) {
         const diagnosis::MemberStatus* member = m_watch->record().status().find(wanted);
         return !member || member->verdict() == diagnosis::Verdict::Left ||
-               m_unheardNodes.endedAt(wanted, member->address);
+               m_unheardNodes.endedAt(wanted, member->address());
     };
     const std::string ours = m_settings.host + "-swimscope";
     std::string free = ours;
@@ -290,7 +290,7 @@ void LiveEngine::onNameTaken(const base::Endpoint& holder) {
 void LiveEngine::joinWhenFree() {
     const auto* holder =
         m_waitsForName ? m_watch->record().status().find(m_settings.given.name) : nullptr;
-    if (holder != nullptr && holder->swimscope && holder->verdict() == diagnosis::Verdict::Left) {
+    if (holder != nullptr && holder->swimscope() && holder->verdict() == diagnosis::Verdict::Left) {
         m_waitsForName = false;
         // A failure is told.
         (void)becomeMember(std::nullopt);
@@ -360,10 +360,11 @@ base::Status LiveEngine::rememberUnheard() {
     const auto now = std::chrono::system_clock::now();
     diagnosis::UnheardNode ours;
     ours.node = {m_settings.given.name, m_member->address(), diagnosis::Verdict::Dead, now, now};
-    for (const diagnosis::MemberStatusRef& member : m_watch->record().status().members) {
-        if (ours.company.size() < kMaxLastKnown && !member->swimscope &&
-            !member->address.ip.empty() && member->verdict() != diagnosis::Verdict::Left) {
-            ours.company.push_back({member->name, member->address, member->verdict(), now, now});
+    for (const diagnosis::MemberStatus& member : m_watch->record().status().members) {
+        if (ours.company.size() < kMaxLastKnown && !member.swimscope() &&
+            !member.address().ip.empty() && member.verdict() != diagnosis::Verdict::Left) {
+            ours.company.push_back(
+                {std::string(member.name()), member.address(), member.verdict(), now, now});
         }
     }
     return m_unheardNodes.keep(std::move(ours));
@@ -439,10 +440,10 @@ observe::Roster LiveEngine::roster() const {
             listed.insert(member.name());
         }
     }
-    for (const diagnosis::MemberStatusRef& member : m_watch->record().status().members) {
-        const bool troubled = member->verdict() != diagnosis::Verdict::Alive;
-        if (!isIn() || (troubled && !listed.contains(member->name))) {
-            roster.members.push_back(diagnosis::memberOf(*member));
+    for (const diagnosis::MemberStatus& member : m_watch->record().status().members) {
+        const bool troubled = member.verdict() != diagnosis::Verdict::Alive;
+        if (!isIn() || (troubled && !listed.contains(member.name()))) {
+            roster.members.push_back(diagnosis::memberOf(member));
         }
     }
     return roster;
@@ -490,10 +491,10 @@ void LiveEngine::onNode(base::Instant now, dialect::DialectNode::AnyEvent event)
         m_watch->wake();
     }
     if (auto* joined = std::get_if<swim::Joined>(&said)) {
-        m_arrivals.push_back(std::move(joined->member));
-        return m_arrivals.size() > 1
-                   ? void()
-                   : later(kArrivalsTogether, [](LiveEngine& self) { self.tellArrivals(); });
+        return keepArrivals({std::move(joined->member)});
+    }
+    if (auto* arrived = std::get_if<swim::Arrived>(&said)) {
+        return keepArrivals(std::move(arrived->members));
     }
     if (isIn()) {
         m_watch->record().hear(now, said);
@@ -532,6 +533,14 @@ void LiveEngine::onLeft(const swim::Outcome& outcome) {
     later({}, [](LiveEngine& self) { self.goOnWhenDrained(self.m_loop.now() + kExitDrain); });
 }
 
+void LiveEngine::keepArrivals(std::vector<swim::Member> members) {
+    if (m_arrivals.empty()) {
+        m_arrivals = std::move(members);
+        return later(kArrivalsTogether, [](LiveEngine& self) { self.tellArrivals(); });
+    }
+    std::move(members.begin(), members.end(), std::back_inserter(m_arrivals));
+}
+
 /// Before anything else is told.
 void LiveEngine::tellArrivals() {
     std::vector<swim::Member> members = std::exchange(m_arrivals, {});
@@ -539,7 +548,7 @@ void LiveEngine::tellArrivals() {
         m_sink({0, m_loop.now(), std::chrono::system_clock::now(), std::move(event)});
     };
     if (members.size() >= kManyArrivals) {
-        return tell(observe::Arrived{std::move(members)});
+        return tell(swim::Event(swim::Arrived{std::move(members)}));
     }
     for (swim::Member& member : members) {
         tell(swim::Event(swim::Joined{std::move(member)}));
@@ -584,12 +593,12 @@ void LiveEngine::tick() {
             m_table.look(m_loop.now(), m_member->host().dialectNode(), *m_watch);
         }
         m_member->look(m_watch->record().status());
-        const observe::NodeFigures now = figures();
-        if (!(now.counters == m_reported.counters) || now.lost != m_reported.lost ||
-            !(now.payloadLimits == m_reported.payloadLimits)) {
-            m_reported = now;
-            m_member->warn(now.counters);
-            if (m_settings.given.tellsFigures) {
+        m_member->warn(std::as_const(*m_member).host().dialectNode().node().counters());
+        if (m_settings.given.tellsFigures) {
+            const observe::NodeFigures now = figures();
+            if (!(now.counters == m_reported.counters) || now.lost != m_reported.lost ||
+                !(now.payloadLimits == m_reported.payloadLimits)) {
+                m_reported = now;
                 report(now);
             }
         }
@@ -598,7 +607,7 @@ void LiveEngine::tick() {
 }
 
 void LiveEngine::later(base::Duration delay, std::function<void(LiveEngine&)> work) {
-    m_loop.after(delay, [weak = std::weak_ptr<LiveEngine*>(m_self), work = std::move(work)] {
+    m_loop.afterAbout(delay, [weak = std::weak_ptr<LiveEngine*>(m_self), work = std::move(work)] {
         if (const auto alive = weak.lock()) {
             work(**alive);
         }

@@ -82,6 +82,7 @@ private:
     void leaveFor(ContactLevel level, swim::CommandId id);
     void tellReading();
     void report(observe::Event event);
+    void keepArrivals(std::vector<swim::Member> members);
     void tellArrivals();
     void answer(swim::CommandId id, bool ok, base::Words text);
     observe::NodeFigures figures() const;

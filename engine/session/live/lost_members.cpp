@@ -15,10 +15,10 @@ bool LostMembers::look(const diagnosis::ClusterStatus& status) {
         m_all.clear();
         return false;
     }
-    for (const diagnosis::MemberStatusRef& member : status.members) {
-        if (member->lost() && lost.size() < kMaxLostAsked) {
-            const auto known = m_all.find(member->name);
-            lost.emplace(member->name, known == m_all.end() ? base::Instant{} : known->second);
+    for (const diagnosis::MemberStatus& member : status.members) {
+        if (member.lost() && lost.size() < kMaxLostAsked) {
+            const auto known = m_all.find(std::string(member.name()));
+            lost.emplace(member.name(), known == m_all.end() ? base::Instant{} : known->second);
         }
     }
     m_all = std::move(lost);

@@ -81,6 +81,7 @@ base::Status Membership::makeHost(std::vector<base::Endpoint> listen) {
         return base::Error{options.error()};
     }
     options->advertise = m_address.address;
+    options->bulkEvents = true;
     if (base::Status status = options->validate(); !status) {
         return status;
     }
@@ -147,14 +148,14 @@ void Membership::read(const watch::View& view) {
     m_readAt = view.observer == name ? m_readAt : m_loop.now();
     const watch::Row* held = view.find(name);
     bool elsewhere = held && held->belief == watch::Belief::Alive &&
-                     !held->record->address.reaches(m_address.address);
-    if (elsewhere && isAnotherOfOurs(held->record->address)) {
-        m_knownAt = held->record->address;
+                     !held->identity->address().reaches(m_address.address);
+    if (elsewhere && isAnotherOfOurs(held->identity->address())) {
+        m_knownAt = held->identity->address();
         elsewhere = false;
     }
-    if (!m_announced && held && m_hooks.endedAt && m_hooks.endedAt(held->record->address) &&
+    if (!m_announced && held && m_hooks.endedAt && m_hooks.endedAt(held->identity->address()) &&
         (held->belief == watch::Belief::Suspect || held->belief == watch::Belief::Dead)) {
-        m_remains = held->record->address;
+        m_remains = held->identity->address();
     }
     if (m_joinsThrough && !m_joinsThrough->merges && isOfAnotherCluster(view)) {
         return giveUpJoining(base::sentence(
@@ -174,7 +175,7 @@ void Membership::read(const watch::View& view) {
     const bool mayGoOn = m_joinsThrough && (view.observer != name || elsewhere) &&
                          (othersAlive() == 0 || isAmong(m_joinsThrough->seeds, view.asked));
     if (mayGoOn && elsewhere) {
-        goOnJoining(held->record->address);
+        goOnJoining(held->identity->address());
     }
     if (view.observer == name && (m_announced || !elsewhere)) {
         return;
@@ -182,12 +183,12 @@ void Membership::read(const watch::View& view) {
     if (elsewhere && !m_announced) {
         if (view.observer == name) {
             m_quietUntil = base::Instant::max();
-            return m_hooks.nameTaken(held->record->address);
+            return m_hooks.nameTaken(held->identity->address());
         }
         if (!m_quietUntil) {
             // A round asks nobody twice by one name, and our own node has it too.
             m_quietUntil = m_loop.now() + kReadsFirst;
-            m_hooks.read(held->record->address.toString());
+            m_hooks.read(held->identity->address().toString());
         }
     }
     // Another node in place of this one asks in its turn.
@@ -452,9 +453,9 @@ bool Membership::leave(swim::CommandId id, const diagnosis::ClusterStatus& statu
     swim::Leave leave = kLeave;
     // Our node's table may name thousands who never were; and whoever never took us in is told
     // nothing.
-    for (const diagnosis::MemberStatusRef& member : status.members) {
-        if (!m_state.isOutside() && leave.first.size() < kMaxLastKnown && answersUs(*member)) {
-            leave.first.push_back(member->address);
+    for (const diagnosis::MemberStatus& member : status.members) {
+        if (!m_state.isOutside() && leave.first.size() < kMaxLastKnown && answersUs(member)) {
+            leave.first.push_back(member.address());
         }
     }
     // Whoever shares this computer hears it even when nobody else does.
@@ -505,6 +506,13 @@ void Membership::onNode(base::Instant now, dialect::DialectNode::AnyEvent event)
     }
     if (m_heardLeaving && m_goodbye) {
         leftWith(*std::exchange(m_goodbye, std::nullopt));
+    }
+    if (const auto* arrived = std::get_if<swim::Arrived>(said)) {
+        for (const swim::Member& member : arrived->members) {
+            if (const auto warning = m_warnings.onMember(member)) {
+                notice(Notice::Severity::Warning, *warning);
+            }
+        }
     }
     if (const auto warning = said ? m_warnings.onEvent(*said) : std::nullopt) {
         notice(Notice::Severity::Warning, *warning);
@@ -586,14 +594,14 @@ void Membership::onSeedsExamined(const diagnosis::ContactFindings& findings) {
 }
 
 bool Membership::answersUs(const diagnosis::MemberStatus& member) const {
-    return member.verdict() == diagnosis::Verdict::Alive && member.lastAnswer &&
-           member.name != m_settings.given.name;
+    return member.verdict() == diagnosis::Verdict::Alive && member.lastAnswer() &&
+           member.name() != m_settings.given.name;
 }
 
 void Membership::hasRead(const diagnosis::ClusterStatus& status) {
-    for (const diagnosis::MemberStatusRef& member : status.members) {
-        if (m_lastKnown.size() < kMaxLastKnown && answersUs(*member)) {
-            m_lastKnown.push_back(member->address.toString());
+    for (const diagnosis::MemberStatus& member : status.members) {
+        if (m_lastKnown.size() < kMaxLastKnown && answersUs(member)) {
+            m_lastKnown.push_back(member.address().toString());
         }
     }
 }
@@ -606,7 +614,7 @@ void Membership::rememberOthers() {
             break;
         }
         if (table.state(row) == swim::State::Alive && table.name(row) != m_settings.given.name) {
-            const base::Endpoint& address = table.identity(row).address();
+            const base::Endpoint address = table.identity(row).address();
             alive.push_back(address.toString());
             m_reachedBeyond = m_reachedBeyond || !isNeighbour(address.ip);
         }
@@ -674,8 +682,13 @@ JoinFacts Membership::factsOf(const diagnosis::ClusterStatus& status) const {
         ++facts.read;
         const watch::Row* row = own ? opinions.row(*own, i) : nullptr;
         facts.deadFor += row && row->belief == watch::Belief::Dead ? 1 : 0;
+        if (row && row->belief == watch::Belief::Suspect &&
+            row->identity->address().reaches(m_address.address)) {
+            ++facts.suspectFor;
+            facts.suspectedAt = std::max(facts.suspectedAt, row->incarnation);
+        }
         if (row && row->belief == watch::Belief::Alive) {
-            const base::Endpoint& address = row->record->address;
+            const base::Endpoint address = row->identity->address();
             const bool here = address.reaches(m_address.address);
             facts.listedBy += here ? 1 : 0;
             facts.heldFor = here ? facts.heldFor : std::optional(address);
@@ -684,9 +697,9 @@ JoinFacts Membership::factsOf(const diagnosis::ClusterStatus& status) const {
     if (facts.read > 0 && facts.listedBy == 0) {
         const auto runs =
             std::find_if(status.members.begin(), status.members.end(), [](const auto& member) {
-                return !member->swimscope && !member->role->product.empty();
+                return !member.swimscope() && !member.role()->product.empty();
             });
-        facts.product = runs == status.members.end() ? "" : (*runs)->role->product;
+        facts.product = runs == status.members.end() ? "" : (*runs).role()->product;
     }
     return facts;
 }
@@ -779,7 +792,16 @@ void Membership::forgetTheUnheard(const JoinFacts& facts) {
     }
     // Where tables come all the same only datagrams are lost.
     const bool reads = m_readAt > m_heardAt + patience / 2;
-    m_isDeaf = facts.othersAlive > 0 && facts.listedBy > 0 && (reads || m_isDeaf);
+    m_isDeaf =
+        facts.othersAlive > 0 && facts.listedBy + facts.suspectFor > 0 && (reads || m_isDeaf);
+    const swim::Slot ours = node.table().find(m_settings.given.name);
+    if (m_isDeaf && facts.suspectFor > 0 && ours != swim::MemberTable::kNone &&
+        node.table().incarnation(ours) == facts.suspectedAt) {
+        // No datagram tells our node of the suspicion, and none would carry its refutation.
+        swim::UpdateNode refutation;
+        refutation.pushPulls = swim::kAnnouncingPushPulls;
+        m_host->command(/*id=*/0, refutation);
+    }
     // Whom others list is pinged over streams, and accuses nobody. Of a single other nobody is
     // told, and who was never heard is kept out by something else.
     if (m_isDeaf || heard == 0 || believed < 3) {

@@ -1,9 +1,11 @@
 #include "engine/session/live/node_table.h"
 
 #include <algorithm>
+#include <span>
 #include <tuple>
 #include <utility>
 
+#include "engine/base/memory.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/clock_steps.h"
 #include "engine/session/settings.h"
@@ -26,11 +28,35 @@ watch::Belief beliefOf(swim::State state) {
     return watch::Belief::Dead;
 }
 
-watch::RecordRef recordOf(const swim::Identity& identity) {
-    const auto versions = identity.versions().bytes();
-    return std::make_shared<const watch::Record>(watch::Record{
-        std::string(identity.name()), identity.address(), base::toBytes(identity.meta()),
-        base::Bytes(versions.begin(), versions.end())});
+struct SortedRow {
+    std::uint64_t key = 0;
+    swim::Slot row = 0;
+};
+
+/// For names that agree in their first `from` bytes. Names lie far apart in memory, so seven bytes
+/// of each are fetched at a time, and are compared as a number that ends with how many there were.
+void sortByName(const swim::MemberTable& table, std::span<SortedRow> rows, std::size_t from) {
+    constexpr std::size_t kBytes = 7;
+    for (SortedRow& one : rows) {
+        const std::string_view part = table.name(one.row).substr(from, kBytes);
+        one.key = part.size();
+        for (std::size_t i = 0; i < part.size(); ++i) {
+            one.key |= std::uint64_t{static_cast<std::uint8_t>(part[i])} << 8 * (kBytes - i);
+        }
+    }
+    const auto byKey = [](const SortedRow& a, const SortedRow& b) { return a.key < b.key; };
+    if (!std::is_sorted(rows.begin(), rows.end(), byKey)) {
+        std::sort(rows.begin(), rows.end(), byKey);
+    }
+    for (auto first = rows.begin(); first != rows.end();) {
+        const auto end = std::find_if(first, rows.end(),
+                                      [&](const SortedRow& one) { return one.key != first->key; });
+        // No two have one name, so equal keys are whole ones.
+        if (end - first > 1) {
+            sortByName(table, {first, end}, from + kBytes);
+        }
+        first = end;
+    }
 }
 
 /// Whether what the node believes may be another table after this.
@@ -86,48 +112,57 @@ watch::ViewRef NodeTable::read(base::Instant now, dialect::DialectNode& dialectN
     view->userState = dialectNode.dialect().localState(/*join=*/false);
     const swim::MemberTable& table = std::as_const(dialectNode).node().table();
     follow(table);
-    view->rows.reserve(m_known.size());
-    for (const Known& known : m_known) {
-        view->rows.push_back(
-            {known.record, table.incarnation(known.row), beliefOf(table.state(known.row))});
+    // The node's rows are read as they lie in memory, and so are their identities.
+    std::vector<std::uint32_t> places(table.pools()->identities.nameLimit());
+    for (std::uint32_t place = 0; place < m_order.size(); ++place) {
+        places[m_order[place]] = place;
     }
+    base::reserveToFill(view->rows, m_order.size());
+    view->rows.resize(m_order.size());
+    table.forEach([&](swim::Slot row) {
+        view->rows[places[row]] = {table.identityRef(row), table.incarnation(row),
+                                   beliefOf(table.state(row))};
+    });
+    m_view = view;
     return view;
 }
 
-NodeTable::Known NodeTable::knownOf(const swim::MemberTable& table, swim::Slot row) {
-    return {row, table.identityRef(row), recordOf(table.identity(row))};
-}
-
 void NodeTable::follow(const swim::MemberTable& table) {
-    for (Known& known : m_known) {
-        if (table.holds(known.row) && table.identityRef(known.row) != known.identity &&
-            table.name(known.row) == known.record->name) {
-            known = knownOf(table, known.row);
+    // The row of somebody who was forgotten may be another one's by now.
+    std::size_t kept = 0;
+    for (std::size_t i = 0; i < m_order.size(); ++i) {
+        const swim::Slot row = m_order[i];
+        const watch::Row& told = m_view->rows[i];
+        if (table.holds(row) &&
+            (table.identityRef(row) == told.identity || table.name(row) == told.name())) {
+            m_order[kept++] = row;
         }
     }
-    // The row of somebody who was forgotten may be another one's by now.
-    std::erase_if(m_known, [&table](const Known& known) {
-        return !table.holds(known.row) || table.identityRef(known.row) != known.identity;
-    });
-    if (m_known.size() == table.size()) {
+    m_order.resize(kept);
+    if (kept == table.size()) {
         return;
     }
-    std::vector<bool> listed;
-    for (const Known& known : m_known) {
-        listed.resize(std::max<std::size_t>(listed.size(), known.row + 1));
-        listed[known.row] = true;
+    std::vector<bool> listed(table.pools()->identities.nameLimit());
+    for (const swim::Slot row : m_order) {
+        listed[row] = true;
     }
-    const auto before = static_cast<std::ptrdiff_t>(m_known.size());
+    std::vector<SortedRow> added;
+    added.reserve(table.size() - kept);
     table.forEach([&](swim::Slot row) {
-        if (row >= listed.size() || !listed[row]) {
-            m_known.push_back(knownOf(table, row));
+        if (!listed[row]) {
+            added.push_back({0, row});
         }
     });
-    const auto byName = [](const Known& a, const Known& b) {
-        return a.record->name < b.record->name;
+    sortByName(table, added, 0);
+    m_order.reserve(table.size());
+    for (const SortedRow& one : added) {
+        m_order.push_back(one.row);
+    }
+    const auto byName = [&table](swim::Slot a, swim::Slot b) {
+        return table.name(a) < table.name(b);
     };
-    std::sort(m_known.begin() + before, m_known.end(), byName);
-    std::inplace_merge(m_known.begin(), m_known.begin() + before, m_known.end(), byName);
+    const auto fresh = m_order.begin() + static_cast<std::ptrdiff_t>(kept);
+    std::inplace_merge(m_order.begin(), fresh, m_order.end(), byName);
 }
 
 void NodeTable::followKeys(const wire::Security& security, ClusterWatch& watch) {

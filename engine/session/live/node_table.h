@@ -26,17 +26,12 @@ private:
     bool due(base::Instant now) const;
     void followKeys(const wire::Security& security, ClusterWatch& watch);
 
-    struct Known {
-        swim::Slot row = 0;
-        swim::IdentityRef identity;
-        watch::RecordRef record;
-    };
-    static Known knownOf(const swim::MemberTable& table, swim::Slot row);
-    /// Makes m_known what the node knows now.
+    /// Makes m_order what the node knows now.
     void follow(const swim::MemberTable& table);
 
-    /// By name. Unchanged members keep their record, so that nobody compares them again.
-    std::vector<Known> m_known;
+    /// The node's rows by name, and the answer that was last made of them.
+    std::vector<swim::Slot> m_order;
+    watch::ViewRef m_view;
     bool m_changed = true;
     base::Instant m_toldAt{};
     /// The last time that the table was handed on.

@@ -36,7 +36,7 @@ bool isOfStrangers(const watch::View& view, const std::string& self,
         if (row.name() == self) {
             continue;
         }
-        if (known(row.name())) {
+        if (known(std::string(row.name()))) {
             return false;
         }
         living += row.belief == watch::Belief::Alive ? 1 : 0;
@@ -59,7 +59,7 @@ void SeedClusters::read(const watch::View& view, const std::string& self) {
         m_first.clear();
         for (const watch::Row& row : view.rows) {
             if (row.name() != self) {
-                m_first.insert(row.name());
+                m_first.emplace(row.name());
             }
         }
     } else if (m_first.size() > 1 && isOfStrangers(view, self, [this](const std::string& name) {

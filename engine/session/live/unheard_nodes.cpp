@@ -16,13 +16,13 @@ namespace {
 using diagnosis::UnheardNode;
 using diagnosis::Verdict;
 
-constexpr const char* kEnding = ".record";
+constexpr const char* kEnding = ".identity";
 
 /// It left after all, was forgotten, or lives anew.
 bool isMissed(const UnheardNode& node, const diagnosis::ClusterStatus& status) {
     const diagnosis::MemberStatus* member = status.find(node.node.name);
     return member && member->verdict() != Verdict::Left &&
-           (member->verdict() != Verdict::Alive || member->judgement.unread);
+           (member->verdict() != Verdict::Alive || member->judgement().unread);
 }
 
 }  // namespace

@@ -55,7 +55,7 @@ std::optional<base::Sentence> Warnings::onAccusation(const swim::Member& member)
 }
 
 std::optional<base::Sentence> Warnings::onMember(const swim::Member& member) {
-    const base::IpAddress& theirs = member.identity->ip();
+    const base::IpAddress theirs = member.identity->address().ip;
     if (member.identity->address() == m_own) {
         return std::nullopt;
     }

@@ -21,11 +21,12 @@ public:
     /// What our node tells: members whose addresses cannot work between two computers, and whoever
     /// is accused in a way that it can not refute.
     std::optional<base::Sentence> onEvent(const swim::Event& event);
+    /// One of many who have arrived.
+    std::optional<base::Sentence> onMember(const swim::Member& member);
     /// Figures of now: a state that nears what a push/pull may carry, datagrams that got lost.
     std::optional<base::Sentence> onFigures(const swim::Counters& counters, std::uint64_t lost);
 
 private:
-    std::optional<base::Sentence> onMember(const swim::Member& member);
     std::optional<base::Sentence> onAccusation(const swim::Member& member);
 
     base::Endpoint m_own;

@@ -85,8 +85,7 @@ void OneMetaPerIncarnation::see(const Happening& happening, Violations& findings
     const swim::Identity& identity = *happening.member->identity;
     const auto versions = identity.versions().bytes();
     const std::uint64_t announced = stableHash(identity.meta()) ^ (stableHash(versions) * 3) ^
-                                    (stableHash(identity.ip().bytes()) * 5) ^
-                                    identity.address().port;
+                                    (stableHash(identity.ipBytes()) * 5) ^ identity.port();
     const std::uint64_t key =
         std::uint64_t{happening.subject} << 32 | happening.member->incarnation;
     const auto [found, isNew] = m_seen.try_emplace(key, announced);

@@ -67,6 +67,11 @@ public:
         bytes(value.identity->meta());
     }
 
+    void operator()(const swim::Arrived& event) {
+        for (const swim::Member& member : event.members) {
+            (*this)(swim::Joined{member});
+        }
+    }
     void operator()(const swim::Joined& event) {
         word(1);
         newcomer(event.member);

@@ -121,7 +121,7 @@ std::string keyOf(const Finding& finding) {
 
 std::string saidOf(const diagnosis::MemberStatus& member) {
     return std::string(diagnosis::verdictName(member.verdict())) +
-           (member.judgement.disputed ? ", disputed" : "");
+           (member.judgement().disputed ? ", disputed" : "");
 }
 
 /// One incident from its beginning to its end. One class because the cluster, who looks at it, and
@@ -335,7 +335,7 @@ void Play::listen() {
     for (const watch::Event& event : events) {
         if (const auto* answer = std::get_if<watch::Answered>(&event)) {
             for (const watch::Row& row : answer->view->rows) {
-                m_truth.heardOf(row.name());
+                m_truth.heardOf(std::string(row.name()));
             }
         }
         m_record.hear(now(), event);
@@ -426,7 +426,7 @@ void Play::scoreCause(const std::vector<Finding>& findings) {
 void Play::scoreVerdicts(const diagnosis::ClusterStatus& status) {
     std::map<std::string_view, const diagnosis::MemberStatus*> rows;
     for (const auto& member : status.members) {
-        rows[member->name] = member.get();
+        rows[member.name()] = &member;
     }
     for (HostId host = 1; host <= m_stage.cluster().size(); ++host) {
         const std::string name = m_stage.name(host);
@@ -472,13 +472,9 @@ void Play::readOurTable() {
     view->askedAt = view->answeredAt = now();
     view->encrypted = !m_options.secrets.keys.empty();
     for (const swim::Member& member : host.node().members()) {
-        const auto versions = member.identity->versions().bytes();
-        watch::Record record{std::string(member.name()), member.identity->address(),
-                             base::toBytes(member.identity->meta()),
-                             base::Bytes(versions.begin(), versions.end())};
-        m_truth.heardOf(record.name);
-        view->rows.push_back({std::make_shared<const watch::Record>(std::move(record)),
-                              member.incarnation, static_cast<watch::Belief>(member.state)});
+        m_truth.heardOf(std::string(member.name()));
+        view->rows.push_back(
+            {member.identity, member.incarnation, static_cast<watch::Belief>(member.state)});
     }
     std::sort(view->rows.begin(), view->rows.end(),
               [](const watch::Row& a, const watch::Row& b) { return a.name() < b.name(); });

@@ -288,7 +288,7 @@ IncidentTruth::Judgement IncidentTruth::judge(HostId host,
     }
     // Who left and is forgotten needs no row.
     const bool right =
-        said == nullptr ? known.really == Really::Left : isRight(known, said->judgement);
+        said == nullptr ? known.really == Really::Left : isRight(known, said->judgement());
     return right ? Judgement::Right : Judgement::Wrong;
 }
 

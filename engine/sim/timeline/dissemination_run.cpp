@@ -31,9 +31,9 @@ std::shared_ptr<const std::vector<Hearing>> thinned(const std::vector<Hearing>& 
     return shown;
 }
 
-base::Duration secondsOf(double seconds) {
-    return std::isfinite(seconds)
-               ? std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds))
+base::Duration secondsOf(double count) {
+    return std::isfinite(count)
+               ? std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(count))
                : base::Duration{};
 }
 

@@ -240,3 +240,5 @@ void LessonCard::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lesson_card.cpp"

@@ -150,3 +150,5 @@ void LessonCues::markKnowers(sim::HostId about) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lesson_cues.cpp"

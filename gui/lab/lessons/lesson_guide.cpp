@@ -236,3 +236,5 @@ std::size_t LessonGuide::claims() const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lesson_guide.cpp"

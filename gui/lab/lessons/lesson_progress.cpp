@@ -99,3 +99,5 @@ void LessonProgress::paintEvent(QPaintEvent*) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lesson_progress.cpp"

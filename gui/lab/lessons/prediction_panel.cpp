@@ -236,3 +236,5 @@ void PredictionPanel::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_prediction_panel.cpp"

@@ -325,3 +325,5 @@ void LabMap::focusOutEvent(QFocusEvent* event) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_lab_map.cpp"

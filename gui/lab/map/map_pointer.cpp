@@ -317,3 +317,5 @@ void MapPointer::openMessageMenu(std::uint64_t serial, const QPoint& global) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_map_pointer.cpp"

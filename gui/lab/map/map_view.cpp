@@ -168,3 +168,5 @@ void MapView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_map_view.cpp"

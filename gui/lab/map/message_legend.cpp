@@ -20,7 +20,7 @@ namespace {
 /// Sealed ones are seen in encrypted clusters only, and need no place here.
 constexpr int kShown = static_cast<int>(MessageLook::Sealed);
 constexpr int kGlyphRoom = 20;
-constexpr int kGap = 10;
+constexpr int kLegendGap = 10;
 
 QString wordOf(int look) {
     return messageWord(static_cast<MessageLook>(look));
@@ -52,7 +52,7 @@ void MessageLegend::describe() {
 
 int MessageLegend::widthOf(int look, bool words) const {
     const QFontMetrics metrics(typeFont(TypeRole::Small));
-    return scaled(kGlyphRoom) + (words ? metrics.horizontalAdvance(wordOf(look)) + kGap : 0);
+    return scaled(kGlyphRoom) + (words ? metrics.horizontalAdvance(wordOf(look)) + kLegendGap : 0);
 }
 
 int MessageLegend::wholeWidth(bool words) const {
@@ -110,3 +110,5 @@ void MessageLegend::paintEvent(QPaintEvent*) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_message_legend.cpp"

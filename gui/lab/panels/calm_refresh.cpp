@@ -47,3 +47,5 @@ void CalmRefresh::refreshNow() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_calm_refresh.cpp"

@@ -132,3 +132,5 @@ QString DeadlineCard::sentence() const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_deadline_card.cpp"

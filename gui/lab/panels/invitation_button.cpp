@@ -58,3 +58,5 @@ void InvitationButton::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_invitation_button.cpp"

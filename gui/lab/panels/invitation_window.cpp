@@ -143,3 +143,5 @@ void InvitationWindow::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_invitation_window.cpp"

@@ -187,3 +187,5 @@ void MessagePanel::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_message_panel.cpp"

@@ -279,3 +279,5 @@ void NodePanel::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_node_panel.cpp"

@@ -141,3 +141,5 @@ void RuleGlyph::paintEvent(QPaintEvent*) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_rule_glyph.cpp"

@@ -204,3 +204,5 @@ void WhyList::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_why_list.cpp"

@@ -67,9 +67,8 @@ QWidget* CompareView::makeEmpty() {
     column->setContentsMargins(24, 24, 24, 24);
     column->setSpacing(10);
     column->addWidget(title);
-    followLanguage(*title, [title] {
-        title->setText(tr("What would have happened with other options?"));
-    });
+    followLanguage(*title,
+                   [title] { title->setText(tr("What would have happened with other options?")); });
     column->addWidget(m_emptyText);
     column->addSpacing(4);
     column->addWidget(m_example, 0, Qt::AlignLeft);
@@ -288,3 +287,5 @@ void CompareView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_compare_view.cpp"

@@ -121,3 +121,5 @@ void DiscoveryTable::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_discovery_table.cpp"

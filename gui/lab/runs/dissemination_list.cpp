@@ -189,3 +189,5 @@ void DisseminationList::currentChanged(const QModelIndex& current, const QModelI
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_dissemination_list.cpp"

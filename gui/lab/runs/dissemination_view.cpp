@@ -253,3 +253,5 @@ void DisseminationView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_dissemination_view.cpp"

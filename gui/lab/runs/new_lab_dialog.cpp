@@ -239,3 +239,5 @@ LabRequest NewLabDialog::request() const {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_new_lab_dialog.cpp"

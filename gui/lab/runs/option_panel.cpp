@@ -205,3 +205,5 @@ void OptionPanel::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_option_panel.cpp"

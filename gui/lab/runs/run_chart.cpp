@@ -400,3 +400,5 @@ void RunChart::focusOutEvent(QFocusEvent* event) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_run_chart.cpp"

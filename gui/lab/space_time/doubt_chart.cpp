@@ -138,3 +138,5 @@ void DoubtChart::describe() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_doubt_chart.cpp"

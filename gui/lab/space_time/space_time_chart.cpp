@@ -30,7 +30,7 @@ constexpr int kRightRoom = 14;
 constexpr int kTallLane = 46;
 constexpr int kLowLane = 24;
 constexpr int kLeastNames = 56;
-constexpr int kMostNames = 150;
+constexpr int kWidestNames = 150;
 constexpr double kReach = 6;
 constexpr double kChartKeyPan = 0.1;
 constexpr double kChartKeyZoom = 1.4;
@@ -105,7 +105,7 @@ double SpaceTimeChart::nameRoom() const {
     for (const TraceLane& lane : m_digest.lanes) {
         room = std::max(room, metrics.horizontalAdvance(m_model.nodeName(lane.host)) + 26);
     }
-    return std::min(room, double(scaled(kMostNames)));
+    return std::min(room, double(scaled(kWidestNames)));
 }
 
 QRectF SpaceTimeChart::area() const {
@@ -402,3 +402,5 @@ void SpaceTimeChart::describe() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_space_time_chart.cpp"

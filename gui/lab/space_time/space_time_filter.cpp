@@ -68,3 +68,5 @@ void SpaceTimeFilter::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_space_time_filter.cpp"

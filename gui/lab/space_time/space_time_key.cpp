@@ -112,3 +112,5 @@ void SpaceTimeKey::describe() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_space_time_key.cpp"

@@ -166,3 +166,5 @@ void SpaceTimeSide::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_space_time_side.cpp"

@@ -346,3 +346,5 @@ void SpaceTimeView::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_space_time_view.cpp"

@@ -211,3 +211,5 @@ void BranchList::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_branch_list.cpp"

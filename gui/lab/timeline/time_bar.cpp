@@ -314,3 +314,5 @@ void TimeBar::retranslate() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_time_bar.cpp"

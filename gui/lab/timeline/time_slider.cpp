@@ -26,7 +26,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kHeight = 52;
-constexpr int kMargin = 10;
+constexpr int kSliderMargin = 10;
 constexpr double kRailY = 23;
 constexpr double kRailHeight = 4;
 constexpr double kMarkY = 10;
@@ -91,7 +91,7 @@ bool TimeSlider::lay() {
     const base::Duration planned =
         frame.script != nullptr ? frame.script->duration : base::Duration(std::chrono::seconds(60));
     const TimeScale scale(TimeScale::spanFor(planned, std::max(frame.end, frame.now)),
-                          scaled(kMargin), width() - 2 * scaled(kMargin));
+                          scaled(kSliderMargin), width() - 2 * scaled(kSliderMargin));
     if (scale == m_scale && frame.marks == m_marks) {
         return false;
     }
@@ -319,3 +319,5 @@ void TimeSlider::describe() {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_time_slider.cpp"

@@ -86,5 +86,14 @@ TEST(Sentence, LinesAreSaidOneByOne) {
               (std::vector<std::string>{"one", "two"}));
 }
 
+TEST(Sentence, NumbersKeepTheirSignAndAllTheirBits) {
+    EXPECT_EQ(sentence("{0} {1} {2}", std::int8_t{-3}, INT64_MIN, UINT64_MAX).english(),
+              "-3 -9223372036854775808 18446744073709551615");
+}
+
+TEST(Sentence, AListOfTheFirstNamesCountsAllOthers) {
+    EXPECT_EQ(listed({"a", "b", "c"}, /*most=*/2, /*of=*/100).english(), "a, b and 98 more");
+}
+
 }  // namespace
 }  // namespace swimscope::base

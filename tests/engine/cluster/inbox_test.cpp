@@ -84,5 +84,24 @@ TEST(Inbox, MessagesThatDoNotFitAreCounted) {
     EXPECT_EQ(inbox.size(), 4u);
 }
 
+TEST(Inbox, ManyWhoArriveAreToldOneByOneInTheirPlace) {
+    swim::Arrived arrived;
+    std::vector<std::string> expected;
+    for (int i = 0; i < 1000; ++i) {
+        arrived.members.push_back(
+            {swim::Identity::of({std::to_string(i)}), 1, swim::State::Alive, {}});
+        expected.push_back("join " + std::to_string(i));
+    }
+    Inbox inbox;
+    inbox.put(change(Kind::Join, "taken"));
+    inbox.put(std::move(arrived));
+    ASSERT_TRUE(inbox.next());
+    inbox.put(Notice{"then"});
+    inbox.put(change(Kind::Leave, "7"));
+    expected.insert(expected.end(), {"then", "leave 7"});
+    EXPECT_EQ(inbox.size(), expected.size());
+    EXPECT_EQ(heard(inbox), expected);
+}
+
 }  // namespace
 }  // namespace swimscope::cluster

@@ -25,15 +25,15 @@ TEST(Accusations, TablesShowWhoNoticedFirst) {
     story.sweep(all).wait(2s);
     story.sees(ViewBuilder("a-01").alive("a-01").alive("a-02").alive("a-03").alive("a-04"));
     story.sees(ViewBuilder("a-02").alive("a-01").alive("a-02").alive("a-03").suspect("a-04"));
-    ASSERT_TRUE(statusOf(story, "a-04").past->noticedFirst);
-    EXPECT_EQ(statusOf(story, "a-04").past->noticedFirst->who, "a-02");
-    EXPECT_FALSE(statusOf(story, "a-04").past->noticedFirst->told);
+    ASSERT_TRUE(statusOf(story, "a-04").past()->noticedFirst);
+    EXPECT_EQ(statusOf(story, "a-04").past()->noticedFirst->who, "a-02");
+    EXPECT_FALSE(statusOf(story, "a-04").past()->noticedFirst->told);
 }
 
 TEST(Accusations, NobodyKnowsWhoWasFirstWhenItWasSoBefore) {
     Story story;
     story.sweep(memberNames("a", 3), [](ViewBuilder& view) { view.dead("x"); });
-    EXPECT_FALSE(statusOf(story, "x").past->noticedFirst);
+    EXPECT_FALSE(statusOf(story, "x").past()->noticedFirst);
 }
 
 TEST(Accusations, GossipNamesTheAccuserBeforeAnyTable) {
@@ -43,7 +43,7 @@ TEST(Accusations, GossipNamesTheAccuserBeforeAnyTable) {
     story.hear(suspicion("a-03", "a-04", "a-01"));
     EXPECT_EQ(story.text(CauseCode::Doubted),
               "a-04 is suspected by a-02 and a-03, as gossip has it");
-    EXPECT_EQ(statusOf(story, "a-04").accusers, (std::vector<std::string>{"a-02", "a-03"}));
+    EXPECT_EQ(statusOf(story, "a-04").accusers(), (std::vector<std::string>{"a-02", "a-03"}));
 }
 
 TEST(Accusations, WhoBeganAnewAccusesNobodyOfWhatItSaidBefore) {
@@ -52,12 +52,12 @@ TEST(Accusations, WhoBeganAnewAccusesNobodyOfWhatItSaidBefore) {
     story.sweep(all).wait(1s);
     story.hear(suspicion("a-02", "a-04", "a-02"));
     story.hear(suspicion("a-03", "a-04", "a-03"));
-    ASSERT_EQ(statusOf(story, "a-04").accusers.size(), 2u);
+    ASSERT_EQ(statusOf(story, "a-04").accusers().size(), 2u);
     story.wait(1s);
     story.sees(ViewBuilder("a-02").alive("a-01").alive("a-02").alive("a-03").alive("a-04"));
-    EXPECT_EQ(statusOf(story, "a-04").accusers, std::vector<std::string>{"a-03"});
+    EXPECT_EQ(statusOf(story, "a-04").accusers(), std::vector<std::string>{"a-03"});
     story.sees(ViewBuilder("a-03").alive("a-01").alive("a-02").alive("a-03").alive("a-04"));
-    EXPECT_TRUE(statusOf(story, "a-04").accusers.empty());
+    EXPECT_TRUE(statusOf(story, "a-04").accusers().empty());
 }
 
 std::string standingText(const Accused& accused) {
@@ -98,7 +98,7 @@ TEST(Accusations, ARefutedOneIsOver) {
     story.hear(suspicion("a-02", "a-04", "a-02"));
     story.hear(aliveNews("a-04", "a-01", 2));
     EXPECT_TRUE(story.findings().empty()) << story.all();
-    EXPECT_TRUE(statusOf(story, "a-04").accusers.empty());
+    EXPECT_TRUE(statusOf(story, "a-04").accusers().empty());
     story.hear(suspicion("a-03", "a-04", "a-03"));
     EXPECT_TRUE(story.findings().empty()) << "it is older than the refutation";
 }
@@ -163,7 +163,7 @@ TEST(Accusations, WhoDoubtedSomebodyWhoWasAwayWasRight) {
     for (int round = 0; round < 3; ++round) {
         story.silent("a-05", watch::NoAnswer::TimedOut);
         story.sweep(others, doubtful).wait(5s);
-        EXPECT_TRUE(story.status().find("a-05")->past->away);
+        EXPECT_TRUE(story.status().find("a-05")->past()->away);
     }
     for (int round = 0; round < 4; ++round) {
         story.sweep(all, doubtful).wait(5s);

@@ -51,7 +51,7 @@ TEST(ClusterRecord, AMemberThatWasAlwaysAliveForAllIsDoubtedAsSoonAsSomebodyDoes
         EXPECT_EQ(verdictWhen(watch::Belief::Alive), Verdict::Alive);
     }
     EXPECT_EQ(verdictWhen(watch::Belief::Suspect), Verdict::Suspect);
-    EXPECT_GT(story.status().find("b")->since, story.now() - 1s);
+    EXPECT_GT(story.status().find("b")->since(), story.now() - 1s);
     EXPECT_EQ(verdictWhen(watch::Belief::Alive), Verdict::Alive);
 }
 
@@ -68,21 +68,21 @@ TEST(ClusterRecord, AmongManyWhomAllHoldAliveNewsOfOneAreHeard) {
         wait();
         story.status();
     }
-    const MemberStatusRef calm = story.status().members[7];
+    const MemberStatus calm = story.status().members[7];
     wait();
     EXPECT_EQ(story.status().members[7], calm);
 
     story.hear(test::suspicion("m-20", "m-50", "m-20"));
-    EXPECT_EQ(story.status().find("m-50")->accusers, std::vector<std::string>{"m-20"});
+    EXPECT_EQ(story.status().find("m-50")->accusers(), std::vector<std::string>{"m-20"});
     story.hear(watch::Pinged{"m-60", test::addressOf("m-60"), 1ms, {}});
-    EXPECT_TRUE(story.status().find("m-60")->lastAnswer);
+    EXPECT_TRUE(story.status().find("m-60")->lastAnswer());
     story.wait(5s).round({"us"}, [&](ViewBuilder& view) {
         everybody(view);
         view.row("m-70", watch::Belief::Suspect, 1).alive("new");
     });
     EXPECT_EQ(story.status().find("m-70")->verdict(), Verdict::Suspect);
     EXPECT_EQ(story.status().find("new")->verdict(), Verdict::Alive);
-    EXPECT_TRUE(story.status().find("new")->came);
+    EXPECT_TRUE(story.status().find("new")->came());
     EXPECT_EQ(story.status().find("m-60")->verdict(), Verdict::Alive);
     wait();
     EXPECT_EQ(story.status().find("m-70")->verdict(), Verdict::Alive);
@@ -145,7 +145,7 @@ TEST(ClusterRecord, AMemberThatTheClusterHasForgottenIsStillDead) {
         EXPECT_EQ(story.findings()[0].cause, i < 3 ? CauseCode::Restarting : CauseCode::Dead) << i;
         EXPECT_EQ(story.status().counts.dead, 1u) << i;
     }
-    EXPECT_TRUE(story.status().find("a-04")->forgottenSince);
+    EXPECT_TRUE(story.status().find("a-04")->forgottenSince());
 }
 
 base::Bytes serfState(const std::vector<std::string>& known) {
@@ -161,7 +161,7 @@ TEST(ClusterRecord, SerfsOwnListGivesARowToWhomMemberlistHasForgotten) {
     story.sweep({"n1", "n2"}, [](ViewBuilder& view) { view.state(serfState({"n1", "n2", "n3"})); });
     ASSERT_NE(story.status().find("n3"), nullptr);
     EXPECT_EQ(story.status().find("n3")->verdict(), Verdict::Dead);
-    EXPECT_EQ(story.status().find("n3")->serfStatus, "failed");
+    EXPECT_EQ(story.status().find("n3")->serfStatus(), "failed");
     EXPECT_EQ(story.count(CauseCode::Dead), 1u) << story.all();
 }
 
@@ -207,8 +207,9 @@ TEST(ClusterRecord, NamesWhatNobodyHereReadsOfAMembersState) {
     story.sweep({"n1", "n2"}, [](ViewBuilder& view) {
         view.state(view.build()->observer == "n1" ? base::toBytes("hello") : base::Bytes());
     });
-    EXPECT_EQ(story.status().find("n1")->unreadParts, (std::vector<dialect::UnreadPart>{{"", 5}}));
-    EXPECT_TRUE(story.status().find("n2")->unreadParts.empty());
+    EXPECT_EQ(story.status().find("n1")->unreadParts(),
+              (std::vector<dialect::UnreadPart>{{"", 5}}));
+    EXPECT_TRUE(story.status().find("n2")->unreadParts().empty());
 }
 
 TEST(ClusterRecord, TwoClustersAreNoSplitThoughOneOfThemHasADeadMember) {
@@ -438,8 +439,8 @@ TEST(ClusterRecord, ThatThisComputersLinkComesAndGoesIsNobodysFault) {
         EXPECT_STREQ(diagnosis::causeName(finding.cause), "we-are-cut-off") << story.all();
     }
     for (const std::string& name : all) {
-        EXPECT_TRUE(story.status().find(name)->past->absences.empty()) << name;
-        EXPECT_EQ(story.status().find(name)->loss, 0) << name;
+        EXPECT_TRUE(story.status().find(name)->past()->absences.empty()) << name;
+        EXPECT_EQ(story.status().find(name)->loss(), 0) << name;
     }
 }
 
@@ -538,7 +539,7 @@ public:
     static swim::Event answered(const std::string& node, swim::ProbeKind kind) {
         return swim::ProbeAnswered{node, kind, std::nullopt, {}};
     }
-    std::optional<double> loss() { return status().find("c")->loss; }
+    std::optional<double> loss() { return status().find("c")->loss(); }
 };
 
 TEST(ClusterRecord, OurNodesProbesShowThatUdpIsBlocked) {
@@ -591,9 +592,9 @@ TEST(ClusterRecord, WhomNobodyPingsAnyMoreHasNoLoss) {
         }
     };
     pings(1ms);
-    EXPECT_EQ(story.status().find("c")->loss, 0.0);
+    EXPECT_EQ(story.status().find("c")->loss(), 0.0);
     peek();
-    EXPECT_FALSE(story.status().find("c")->loss);
+    EXPECT_FALSE(story.status().find("c")->loss());
     pings(std::nullopt);
     EXPECT_EQ(story.count(CauseCode::UdpBlocked), 1u) << story.all();
     peek();
@@ -610,7 +611,7 @@ TEST(ClusterRecord, WhoLosesItsPingsHasNotBeenAway) {
         story.round({"a", "b", "c"});
     }
     EXPECT_EQ(story.count(CauseCode::UdpBlocked), 1u) << story.all();
-    EXPECT_FALSE(story.status().find("c")->linksFrom);
+    EXPECT_FALSE(story.status().find("c")->linksFrom());
 }
 
 /// Whoever joins knows nobody for a moment.
@@ -622,8 +623,8 @@ TEST(ClusterRecord, OurOwnEmptyTableMissesNobody) {
         story.wait(10s).round({"a"});
         story.sees(ViewBuilder("us").alive("us"));
         EXPECT_EQ(story.status().counts.disputed, 0u) << story.all();
-        EXPECT_EQ(story.status().find("a")->past->denials.size(), 0u);
-        EXPECT_FALSE(story.status().find("a")->past->deniedSince);
+        EXPECT_EQ(story.status().find("a")->past()->denials.size(), 0u);
+        EXPECT_FALSE(story.status().find("a")->past()->deniedSince);
         story.sees(ViewBuilder("us").alive("us").alive("a"));
     }
 }
@@ -670,7 +671,7 @@ TEST(ClusterRecord, SilenceIsNoHealth) {
     story.silent("n3", watch::NoAnswer::TimedOut);
     EXPECT_EQ(story.count(CauseCode::Unread), 1u) << story.all();
     EXPECT_FALSE(story.status().headline.healthy);
-    EXPECT_TRUE(story.status().find("n3")->judgement.unread);
+    EXPECT_TRUE(story.status().find("n3")->judgement().unread);
 }
 
 TEST(ClusterRecord, WhoAnswersPingsAndNoStreamsIsNotDead) {
@@ -788,8 +789,8 @@ TEST(ClusterRecord, WhatAnEarlierStartKnewIsStillKnown) {
                             {"a-03", test::addressOf("a-03"), Verdict::Alive, now - 2h, now - 1h}});
     const base::Instant begun = story.now();
     story.round(memberNames("a", 2));
-    EXPECT_GE(story.status().find("a-02")->since, begun) << "nobody watched before";
-    EXPECT_TRUE(story.status().find("a-02")->sinceBefore);
+    EXPECT_GE(story.status().find("a-02")->since(), begun) << "nobody watched before";
+    EXPECT_TRUE(story.status().find("a-02")->sinceBefore());
     ASSERT_NE(story.status().find("a-03"), nullptr);
     EXPECT_EQ(story.status().find("a-03")->verdict(), Verdict::Dead);
     EXPECT_EQ(story.count(CauseCode::Dead), 1u) << story.all();
@@ -827,9 +828,9 @@ TEST(ClusterRecord, WhatWasSoWhenWeCameBeganBefore) {
         story.wait(5s).silent("a-04", watch::NoAnswer::Refused).round(rest, gone);
         const MemberStatus& found = *story.status().find("a-04");
         ASSERT_EQ(found.verdict(), Verdict::Dead) << i;
-        EXPECT_TRUE(found.sinceBefore) << i;
-        EXPECT_EQ(found.since, story.status().find("a-01")->since) << i;
-        EXPECT_TRUE(story.status().find("a-01")->sinceBefore) << i;
+        EXPECT_TRUE(found.sinceBefore()) << i;
+        EXPECT_EQ(found.since(), story.status().find("a-01")->since()) << i;
+        EXPECT_TRUE(story.status().find("a-01")->sinceBefore()) << i;
         ASSERT_FALSE(story.findings().empty()) << i;
         EXPECT_TRUE(story.findings()[0].sinceBefore) << i;
         EXPECT_TRUE(story.status().headline.sinceBefore) << i;
@@ -847,14 +848,14 @@ TEST(ClusterRecord, WhatHappensBeforeOurEyesHasItsTime) {
             view.dead("a-04");
         });
         const MemberStatus& dead = *story.status().find("a-04");
-        EXPECT_FALSE(dead.sinceBefore) << i;
-        EXPECT_LT(dead.since, died + 1s) << i;
+        EXPECT_FALSE(dead.sinceBefore()) << i;
+        EXPECT_LT(dead.since(), died + 1s) << i;
         EXPECT_FALSE(story.status().headline.sinceBefore) << i;
         story.wait(5s);
     }
     story.round(memberNames("a", 5));
-    EXPECT_FALSE(story.status().find("a-05")->sinceBefore) << "it came just now";
-    EXPECT_FALSE(story.status().find("a-04")->sinceBefore) << "it is back since just now";
+    EXPECT_FALSE(story.status().find("a-05")->sinceBefore()) << "it came just now";
+    EXPECT_FALSE(story.status().find("a-04")->sinceBefore()) << "it is back since just now";
 }
 
 TEST(ClusterRecord, WhatBeganWhileNobodyAnsweredBeganBefore) {
@@ -873,7 +874,7 @@ TEST(ClusterRecord, WhatBeganWhileNobodyAnsweredBeganBefore) {
         v.dead("a-04");
     });
     ASSERT_EQ(story.status().find("a-04")->verdict(), Verdict::Dead);
-    EXPECT_TRUE(story.status().find("a-04")->sinceBefore);
+    EXPECT_TRUE(story.status().find("a-04")->sinceBefore());
     EXPECT_FALSE(story.findings().empty());
     EXPECT_TRUE(story.status().headline.sinceBefore);
 }
@@ -887,8 +888,8 @@ TEST(ClusterRecord, AnEarlierStartKnowsTheTrueTime) {
                                               now - 2h, now - 1h, before}});
         const base::Instant died = story.now() - 2h;
         story.round(memberNames("a", 2), [](ViewBuilder& view) { view.dead("a-03"); });
-        EXPECT_EQ(story.status().find("a-03")->since, died);
-        EXPECT_EQ(story.status().find("a-03")->sinceBefore, before);
+        EXPECT_EQ(story.status().find("a-03")->since(), died);
+        EXPECT_EQ(story.status().find("a-03")->sinceBefore(), before);
         EXPECT_EQ(story.status().headline.since, died);
         EXPECT_EQ(story.status().headline.sinceBefore, before);
         EXPECT_EQ(story.record().save().back().sinceBefore, before);
@@ -1443,6 +1444,35 @@ TEST(ClusterRecord, OurNodeLivesWhateverWasLeftUnderItsNameBefore) {
     story.record().joinedAs("us");
     story.wait(5s).sweep(others, [](ViewBuilder& view) { view.alive("us", 2); });
     EXPECT_EQ(story.status().find("us")->verdict(), Verdict::Alive);
+}
+
+TEST(ClusterRecord, ManyWhoComeAtOnceAreOneChangeAndShareOnlyWhatIsTheSame) {
+    Story story;
+    for (int i = 0; i < 3; ++i) {
+        story.wait(5s).round({"a", "b"}).status();
+    }
+    story.record().takeChanges();
+    story.wait(5s).round({"a", "b"}, [](ViewBuilder& view) {
+        for (int i = 100; i < 500; ++i) {
+            view.alive("m-" + std::to_string(i)).address("10.9.0.1:" + std::to_string(i));
+        }
+        view.row("m-200", watch::Belief::Alive, 7).address("10.9.0.1:200");
+        view.row("m-300", watch::Belief::Suspect, 1).address("10.9.0.1:300");
+        view.alive("m-400").tags({{"swimscope", "1"}}).address("10.9.0.1:400");
+    });
+    const ClusterStatusRef status = story.record().conclude(story.now());
+    EXPECT_TRUE(status->find("m-100")->assessment() == status->find("m-199")->assessment());
+    for (int i = 100; i < 500; ++i) {
+        const MemberStatus& member = *status->find("m-" + std::to_string(i));
+        EXPECT_EQ(member.address().port, i);
+        EXPECT_EQ(member.incarnation(), i == 200 ? 7u : 1u) << i;
+        EXPECT_EQ(member.verdict(), i == 300 ? Verdict::Suspect : Verdict::Alive) << i;
+        EXPECT_EQ(member.swimscope(), i == 400) << i;
+    }
+    const std::vector<Change> changes = story.record().takeChanges();
+    ASSERT_FALSE(changes.empty());
+    EXPECT_EQ(changes.front().newcomers.size(), 400u);
+    EXPECT_NE(story.all().find("399 members came at once"), std::string::npos) << story.all();
 }
 
 }  // namespace

@@ -6,11 +6,8 @@ namespace swimscope::diagnosis {
 namespace {
 
 watch::Row rowOf(base::Bytes versions) {
-    auto record = std::make_shared<watch::Record>();
-    record->name = "web-1";
-    record->address = {base::IpAddress::v4(10, 0, 0, 1), 7946};
-    record->meta = {1, 2};
-    record->versions = std::move(versions);
+    auto record = wire::Identity::of("web-1", {base::IpAddress::v4(10, 0, 0, 1), 7946},
+                                     base::Bytes{1, 2}, versions);
     return {std::move(record), 7, watch::Belief::Alive};
 }
 

@@ -151,8 +151,8 @@ TEST(RecordOfClusters, AKilledMemberIsSuspectedThenDeadAndSomebodyNoticedFirst) 
                   (std::vector{Change::Kind::Suspected, Change::Kind::Died}));
         // Its port refuses, so that the doubts of others are evidence and no finding of their own.
         EXPECT_TRUE(look.finds(CauseCode::Dead, "n-0005", 30s)) << look.all();
-        EXPECT_TRUE(look.status().find("n-0005")->past->noticedFirst) << look.all();
-        EXPECT_FALSE(look.status().find("n-0005")->accusers.empty()) << look.all();
+        EXPECT_TRUE(look.status().find("n-0005")->past()->noticedFirst) << look.all();
+        EXPECT_FALSE(look.status().find("n-0005")->accusers().empty()) << look.all();
         EXPECT_EQ(look.find(CauseCode::Split), nullptr) << look.all();
     }
 }

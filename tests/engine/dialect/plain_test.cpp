@@ -23,35 +23,35 @@ Outbox told(Plain& plain, const base::Bytes& bytes) {
     return out;
 }
 
-base::Bytes text(std::string_view text) {
+base::Bytes plainBytes(std::string_view text) {
     return base::toBytes(text);
 }
 
 TEST(Plain, AMessageArrivesWithItsSender) {
     Plain a(named("a", 1));
     Plain b(named("b", 2));
-    const auto bytes = a.wrap(text("hi"), "text/plain", kWall);
+    const auto bytes = a.wrap(plainBytes("hi"), "text/plain", kWall);
     ASSERT_TRUE(bytes);
     const Outbox out = told(b, *bytes);
     const auto& message = std::get<Message>(out.events.at(0));
     EXPECT_TRUE(message.ours);
     EXPECT_EQ(message.sender, "a");
     EXPECT_EQ(message.sentAt, kWall);
-    EXPECT_EQ(message.bytes, text("hi"));
+    EXPECT_EQ(message.bytes, plainBytes("hi"));
     EXPECT_TRUE(out.commands.empty());
 }
 
 TEST(Plain, EachMessageHasAnIdOfItsOwn) {
     Plain a(named("a"));
     Plain b(named("b"));
-    EXPECT_EQ(told(b, *a.wrap(text("hi"), "text/plain", kWall)).events.size(), 1u);
-    EXPECT_EQ(told(b, *a.wrap(text("hi"), "text/plain", kWall)).events.size(), 1u);
+    EXPECT_EQ(told(b, *a.wrap(plainBytes("hi"), "text/plain", kWall)).events.size(), 1u);
+    EXPECT_EQ(told(b, *a.wrap(plainBytes("hi"), "text/plain", kWall)).events.size(), 1u);
 }
 
 TEST(Plain, ABroadcastSpreadsAndIsNoNewsToItsSender) {
     Plain a(named("a", 1));
     Plain b(named("b", 2));
-    const auto broadcast = a.wrapBroadcast(text("hi"), "text/plain", kWall);
+    const auto broadcast = a.wrapBroadcast(plainBytes("hi"), "text/plain", kWall);
     EXPECT_EQ(broadcast->passedOn, swim::Broadcast::PassedOn::BySwimscope);
     const Outbox atB = told(b, broadcast->bytes);
     EXPECT_EQ(atB.events.size(), 1u);
@@ -84,7 +84,7 @@ TEST(Plain, MetadataIsFree) {
     EXPECT_TRUE(plain.setMeta(base::Bytes{0, 1, 2}));
     EXPECT_EQ(plain.nodeMeta(512), (base::Bytes{0, 1, 2}));
     EXPECT_TRUE(plain.tags().empty());
-    EXPECT_TRUE(plain.setMeta(text("a=1")));
+    EXPECT_TRUE(plain.setMeta(plainBytes("a=1")));
     EXPECT_EQ(plain.tags(), (Tags{{"a", "1"}}));
     EXPECT_FALSE(plain.setMeta(base::Bytes(kMaxMetaBytes + 1, 0)));
 }

@@ -6,7 +6,7 @@ namespace swimscope::headless {
 namespace {
 
 using namespace std::chrono_literals;
-using Verdict = watch::LinkProbed::Verdict;
+using LinkVerdict = watch::LinkProbed::Verdict;
 
 LinkMap pairs(const std::vector<watch::LinkProbed>& links) {
     LinkMap map;
@@ -18,8 +18,8 @@ LinkMap pairs(const std::vector<watch::LinkProbed>& links) {
 
 TEST(LinksText, AMatrixOfRoundTrips) {
     const std::string text =
-        linksText(pairs({{"a", "b", Verdict::Reaches, 2ms, {}, {}},
-                         {"b", "a", Verdict::HelperUnresponsive, {}, {}, {}}}));
+        linksText(pairs({{"a", "b", LinkVerdict::Reaches, 2ms, {}, {}},
+                         {"b", "a", LinkVerdict::HelperUnresponsive, {}, {}, {}}}));
     EXPECT_EQ(text,
               "1 of 2 directed pairs reach each other, 1 could not be measured\n"
               "FROM \\ TO (ms)  a  b\n"
@@ -29,10 +29,10 @@ TEST(LinksText, AMatrixOfRoundTrips) {
 }
 
 TEST(LinksText, AsymmetricPairsComeFirst) {
-    const std::string text = linksText(pairs({{"a", "b", Verdict::DoesNot, {}, {}, {}},
-                                              {"b", "a", Verdict::DoesNot, {}, {}, {}},
-                                              {"c", "d", Verdict::DoesNot, {}, {}, true},
-                                              {"d", "c", Verdict::DoesNot, {}, {}, false}}));
+    const std::string text = linksText(pairs({{"a", "b", LinkVerdict::DoesNot, {}, {}, {}},
+                                              {"b", "a", LinkVerdict::DoesNot, {}, {}, {}},
+                                              {"c", "d", LinkVerdict::DoesNot, {}, {}, true},
+                                              {"d", "c", LinkVerdict::DoesNot, {}, {}, false}}));
     const auto oneWay = text.find("d -> c: packets do not arrive");
     const auto both = text.find("a -> b: no answer");
     ASSERT_NE(oneWay, std::string::npos) << text;
@@ -44,7 +44,7 @@ TEST(LinksText, ManyMembersAreAList) {
     LinkMap map;
     for (int i = 0; i < 200; ++i) {
         const std::string name = "n" + std::to_string(i);
-        map[{name, "x"}] = {name, "x", Verdict::DoesNot, {}, {}, {}};
+        map[{name, "x"}] = {name, "x", LinkVerdict::DoesNot, {}, {}, {}};
     }
     const std::string text = linksText(map);
     EXPECT_EQ(text.find("FROM"), std::string::npos);

@@ -53,7 +53,7 @@ inline std::vector<observe::Report> everyReport() {
     reports.push_back(
         reportOf(observe::Notice{observe::Notice::Severity::Warning, base::verbatim("careful")}));
     reports.push_back(reportOf(observe::NodeFigures{{}, 1, 2, {1, 0, 0, 0}, 9}));
-    reports.push_back(reportOf(observe::Arrived{{row, aliveMember("n2")}}));
+    reports.push_back(reportOf(swim::Arrived{{row, aliveMember("n2")}}));
     reports.push_back(reportOf(observe::Roster{{row, aliveMember("n2")}, 9, false}));
     reports.push_back(reportOf(observe::DemoNode{"demo-1", peer, true}));
     reports.push_back(reportOf(observe::Ended{base::verbatim("done")}));

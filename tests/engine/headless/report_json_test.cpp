@@ -55,7 +55,7 @@ TEST(ReportJson, ManyWhoArriveAtOnceAreALineEach) {
     for (const swim::Member& member : all) {
         lines += reportJson(reportOf(swim::Event(swim::Joined{member})), "us");
     }
-    EXPECT_EQ(reportJson(reportOf(observe::Arrived{all}), "us"), lines);
+    EXPECT_EQ(reportJson(reportOf(swim::Arrived{all}), "us"), lines);
 }
 
 TEST(ReportJson, WhatIsAboutOurselvesCarriesOurName) {

@@ -28,11 +28,13 @@ std::vector<json> lines(const std::string& text) {
 
 TEST(StatusJson, AVerdictSaysHowManyAgreeAndWhatTheMemberIs) {
     diagnosis::MemberStatus server = aMember("db", {diagnosis::Verdict::Alive, true, false}, 2, 3);
-    server.since = base::Instant(4s);
-    server.accusers = {"web"};
-    server.role.change([](dialect::MemberRole& role) {
-        role.product = "Consul";
-        role.version = "1.18.2";
+    server = changed(server, [](diagnosis::Assessment& known) {
+        known.since = base::Instant(4s);
+        known.accusers = {"web"};
+        known.role.change([](dialect::MemberRole& role) {
+            role.product = "Consul";
+            role.version = "1.18.2";
+        });
     });
     const auto said =
         lines(verdictsJson(aStatus({server, aMember("web", {diagnosis::Verdict::Dead})}), kNow));
@@ -58,11 +60,12 @@ TEST(StatusJson, AVerdictIsRepeatedWhenSomethingWasHeardOfTheMember) {
     auto now = aStatus({aMember("api", {diagnosis::Verdict::Alive}),
                         aMember("db", {diagnosis::Verdict::Alive}),
                         aMember("web", {diagnosis::Verdict::Dead})});
-    now.members[1] = told.members[0];
+    now.members.edit(1) = told.members[0];
     const auto news = [](const diagnosis::ClusterStatus& before,
                          const diagnosis::ClusterStatus& after) {
         std::string text;
-        tellVerdicts(before, after, kNow, [&text](const std::string& line) { text += line; });
+        tellVerdicts(before.members, after, kNow,
+                     [&text](const std::string& line) { text += line; });
         return text;
     };
     const auto said = lines(news(told, now));

@@ -48,7 +48,7 @@ TEST(StatusText, WhoSeesAMemberOtherwiseIsNamed) {
 TEST(StatusText, ABeginningThatNobodySawIsSaidAsSuch) {
     diagnosis::MemberStatus died = aMember("a", {Verdict::Dead});
     diagnosis::MemberStatus found = aMember("b", {Verdict::Dead});
-    found.sinceBefore = true;
+    found = changed(found, [](diagnosis::Assessment& known) { known.sinceBefore = true; });
     const std::string both = membersText(aStatus({died, found}), kMoment);
     EXPECT_TRUE(says(both, "since " + timeOfDay(kMoment.wall).substr(0, 8))) << both;
     EXPECT_TRUE(says(both, "since before " + timeOfDay(kMoment.wall).substr(0, 8))) << both;

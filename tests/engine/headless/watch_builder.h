@@ -18,10 +18,8 @@ inline watch::ViewRef seenBy(const std::string& observer, watch::Belief stateOfB
     view->wireBytes = 99;
     view->answeredAt = base::Instant(std::chrono::seconds(2));
     const auto row = [&](const std::string& name, const char* at, watch::Belief belief) {
-        auto record = std::make_shared<watch::Record>();
-        record->name = name;
-        record->address = *base::Endpoint::parse(at);
-        record->meta = base::toBytes(std::string_view("role=db"));
+        auto record = wire::Identity::of(name, *base::Endpoint::parse(at),
+                                         base::toBytes(std::string_view("role=db")), {});
         view->rows.push_back({record, 3, belief});
     };
     row("a", "10.0.0.1:7946", watch::Belief::Alive);
@@ -48,13 +46,19 @@ inline diagnosis::Finding aFinding(diagnosis::Severity severity = diagnosis::Sev
 /// A member of whom `agree` of `of` say the same.
 inline diagnosis::MemberStatus aMember(const std::string& name, diagnosis::Judgement judgement,
                                        std::uint32_t agree = 2, std::uint32_t of = 2) {
-    diagnosis::MemberStatus member;
-    member.name = name;
-    member.address = *base::Endpoint::parse("10.0.0.9:7946");
+    diagnosis::Assessment member;
     member.judgement = judgement;
     member.agree = agree;
     member.of = of;
-    return member;
+    return {wire::Identity::of({name, *base::Endpoint::parse("10.0.0.9:7946")}), member};
+}
+
+/// The same member, after `change` was made to what is known of it.
+template <typename Change>
+diagnosis::MemberStatus changed(const diagnosis::MemberStatus& member, Change change) {
+    diagnosis::Assessment assessment = *member.assessment();
+    change(assessment);
+    return {member.identity(), assessment};
 }
 
 /// What follows from these views; members must come by name.
@@ -65,9 +69,9 @@ inline diagnosis::ClusterStatus aStatus(const std::vector<diagnosis::MemberStatu
         status.opinions.put(view);
     }
     for (const diagnosis::MemberStatus& member : members) {
-        status.opinions.add(member.name);
-        status.counts.add(member.judgement);
-        status.members.push_back(std::make_shared<diagnosis::MemberStatus>(member));
+        status.opinions.add(std::string(member.name()));
+        status.counts.add(member.judgement());
+        status.members.append(member);
     }
     status.opinions.settle();
     status.headline.healthy = true;

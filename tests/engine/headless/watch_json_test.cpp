@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 
 const std::chrono::system_clock::time_point kNoon{1500ms};
 
-std::vector<json> lines(const std::string& text) {
+std::vector<json> watchLines(const std::string& text) {
     std::vector<json> all;
     std::istringstream in(text);
     for (std::string line; std::getline(in, line);) {
@@ -31,7 +31,7 @@ TEST(WatchJson, AnAnswerIsALineForEachRowAndObserver) {
     const auto view = seenBy("a", watch::Belief::Suspect);
     diagnosis::OpinionTable before;
     before.put(view);
-    const auto said = lines(answerJson(*view, before, base::Instant(5s), "auto", kNoon));
+    const auto said = watchLines(answerJson(*view, before, base::Instant(5s), "auto", kNoon));
     ASSERT_EQ(said.size(), 3u);
     EXPECT_EQ(said[0]["event"], "answer");
     EXPECT_EQ(said[0]["bytes"], 99);
@@ -49,23 +49,23 @@ TEST(WatchJson, ABeliefThatIsNewHasNoAgeYet) {
     diagnosis::OpinionTable before;
     before.put(seenBy("a", watch::Belief::Alive));
     const auto view = seenBy("a", watch::Belief::Suspect);
-    const auto said = lines(answerJson(*view, before, view->answeredAt, "auto", kNoon));
+    const auto said = watchLines(answerJson(*view, before, view->answeredAt, "auto", kNoon));
     EXPECT_EQ(said[2]["ageMs"], 0.0);
 }
 
 TEST(WatchJson, ALinkThatNobodyCouldMeasureIsNeitherGoodNorBad) {
     watch::LinkProbed link{"a", "b", watch::LinkProbed::Verdict::Reaches, 2ms, {}, {}};
-    auto said = lines(watchEventJson(link, kNoon)).front();
+    auto said = watchLines(watchEventJson(link, kNoon)).front();
     EXPECT_EQ(said["event"], "link");
     EXPECT_EQ(said["reachable"], true);
     EXPECT_EQ(said["rttMs"], 2.0);
     link = {"a", "b", watch::LinkProbed::Verdict::DoesNot, {}, 500ms, true};
-    said = lines(watchEventJson(link, kNoon)).front();
+    said = watchLines(watchEventJson(link, kNoon)).front();
     EXPECT_EQ(said["reachable"], false);
     EXPECT_EQ(said["delivers"], true);
     EXPECT_EQ(said["probeTimeoutMs"], 500.0);
     link.verdict = watch::LinkProbed::Verdict::HelperUnresponsive;
-    said = lines(watchEventJson(link, kNoon)).front();
+    said = watchLines(watchEventJson(link, kNoon)).front();
     EXPECT_TRUE(said["reachable"].is_null());
     EXPECT_TRUE(said["rttMs"].is_null());
 }
@@ -88,7 +88,7 @@ TEST(WatchJson, EveryEventIsALineThatSaysWhatItIs) {
         {pulse, "pulse"},
         {watch::Rejected{peer, base::verbatim("garbage")}, "rejected"}};
     for (const auto& [event, name] : all) {
-        EXPECT_EQ(lines(watchEventJson(event, kNoon)).front()["event"], name);
+        EXPECT_EQ(watchLines(watchEventJson(event, kNoon)).front()["event"], name);
     }
     EXPECT_EQ(watchEventJson(watch::SweepProgress{}, kNoon), "");
     EXPECT_EQ(watchEventJson(watch::Outcome{}, kNoon), "");
@@ -96,14 +96,14 @@ TEST(WatchJson, EveryEventIsALineThatSaysWhatItIs) {
 
 TEST(WatchJson, ADiagnosisAndTheCostAreLinesToo) {
     using diagnosis::CauseCode;
-    const auto said = lines(diagnosisJson(
+    const auto said = watchLines(diagnosisJson(
         test::foundAt("10.0.0.1:7946", CauseCode::Label, "A label is missing."), kNoon));
     EXPECT_EQ(said.front()["verdict"], "label");
     EXPECT_EQ(said.front()["cause"], "label");
     EXPECT_EQ(said.front()["bytes"], "0a00");
     observe::WatchCost cost;
     cost.gossip = 7;
-    EXPECT_EQ(lines(costJson(cost, kNoon)).front()["rumours"], 7);
+    EXPECT_EQ(watchLines(costJson(cost, kNoon)).front()["rumours"], 7);
 }
 
 TEST(WatchJson, ADiagnosisKeepsTheWordsThatScriptsKnow) {
@@ -117,7 +117,7 @@ TEST(WatchJson, ADiagnosisKeepsTheWordsThatScriptsKnow) {
         {CauseCode::TcpBlocked, "tcp-blocked"}};
     for (const auto& [cause, word] : all) {
         const auto said =
-            lines(diagnosisJson(test::foundAt("10.0.0.1:7946", cause, "So."), kNoon)).front();
+            watchLines(diagnosisJson(test::foundAt("10.0.0.1:7946", cause, "So."), kNoon)).front();
         EXPECT_EQ(said["verdict"], word);
         EXPECT_EQ(said["cause"], cause ? diagnosis::causeName(*cause) : "");
     }

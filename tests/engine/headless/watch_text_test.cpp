@@ -8,23 +8,23 @@
 namespace swimscope::headless {
 namespace {
 
-bool says(const std::string& text, std::string_view part) {
+bool mentions(const std::string& text, std::string_view part) {
     return text.find(part) != std::string::npos;
 }
 
 TEST(WatchText, ATableIsAlignedAndPrintable) {
     const std::string text = viewText(*seenBy("a", watch::Belief::Suspect), "auto");
-    EXPECT_TRUE(says(text, "a at 10.0.0.1:7946 lists 2 members (99 bytes)")) << text;
-    EXPECT_TRUE(says(text, "NODE      ADDRESS        STATE    INCARNATION  TAGS")) << text;
-    EXPECT_TRUE(says(text, "b\\x1b[2J  10.0.0.2:7946  suspect  3            role=db")) << text;
-    EXPECT_FALSE(says(text, "\x1b"));
+    EXPECT_TRUE(mentions(text, "a at 10.0.0.1:7946 lists 2 members (99 bytes)")) << text;
+    EXPECT_TRUE(mentions(text, "NODE      ADDRESS        STATE    INCARNATION  TAGS")) << text;
+    EXPECT_TRUE(mentions(text, "b\\x1b[2J  10.0.0.2:7946  suspect  3            role=db")) << text;
+    EXPECT_FALSE(mentions(text, "\x1b"));
 }
 
 TEST(WatchText, APartialAnswerSaysSo) {
     watch::View view = *seenBy("a", watch::Belief::Alive);
     view.partial = true;
     view.why = base::verbatim("it broke off");
-    EXPECT_TRUE(says(viewText(view, "auto"), "partial: it broke off"));
+    EXPECT_TRUE(mentions(viewText(view, "auto"), "partial: it broke off"));
 }
 
 TEST(WatchText, ADiagnosisIsASentenceTheEvidenceAndTheFix) {
@@ -54,7 +54,7 @@ TEST(WatchText, TheTapTellsGossipOnce) {
 TEST(WatchText, TheCostNamesRetransmissions) {
     observe::WatchCost cost;
     cost.gossip = 1;
-    EXPECT_TRUE(says(costText(cost), "1 retransmission used up"));
+    EXPECT_TRUE(mentions(costText(cost), "1 retransmission used up"));
 }
 
 }  // namespace

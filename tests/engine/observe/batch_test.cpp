@@ -10,12 +10,13 @@ swim::Member memberNamed(std::string_view name) {
 }
 
 TEST(Batch, ManyWhoArriveAtOnceBecomeAReportEach) {
-    std::vector<Report> reports = {{0, {}, {}, DemoNode{}},
-                                   {3,
-                                    base::Instant(std::chrono::seconds(1)),
-                                    {},
-                                    Arrived{{memberNamed("a"), memberNamed("b")}}},
-                                   {0, {}, {}, Ended{}}};
+    std::vector<Report> reports = {
+        {0, {}, {}, DemoNode{}},
+        {3,
+         base::Instant(std::chrono::seconds(1)),
+         {},
+         swim::Event(swim::Arrived{{memberNamed("a"), memberNamed("b")}})},
+        {0, {}, {}, Ended{}}};
     tellOneByOne(reports);
     ASSERT_EQ(reports.size(), 4u);
     for (const auto& [at, name] : {std::pair(1, "a"), std::pair(2, "b")}) {
@@ -25,6 +26,17 @@ TEST(Batch, ManyWhoArriveAtOnceBecomeAReportEach) {
         EXPECT_EQ(report.instant, base::Instant(std::chrono::seconds(1)));
     }
     EXPECT_TRUE(std::holds_alternative<Ended>(reports.back().event));
+}
+
+TEST(Batch, ManyNewcomersBecomeAChangeEach) {
+    diagnosis::Change many;
+    many.newcomers = {memberNamed("a").identity, memberNamed("b").identity};
+    std::vector<Report> reports = {{0, {}, {}, many}};
+    tellOneByOne(reports);
+    ASSERT_EQ(reports.size(), 2u);
+    const auto& second = std::get<diagnosis::Change>(reports[1].event);
+    EXPECT_EQ(second.node, "b");
+    EXPECT_TRUE(second.text.english().starts_with("b came"));
 }
 
 }  // namespace

@@ -24,7 +24,7 @@ std::optional<std::uint32_t> take(BroadcastBucket& bucket, std::size_t room) {
     std::vector<BroadcastBucket::Item> taken;
     const auto run = bucket.takeRun(room, /*overhead=*/0, /*max=*/1, taken);
     EXPECT_EQ(run.count, taken.size());
-    return taken.empty() ? std::nullopt : std::optional(taken.front().slot);
+    return taken.empty() ? std::nullopt : std::optional(std::uint32_t{taken.front().slot});
 }
 
 TEST(BroadcastBucket, TheLongestThatFitsIsTakenAndOfThoseTheNewest) {

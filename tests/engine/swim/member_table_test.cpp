@@ -145,8 +145,8 @@ TEST(MemberTable, KnowsTheSizeOfItsPushPullEntries) {
         const auto vsn = identity.versions().bytes();
         wire::PushNodeState node;
         node.name = identity.name();
-        node.addr = identity.ip().bytes();
-        node.port = identity.address().port;
+        node.addr = identity.ipBytes();
+        node.port = identity.port();
         node.meta = identity.meta();
         node.incarnation = filled.table.incarnation(row);
         node.vsn = vsn;

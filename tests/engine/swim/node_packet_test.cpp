@@ -259,7 +259,7 @@ TEST(Packets, DuplicatesAreCountedAndChangeNothing) {
         pair.network.inject(pair.a(), kStranger,
                             wire::encoded(wire::Alive{before.incarnation,
                                                       "b",
-                                                      before.identity->ip().bytes(),
+                                                      before.identity->ipBytes(),
                                                       before.identity->address().port,
                                                       {},
                                                       vsn}));

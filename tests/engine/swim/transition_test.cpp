@@ -192,7 +192,7 @@ TEST(GoldenTransitions, AScriptedNodeHasTheTableOfALiveAgent) {
         for (const Member& member : host.node->members()) {
             const Identity& identity = *member.identity;
             table.push_back({identity.name(), static_cast<int>(member.state), member.incarnation,
-                             base::toHex(identity.ip().bytes()), identity.address().port,
+                             base::toHex(identity.ipBytes()), identity.port(),
                              identity.meta().empty() ? nlohmann::json()
                                                      : nlohmann::json(base::toHex(identity.meta())),
                              base::toHex(identity.versions().bytes())});

@@ -28,11 +28,11 @@ base::Bytes body(const std::vector<wire::PushNodeState>& nodes, std::int64_t cla
 }
 
 TEST(Answer, RowsComeInOrderOfNameAndStatesByTheirMeaning) {
-    RecordPool pool;
+    IdentityCache identities;
     const Answer answer =
         readAnswer(body({node("d", 3), node("b", 1), node("c", 2), node("a", 0), node("e", 77)}, 5,
                         "hello", 5),
-                   pool, 7946);
+                   identities, 7946);
     ASSERT_EQ(answer.rows.size(), 5u);
     const Belief beliefs[] = {Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left,
                               Belief::Unknown};
@@ -45,48 +45,48 @@ TEST(Answer, RowsComeInOrderOfNameAndStatesByTheirMeaning) {
 }
 
 TEST(Answer, OfSeveralRowsWithOneNameTheLastCounts) {
-    RecordPool pool;
+    IdentityCache identities;
     const Answer answer =
-        readAnswer(body({node("a", 0, 1), node("b", 0, 9), node("a", 2, 3)}, 3), pool, 7946);
+        readAnswer(body({node("a", 0, 1), node("b", 0, 9), node("a", 2, 3)}, 3), identities, 7946);
     ASSERT_EQ(answer.rows.size(), 2u);
     EXPECT_EQ(answer.rows[0].incarnation, 3u);
     EXPECT_EQ(answer.rows[1].incarnation, 9u);
 }
 
 TEST(Answer, SaysWhatIsMissing) {
-    RecordPool pool;
-    const Answer rows = readAnswer(body({node("a", 0)}, 1000000), pool, 7946);
+    IdentityCache identities;
+    const Answer rows = readAnswer(body({node("a", 0)}, 1000000), identities, 7946);
     EXPECT_TRUE(rows.partial);
     EXPECT_EQ(rows.why, "999999 of 1000000 announced members did not come");
-    const Answer state = readAnswer(body({node("a", 0)}, 1, "hel", 5), pool, 7946);
+    const Answer state = readAnswer(body({node("a", 0)}, 1, "hel", 5), identities, 7946);
     EXPECT_TRUE(state.partial);
     EXPECT_EQ(state.why, "the application's state is cut");
     EXPECT_EQ(base::asText(state.userState), "hel");
 }
 
 TEST(Answer, KeepsNoMoreRowsThanItsLimit) {
-    RecordPool pool;
+    IdentityCache identities;
     base::Bytes bytes =
         wire::encoded(wire::PushPullHeader{static_cast<std::int64_t>(kMaxRows) + 10, 0, false});
     bytes.erase(bytes.begin());
     for (std::size_t i = 0; i < kMaxRows + 10; ++i) {
         wire::encode(node("n" + std::to_string(i), 0), bytes);
     }
-    const Answer answer = readAnswer(bytes, pool, 7946);
+    const Answer answer = readAnswer(bytes, identities, 7946);
     EXPECT_EQ(answer.rows.size(), kMaxRows);
     EXPECT_TRUE(answer.partial);
     EXPECT_NE(answer.why.find("are not shown"), std::string::npos);
 }
 
 TEST(Answer, AnEndlessNameIsNotShownAndHidesNobody) {
-    RecordPool pool;
+    IdentityCache identities;
     const std::string longest(kMaxNameBytes, 'n');
     const std::string endless(3'000'000, 'n');
     wire::PushNodeState talker = node("t", 0);
     const base::Bytes meta(kMaxMetaBytes + 1);
     talker.meta = meta;
-    const Answer answer =
-        readAnswer(body({node(endless, 0), talker, node(longest, 0), node("z", 0)}, 4), pool, 7946);
+    const Answer answer = readAnswer(
+        body({node(endless, 0), talker, node(longest, 0), node("z", 0)}, 4), identities, 7946);
     ASSERT_EQ(answer.rows.size(), 2u);
     EXPECT_EQ(answer.rows[0].name(), longest);
     EXPECT_TRUE(answer.partial);
@@ -94,9 +94,9 @@ TEST(Answer, AnEndlessNameIsNotShownAndHidesNobody) {
 }
 
 TEST(Answer, NothingIsReadOutOfNothing) {
-    RecordPool pool;
-    EXPECT_TRUE(readAnswer({}, pool, 7946).rows.empty());
-    EXPECT_TRUE(readAnswer({}, pool, 7946).partial);
+    IdentityCache identities;
+    EXPECT_TRUE(readAnswer({}, identities, 7946).rows.empty());
+    EXPECT_TRUE(readAnswer({}, identities, 7946).partial);
 }
 
 }  // namespace

@@ -38,8 +38,8 @@ TEST(KnownMembers, KeepTheAddressOfTheNewestRecord) {
     contacts.learn(view("a", {row("b", 2, Belief::Alive, 5)}));
     contacts.learn(view("b", {row("b", 3, Belief::Alive, 6)}));
     contacts.learn(view("c", {row("b", 2, Belief::Dead, 5)}));
-    EXPECT_EQ(contacts.find("b")->address, placeOf(3));
-    EXPECT_EQ(contacts.at(placeOf(3))->name, "b");
+    EXPECT_EQ(contacts.find("b")->address(), placeOf(3));
+    EXPECT_EQ(contacts.at(placeOf(3))->name(), "b");
     EXPECT_EQ(contacts.at(placeOf(2)), nullptr);
 }
 
@@ -51,8 +51,7 @@ TEST(KnownMembers, AsManyHostsOfASeedsNetworkAreAskedOverIpv6AsOverIpv4) {
     View made;
     made.observer = "a";
     made.rows = {row("a", 1, Belief::Alive)};
-    made.rows[0].record =
-        std::make_shared<const Record>(Record{"a", {here("fd00::1:1"), 7946}, {}, {}});
+    made.rows[0].identity = wire::Identity::of({"a", {here("fd00::1:1"), 7946}, {}, {}});
     contacts.learn(std::make_shared<const View>(made));
     contacts.allowNetworkOf(here("fd00::1"));
     EXPECT_TRUE(contacts.mayBeAsked({here("fd00::ff"), 7946}));
@@ -64,10 +63,10 @@ TEST(KnownMembers, ARowWithoutAPortMeansTheDefaultOne) {
     View made;
     made.observer = "a";
     made.rows = {row("a", 1, Belief::Alive)};
-    made.rows[0].record =
-        std::make_shared<const Record>(Record{"a", {base::IpAddress::v4(10, 0, 0, 1), 0}, {}, {}});
+    made.rows[0].identity =
+        wire::Identity::of({"a", {base::IpAddress::v4(10, 0, 0, 1), 0}, {}, {}});
     contacts.learn(std::make_shared<const View>(made));
-    EXPECT_EQ(contacts.find("a")->address.port, 8301);
+    EXPECT_EQ(contacts.find("a")->address().port, 8301);
 }
 
 TEST(KnownMembers, WhomNobodyNamesAnyMoreIsForgotten) {
@@ -129,9 +128,9 @@ TEST(KnownMembers, ARoundOfTheLivingGoesOnForEver) {
     EXPECT_EQ(contacts.pingableAfter(""), nullptr);
     contacts.learn(view("a", {row("a", 1, Belief::Alive), row("b", 2, Belief::Dead),
                               row("c", 3, Belief::Suspect)}));
-    EXPECT_EQ(contacts.pingableAfter("")->name, "a");
-    EXPECT_EQ(contacts.pingableAfter("a")->name, "c");
-    EXPECT_EQ(contacts.pingableAfter("c")->name, "a");
+    EXPECT_EQ(contacts.pingableAfter("")->name(), "a");
+    EXPECT_EQ(contacts.pingableAfter("a")->name(), "c");
+    EXPECT_EQ(contacts.pingableAfter("c")->name(), "a");
 }
 
 TEST(KnownMembers, TheirVersionGrowsWithEveryChangeAndOnlyThen) {
@@ -159,13 +158,13 @@ TEST(KnownMembers, StrangersAreAskedOnlyWhileTheyAreFew) {
     rows.push_back(test::rowAt("c", at(9, 2), Belief::Dead));
     contacts.learn(view("a1", rows));
     EXPECT_TRUE(contacts.mayBeAsked(at(9, 1)));
-    EXPECT_EQ(contacts.pingableAfter("a3")->name, "b");
+    EXPECT_EQ(contacts.pingableAfter("a3")->name(), "b");
 
     rows.push_back(test::rowAt("d", at(9, 3), Belief::Alive));
     contacts.learn(view("a1", rows));
     EXPECT_FALSE(contacts.mayBeAsked(at(9, 1)));
     EXPECT_TRUE(contacts.mayBeAsked(at(0, 77)));
-    EXPECT_EQ(contacts.pingableAfter("a3")->name, "a1");
+    EXPECT_EQ(contacts.pingableAfter("a3")->name(), "a1");
     contacts.allowNetworkOf(at(9, 200).ip);
     EXPECT_TRUE(contacts.mayBeAsked(at(9, 1)));
 }

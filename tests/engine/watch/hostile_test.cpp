@@ -149,9 +149,9 @@ base::Bytes header(std::int64_t nodes, std::int64_t state) {
 }
 
 base::Bytes nodeNamed(const std::string& name) {
-    static const base::Bytes kAddress = {10, 0, 0, 66};
+    static const base::Bytes kRowAddress = {10, 0, 0, 66};
     base::Bytes out;
-    wire::encode(wire::PushNodeState{name, kAddress, 7946, {}, 1, 0, {}}, out);
+    wire::encode(wire::PushNodeState{name, kRowAddress, 7946, {}, 1, 0, {}}, out);
     return out;
 }
 

@@ -17,10 +17,8 @@ protected:
         auto view = std::make_shared<View>();
         view->observer = "a";
         for (const char* name : {"a", "b", "dead"}) {
-            auto record = std::make_shared<Record>();
-            record->name = name;
-            record->address = *base::Endpoint::parse("10.0.0.1:7946");
-            const bool dead = record->name == "dead";
+            auto record = wire::Identity::of(name, *base::Endpoint::parse("10.0.0.1:7946"), {}, {});
+            const bool dead = record->name() == "dead";
             view->rows.push_back({std::move(record), 1, dead ? Belief::Dead : Belief::Alive});
         }
         context.contacts.learn(view);

@@ -96,10 +96,10 @@ TEST(Sweeping, WhereOurNodeHearsTheNewsAQuietClusterIsReadLessOften) {
 TEST(Sweeping, EqualRecordsOfAllObserversAreOne) {
     WatchedCluster watched(convergedCluster(10));
     watched.run(Sweep{{watched.addressOf(1)}, {}});
-    std::set<const Record*> records;
+    std::set<const wire::Identity*> records;
     for (const auto& answer : watched.all<Answered>()) {
         for (const Row& row : answer.view->rows) {
-            records.insert(row.record.get());
+            records.insert(row.identity.get());
         }
     }
     EXPECT_EQ(records.size(), 10u);

@@ -31,8 +31,8 @@ TEST(PeekTalk, BringsTheWholeTable) {
         ASSERT_NE(row, nullptr);
         EXPECT_EQ(row->belief, Belief::Alive);
         EXPECT_EQ(row->incarnation, 1u);
-        EXPECT_EQ(row->record->address, watched.cluster.host(host).address());
-        EXPECT_EQ(row->record->versions.size(), 6u);
+        EXPECT_EQ(row->identity->address(), watched.cluster.host(host).address());
+        EXPECT_EQ(row->identity->versionBytes().size(), 6u);
     }
 }
 
@@ -231,7 +231,7 @@ TEST(PeekTalk, AddressesOfBothFamiliesAreDialled) {
         const ViewRef view = answerIn(watcher);
         ASSERT_NE(view, nullptr);
         EXPECT_EQ(view->expected, "self");
-        EXPECT_EQ(view->rows[0].record->address, asked);
+        EXPECT_EQ(view->rows[0].identity->address(), asked);
     }
 }
 

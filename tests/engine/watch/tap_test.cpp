@@ -156,9 +156,7 @@ TEST(Tap, NothingIsCaughtUpAfterAPause) {
     Context context(Options{}, wire::Security{}, /*seed=*/1);
     auto view = std::make_shared<View>();
     view->observer = "a";
-    auto record = std::make_shared<Record>();
-    record->name = "a";
-    record->address = *base::Endpoint::parse("10.0.0.1:7946");
+    auto record = wire::Identity::of("a", *base::Endpoint::parse("10.0.0.1:7946"), {}, {});
     view->rows.push_back({std::move(record), 1, Belief::Alive});
     context.contacts.learn(view);
     TapActivity tap(context);

@@ -6,9 +6,7 @@ namespace swimscope::watch {
 namespace {
 
 Row row(const char* name) {
-    return {
-        std::make_shared<Record>(Record{.name = name, .address = {}, .meta = {}, .versions = {}}),
-        1, Belief::Alive};
+    return {wire::Identity::of({name}), 1, Belief::Alive};
 }
 
 TEST(View, FindsARowByItsWholeName) {

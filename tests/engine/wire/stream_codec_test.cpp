@@ -118,10 +118,10 @@ INSTANTIATE_TEST_SUITE_P(Generations, StreamVectors, testing::ValuesIn(test::vec
                          test::GenerationName());
 
 base::Bytes somePushPull(std::size_t count, base::BytesView userState = {}) {
-    static const base::Bytes kAddr = {127, 0, 0, 1};
-    static const base::Bytes kVsn = {1, 5, 2, 0, 255, 4};
-    const std::vector<PushNodeState> nodes(count,
-                                           PushNodeState{"some-node", kAddr, 7946, {}, 1, 0, kVsn});
+    static const base::Bytes kRowAddr = {127, 0, 0, 1};
+    static const base::Bytes kRowVsn = {1, 5, 2, 0, 255, 4};
+    const std::vector<PushNodeState> nodes(
+        count, PushNodeState{"some-node", kRowAddr, 7946, {}, 1, 0, kRowVsn});
     return encodePushPull(/*join=*/true, nodes, userState);
 }
 

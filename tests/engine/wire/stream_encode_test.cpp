@@ -60,7 +60,7 @@ TEST_P(StreamEncodeVectors, TheLayersAreWrittenByteForByte) {
 }
 
 /// An empty Meta is nil in our form.
-base::Bytes withNilMeta(const base::Bytes& bytes) {
+base::Bytes streamWithNilMeta(const base::Bytes& bytes) {
     std::string hex = base::toHex(bytes);
     const std::string empty = "a44d657461a0";
     for (std::size_t at = hex.find(empty); at != std::string::npos; at = hex.find(empty)) {
@@ -88,7 +88,7 @@ TEST_P(StreamEncodeVectors, TheBareFormsAreWrittenByteForByte) {
             }
             EXPECT_EQ(encodePushPull(vector.at("join"), nodes,
                                      hexBytes(vector.value("user_state_hex", ""))),
-                      withNilMeta(wanted));
+                      streamWithNilMeta(wanted));
         } else if (kind == "user-msg") {
             EXPECT_EQ(encodeUserStream(hexBytes(vector.at("payload_hex"))), wanted);
         } else if (kind == "tcp-ping") {

@@ -64,7 +64,7 @@ private Q_SLOTS:
     void opensOverADialogAtWhatIsAboutIt() {
         QWidget window;
         DialogHelp keys([] { return int(ViewRail::Events); }, &window);
-        const auto firstOf = [this](const char* name) {
+        const auto firstOf = [&](const char* name) {
             QDialog dialog;
             dialog.setObjectName(QLatin1String(name));
             QLineEdit field(&dialog);

@@ -155,6 +155,7 @@ private Q_SLOTS:
     void reachesTheLab() {
         SessionBridge& bridge = *m_it->bridge;
         bridge.status().starting({}, /*demo=*/false, ContactLevel::Join, LabKind::Simulation);
+        Q_EMIT bridge.labBegins();
         bridge.lab().show(labFrame(6));
         Q_EMIT bridge.started();
         settle();

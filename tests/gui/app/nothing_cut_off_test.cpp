@@ -184,6 +184,7 @@ class NothingCutOffTest : public QObject {
     void tellLab() {
         SessionBridge& bridge = *m_it->bridge;
         bridge.status().starting({}, /*demo=*/false, ContactLevel::Join, LabKind::Simulation);
+        Q_EMIT bridge.labBegins();
         Story story;
         for (int node = 1; node <= 6; ++node) {
             story.joined(nameOf(node));

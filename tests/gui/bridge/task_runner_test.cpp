@@ -29,16 +29,16 @@ std::clock_t ownTime() {
 /// tenth observer holds every seventh member dead.
 std::vector<swimscope::observe::Report> largeCluster(int observers, int members) {
     auto status = std::make_shared<swimscope::diagnosis::ClusterStatus>();
-    std::vector<swimscope::watch::RecordRef> records;
+    std::vector<swimscope::wire::IdentityRef> records;
     for (int i = 0; i < members; ++i) {
-        auto record = std::make_shared<swimscope::watch::Record>();
-        record->name = QStringLiteral("node-%1").arg(i, 5, 10, QLatin1Char('0')).toStdString();
+        auto record = swimscope::wire::Identity::of(
+            QStringLiteral("node-%1").arg(i, 5, 10, QLatin1Char('0')).toStdString(), {}, {}, {});
         records.push_back(std::move(record));
     }
     test::Story story;
     for (int i = 0; i < observers; ++i) {
         auto view = std::make_shared<swimscope::watch::View>();
-        view->observer = records[static_cast<std::size_t>(i)]->name;
+        view->observer = records[static_cast<std::size_t>(i)]->name();
         for (int row = 0; row < members; ++row) {
             const bool dead = i % 10 == 0 && row % 7 == 0;
             view->rows.push_back(
@@ -48,15 +48,14 @@ std::vector<swimscope::observe::Report> largeCluster(int observers, int members)
         view->askedAt = view->answeredAt = story.instant();
         status->opinions.put(std::move(view));
     }
-    for (const std::string& name : status->opinions.members()) {
-        auto member = std::make_shared<swimscope::diagnosis::MemberStatus>();
+    for (const std::string_view name : status->opinions.members()) {
+        swimscope::diagnosis::Assessment member;
         const auto row = static_cast<std::size_t>(status->members.size());
         const swimscope::diagnosis::Tally tally = status->opinions.tally(row);
-        member->name = name;
-        member->judgement.verdict = swimscope::diagnosis::Verdict::Alive;
-        member->of = tally.all();
-        member->agree = tally.alive;
-        status->members.push_back(std::move(member));
+        member.judgement.verdict = swimscope::diagnosis::Verdict::Alive;
+        member.of = tally.all();
+        member.agree = tally.alive;
+        status->members.append({swimscope::wire::Identity::of({name}), std::move(member)});
     }
     status->opinions.settle();
     story.add(swimscope::observe::Concluded{std::move(status)});

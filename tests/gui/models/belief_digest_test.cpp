@@ -16,7 +16,8 @@ class BeliefDigestTest : public QObject {
         return arrangeBeliefs(story.concluded, {story.instant(), story.now()});
     }
     static QString rowAt(const BeliefDigest& digest, std::size_t row) {
-        return QString::fromStdString(digest.status->opinions.members()[digest.rows[row]]);
+        return QString::fromStdString(
+            std::string(digest.status->opinions.members()[digest.rows[row]]));
     }
     static QString columnAt(const BeliefDigest& digest, std::size_t column) {
         return QString::fromStdString(digest.status->opinions.observers()[digest.columns[column]]);

@@ -66,7 +66,7 @@ private Q_SLOTS:
         QCOMPARE(second.columns, 2);
         QCOMPARE(second.firstRow, 3);
         QCOMPARE(second.rows, 2);
-        QCOMPARE(model.member(5).agree, 5u);
+        QCOMPARE(model.member(5).agree(), 5u);
         QVERIFY(model.disagreeingCells() > 0);
     }
 

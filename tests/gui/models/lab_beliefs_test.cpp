@@ -116,7 +116,7 @@ private Q_SLOTS:
         const auto row = *opinions.findMember("n-02");
         QVERIFY(!opinions.opinion(row, *opinions.findObserver("n-01")).listed);
         QVERIFY(opinions.opinion(row, *opinions.findObserver("n-03")).listed);
-        QVERIFY(digest->status->members[row]->judgement.disputed);
+        QVERIFY(digest->status->members[row].judgement().disputed);
     }
 
     void ofVeryManyOnlyTheDoubtIsShown() {

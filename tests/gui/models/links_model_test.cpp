@@ -110,12 +110,11 @@ private Q_SLOTS:
         model.apply(story.take());
         auto status = std::make_shared<diagnosis::ClusterStatus>();
         for (const char* name : {"a", "b", "c", "us"}) {
-            auto member = std::make_shared<diagnosis::MemberStatus>();
-            member->name = name;
-            member->judgement.verdict = diagnosis::Verdict::Alive;
-            member->came = story.instant();
-            member->swimscope = member->name == "us";
-            status->members.push_back(member);
+            diagnosis::Assessment member;
+            member.judgement.verdict = diagnosis::Verdict::Alive;
+            member.came = story.instant();
+            member.swimscope = std::string_view(name) == "us";
+            status->members.append({wire::Identity::of({name}), std::move(member)});
         }
         model.apply(story.add(observe::Concluded{status}).take());
         QCOMPARE(model.newcomers(), 1);

@@ -25,11 +25,11 @@ class NodeFilterTest : public QObject {
         record.addSample({2, -1});
         record.status = QStringLiteral("alive");
         record.lastHeard = kNow - 12000;
-        swimscope::diagnosis::MemberStatus told;
+        swimscope::diagnosis::Assessment told;
         told.agree = 2;
         told.of = 3;
         told.loss = 0.5;
-        record.told = std::make_shared<const swimscope::diagnosis::MemberStatus>(told);
+        record.told.emplace(swimscope::wire::Identity::of({}), told);
         record.addAccuser({QStringLiteral("web-1"), Accuser::Hand::Table, false});
         return record;
     }

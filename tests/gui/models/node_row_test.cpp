@@ -60,11 +60,11 @@ private Q_SLOTS:
     void showsWhatConsulsOwnListShows() {
         NodeRecord record = web();
         QCOMPARE(shown(record, NodeTableModel::Build), QString());
-        diagnosis::MemberStatus status;
+        diagnosis::Assessment status;
         status.role = swimscope::dialect::MemberRole{"Consul", "server", "dc1", "", "eu",
                                                      "",       "1.17.2", "",    ""};
         status.flaps = 3;
-        record.told = std::make_shared<const diagnosis::MemberStatus>(status);
+        record.told.emplace(swimscope::wire::Identity::of({}), status);
         QCOMPARE(shown(record, NodeTableModel::Type), QStringLiteral("server"));
         QCOMPARE(shown(record, NodeTableModel::Build), QStringLiteral("1.17.2"));
         QCOMPARE(shown(record, NodeTableModel::Datacenter), QStringLiteral("dc1"));
@@ -118,10 +118,10 @@ private Q_SLOTS:
         QCOMPARE(shown(NodeTableModel::LastHeard), TextFormat::none());
         QCOMPARE(said(NodeTableModel::Accusers), QStringLiteral("Nobody accuses it"));
         record.judgement = {diagnosis::Verdict::Suspect};
-        diagnosis::MemberStatus status;
+        diagnosis::Assessment status;
         status.agree = 2;
         status.of = 5;
-        record.told = std::make_shared<const diagnosis::MemberStatus>(status);
+        record.told.emplace(swimscope::wire::Identity::of({}), status);
         record.lastHeard = 6000;
         record.addAccuser({"db-2", Accuser::Hand::Table, true});
         record.addAccuser({"db-1", Accuser::Hand::First, false});

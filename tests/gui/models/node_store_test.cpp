@@ -259,7 +259,10 @@ private Q_SLOTS:
         QCOMPARE(node("x").forgottenSince.value(), kStart + 1000);
         QVERIFY(!m_store.takeChanges().gone);
         auto without = std::make_shared<diagnosis::ClusterStatus>(*story.concluded);
-        without->members.pop_back();
+        const diagnosis::MemberStatuses all = std::exchange(without->members, {});
+        for (std::size_t row = 0; row + 1 < all.size(); ++row) {
+            without->members.append(all[row]);
+        }
         tell(story.add(observe::Concluded{without}));
         QVERIFY(m_store.takeChanges().gone);
         QVERIFY(node("x").gone);
@@ -272,9 +275,9 @@ private Q_SLOTS:
         QVERIFY(node("a").tags.empty());
         const auto stands = [&](const Tags& places) {
             auto status = std::make_shared<diagnosis::ClusterStatus>(*story.concluded);
-            auto member = std::make_shared<diagnosis::MemberStatus>(*status->members.front());
-            member->ring = places;
-            status->members.front() = member;
+            diagnosis::Assessment member = *status->members[0].assessment();
+            member.ring = places;
+            status->members.edit(0) = {status->members[0].identity(), member};
             tell(story.add(observe::Concluded{status}));
             QCOMPARE(node("a").tags, places);
             QVERIFY(node("b").tags.empty());

@@ -95,10 +95,10 @@ private Q_SLOTS:
         status.apply(story.take());
         QCOMPARE(status.observers(), 2);
         auto later = std::make_shared<diagnosis::ClusterStatus>(*story.concluded);
-        auto gone = std::make_shared<diagnosis::MemberStatus>(*later->members[1]);
-        QCOMPARE(gone->name, std::string("b"));
-        gone->judgement.verdict = diagnosis::Verdict::Left;
-        later->members[1] = gone;
+        QCOMPARE(later->members[1].name(), std::string_view("b"));
+        diagnosis::Assessment gone = *later->members[1].assessment();
+        gone.judgement.verdict = diagnosis::Verdict::Left;
+        later->members.edit(1) = {later->members[1].identity(), gone};
         status.apply(story.add(observe::Concluded{later}).take());
         QCOMPARE(status.observers(), 1);
     }

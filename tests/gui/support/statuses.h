@@ -25,23 +25,21 @@ public:
     }
     /// As dead(), and nobody knows where it was.
     StatusBuilder& lost(const std::string& name, base::Instant since = {}) {
-        auto member = std::make_shared<diagnosis::MemberStatus>();
-        member->name = name;
-        member->judgement.verdict = diagnosis::Verdict::Dead;
-        member->since = since;
-        m_status.members.push_back(std::move(member));
+        diagnosis::Assessment member;
+        member.judgement.verdict = diagnosis::Verdict::Dead;
+        member.since = since;
+        m_status.members.append({wire::Identity::of({name}), std::move(member)});
         m_status.opinions.add(name);
         return dead(name, since);
     }
     /// Members that are dead and listed nowhere any more, and the finding that names them all.
     StatusBuilder& forgotten(const std::vector<std::string>& names, base::Instant since = {}) {
         for (const std::string& name : names) {
-            auto member = std::make_shared<diagnosis::MemberStatus>();
-            member->name = name;
-            member->judgement.verdict = diagnosis::Verdict::Dead;
-            member->since = since;
-            member->forgottenSince = since;
-            m_status.members.push_back(std::move(member));
+            diagnosis::Assessment member;
+            member.judgement.verdict = diagnosis::Verdict::Dead;
+            member.since = since;
+            member.forgottenSince = since;
+            m_status.members.append({wire::Identity::of({name}), std::move(member)});
             m_status.opinions.add(name);
         }
         dead(names.front(), since);
@@ -51,11 +49,10 @@ public:
     }
     /// It answers again, and links of it that failed until then say nothing of now.
     StatusBuilder& back(const std::string& name, base::Instant linksFrom) {
-        auto member = std::make_shared<diagnosis::MemberStatus>();
-        member->name = name;
-        member->judgement.verdict = diagnosis::Verdict::Alive;
-        member->linksFrom = linksFrom;
-        m_status.members.push_back(std::move(member));
+        diagnosis::Assessment member;
+        member.judgement.verdict = diagnosis::Verdict::Alive;
+        member.linksFrom = linksFrom;
+        m_status.members.append({wire::Identity::of({name}), std::move(member)});
         m_status.opinions.add(name);
         return *this;
     }

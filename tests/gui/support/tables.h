@@ -21,10 +21,8 @@ public:
     }
     Table& holds(const std::string& name, watch::Belief belief = watch::Belief::Alive,
                  std::uint32_t incarnation = 1, const std::string& meta = {}) {
-        auto record = std::make_shared<watch::Record>();
-        record->name = name;
-        record->address = {base::IpAddress::v4(10, 0, 0, 1), 7946};
-        record->meta = base::toBytes(std::string_view(meta));
+        auto record = wire::Identity::of(name, {base::IpAddress::v4(10, 0, 0, 1), 7946},
+                                         base::toBytes(std::string_view(meta)), {});
         m_view.rows.push_back({std::move(record), incarnation, belief});
         return *this;
     }
@@ -48,14 +46,15 @@ private:
 };
 
 /// What is concluded of one member by those who answer, at once.
-inline diagnosis::MemberStatusRef memberStatus(const diagnosis::ClusterStatus& before,
-                                               const diagnosis::OpinionTable& opinions,
-                                               std::size_t row, base::Instant now) {
-    diagnosis::MemberStatus member;
-    member.name = opinions.members()[row];
+inline diagnosis::MemberStatus memberStatus(const diagnosis::ClusterStatus& before,
+                                            const diagnosis::OpinionTable& opinions,
+                                            std::size_t row, base::Instant now) {
+    diagnosis::Assessment member;
+    const std::string_view name = opinions.members()[row];
+    wire::IdentityRef identity = wire::Identity::of({name});
     diagnosis::Testimony testimony;
     testimony.tally = opinions.tally(row);
-    testimony.answers = opinions.findObserver(member.name).has_value();
+    testimony.answers = opinions.findObserver(name).has_value();
     testimony.contradicted = diagnosis::contradict(testimony.tally, testimony.answers);
     member.judgement = diagnosis::judge(testimony);
     member.of = testimony.tally.all() + (testimony.answers ? 1 : 0);
@@ -68,19 +67,19 @@ inline diagnosis::MemberStatusRef memberStatus(const diagnosis::ClusterStatus& b
         }
     }
     if (const watch::Row* newest = opinions.newest(row)) {
-        member.record = newest->record;
+        identity = newest->identity;
         member.incarnation = newest->incarnation;
-        member.address = newest->record->address;
-        member.role = dialect::describeMember(newest->record->meta);
+        member.recorded = true;
+        member.role = dialect::describeMember(newest->identity->meta());
     } else {
         member.forgottenSince = now;
     }
-    const diagnosis::MemberStatus* was = before.find(member.name);
-    member.since = was && was->judgement == member.judgement ? was->since : now;
-    if (was && *was == member) {
-        return before.members[*before.opinions.findMember(member.name)];
+    const diagnosis::MemberStatus* was = before.find(name);
+    member.since = was && was->judgement() == member.judgement ? was->since() : now;
+    if (was && *was->identity() == *identity && *was->assessment() == member) {
+        return *was;
     }
-    return std::make_shared<const diagnosis::MemberStatus>(std::move(member));
+    return {identity, std::move(member)};
 }
 
 /// Observers that have lost each other both ways stand apart.
@@ -112,9 +111,9 @@ inline Story& answered(Story& story, const std::vector<Table>& tables) {
     }
     status->opinions.settle();
     for (std::size_t row = 0; row < status->opinions.members().size(); ++row) {
-        status->members.push_back(
+        status->members.append(
             memberStatus(*story.concluded, status->opinions, row, story.instant()));
-        status->counts.add(status->members.back()->judgement);
+        status->counts.add(status->members[row].judgement());
     }
     status->islands = islandsIn(status->opinions);
     story.concluded = status;

@@ -77,9 +77,9 @@ private Q_SLOTS:
         QVERIFY(m_view->findChild<QLabel*>("unreadTitle")->isHidden());
         namespace diagnosis = swimscope::diagnosis;
         auto status = std::make_shared<diagnosis::ClusterStatus>(*m_story.concluded);
-        auto member = std::make_shared<diagnosis::MemberStatus>(*status->members.front());
-        member->unreadParts = {{"nfl:2", 5400}, {"", 12}};
-        status->members.front() = member;
+        diagnosis::Assessment member = *status->members[0].assessment();
+        member.unreadParts = {{"nfl:2", 5400}, {"", 12}};
+        status->members.edit(0) = {status->members[0].identity(), member};
         tell(m_story.add(swimscope::observe::Concluded{status}));
         m_view->setNode("am-1");
         QCOMPARE(text("unreadValue"), QStringLiteral("nfl:2, 5.4 kB\n12 B"));
@@ -93,9 +93,9 @@ private Q_SLOTS:
         QVERIFY(text("metaTitle").contains("0 B"));
         namespace diagnosis = swimscope::diagnosis;
         auto status = std::make_shared<diagnosis::ClusterStatus>(*m_story.concluded);
-        auto member = std::make_shared<diagnosis::MemberStatus>(*status->members.front());
-        member->ring = swimscope::dialect::Tags{{"collectors/ring", "ACTIVE"}, {"zone", "z1"}};
-        status->members.front() = member;
+        diagnosis::Assessment member = *status->members[0].assessment();
+        member.ring = swimscope::dialect::Tags{{"collectors/ring", "ACTIVE"}, {"zone", "z1"}};
+        status->members.edit(0) = {status->members[0].identity(), member};
         tell(m_story.add(swimscope::observe::Concluded{status}));
         m_view->setNode("loki-1");
         QVERIFY2(text("metaValue").contains("collectors/ring <b>ACTIVE</b>"),

@@ -54,6 +54,16 @@ TEST_F(Joining, WhoseNameIsHeldForAnotherAddressWaits) {
     EXPECT_NE(state.state().text.english().find("is taken by 10.0.0.9:7946"), std::string::npos);
 }
 
+TEST_F(Joining, WhomAllSuspectIsStillAMember) {
+    facts.othersAlive = facts.read = facts.listedBy = 3;
+    EXPECT_EQ(after(0s), Kind::Joined);
+    facts.listedBy = 0;
+    facts.suspectFor = 3;
+    EXPECT_EQ(after(1s), Kind::Joined);
+    EXPECT_EQ(after(JoinState::kRefusedAfter), Kind::Joined);
+    EXPECT_EQ(state.state().text.english(), "0 of 3 members that were read list us as alive.");
+}
+
 TEST_F(Joining, WhomTheOthersHoldDeadIsNotRefused) {
     facts.othersAlive = facts.read = facts.deadFor = 3;
     EXPECT_EQ(after(0s), Kind::Joining);

@@ -82,7 +82,7 @@ TEST(LiveSession, IsAliveAtItsNewAddressAsSoonAsItJoinsAgain) {
     const auto* self = Watched::find<observe::Concluded>(*first)->status->find("guest");
     ASSERT_TRUE(self);
     EXPECT_EQ(self->verdict(), diagnosis::Verdict::Alive);
-    EXPECT_EQ(self->address, started->address);
+    EXPECT_EQ(self->address(), started->address);
 }
 
 TEST(LiveSession, TheLastChosenLevelHoldsThoughWeAreStillLeaving) {
@@ -135,8 +135,8 @@ TEST(LiveSession, AnnouncesNothingUnderANameThatIsTaken) {
     const std::string holder = addressOf(twin);
     ASSERT_TRUE(another.awaitLast<observe::Concluded>([&holder](const observe::Concluded& now) {
         const diagnosis::MemberStatus* held = now.status->find("twin");
-        return held && held->verdict() == diagnosis::Verdict::Alive && !held->judgement.unread &&
-               held->address.toString() == holder;
+        return held && held->verdict() == diagnosis::Verdict::Alive && !held->judgement().unread &&
+               held->address().toString() == holder;
     }));
     const swim::Outcome outcome = another.ask(SetContact{ContactLevel::Join});
     EXPECT_FALSE(outcome.ok);

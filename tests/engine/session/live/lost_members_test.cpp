@@ -23,12 +23,12 @@ constexpr base::Instant kAsked = base::Instant{} + 1h;
 diagnosis::ClusterStatus dead(const std::vector<std::string>& names) {
     diagnosis::ClusterStatus status;
     for (const std::string& name : names) {
-        auto member = std::make_shared<diagnosis::MemberStatus>();
-        member->name = name;
-        member->judgement.verdict = diagnosis::Verdict::Dead;
-        member->address = name == names.back() ? kLost : base::Endpoint{};
-        status.counts.add(member->judgement);
-        status.members.push_back(std::move(member));
+        diagnosis::Assessment member;
+        member.judgement.verdict = diagnosis::Verdict::Dead;
+        status.counts.add(member.judgement);
+        status.members.append(
+            {wire::Identity::of({name, name == names.back() ? kLost : base::Endpoint{}}),
+             std::move(member)});
     }
     return status;
 }

@@ -66,13 +66,18 @@ TEST(IncidentTruth, CountsAVerdictOnceItCanBeKnown) {
     stage.cluster().runFor(1s);
     truth.look();
     diagnosis::MemberStatus said;
-    said.judgement.verdict = diagnosis::Verdict::Alive;
+    const auto say = [&said](diagnosis::Verdict verdict) {
+        diagnosis::Assessment assessment;
+        assessment.judgement.verdict = verdict;
+        said = {wire::Identity::of({}), assessment};
+    };
+    say(diagnosis::Verdict::Alive);
     EXPECT_EQ(truth.judge(3, &said), IncidentTruth::Judgement::NotCounted);
     stage.cluster().runFor(10s);
     truth.look();
     EXPECT_EQ(truth.judge(3, &said), IncidentTruth::Judgement::Wrong);
     EXPECT_EQ(truth.judge(3, nullptr), IncidentTruth::Judgement::Wrong);
-    said.judgement.verdict = diagnosis::Verdict::Dead;
+    say(diagnosis::Verdict::Dead);
     EXPECT_EQ(truth.judge(3, &said), IncidentTruth::Judgement::Right);
     EXPECT_EQ(truth.judge(2, nullptr), IncidentTruth::Judgement::NotCounted);
 }

@@ -1,4 +1,4 @@
-#include "engine/watch/record_pool.h"
+#include "engine/watch/identity_cache.h"
 
 #include <cstdint>
 #include <string_view>
@@ -9,8 +9,10 @@ namespace swimscope::watch {
 namespace {
 
 constexpr std::size_t kSlots = std::size_t{1} << 16;
-/// Neighbours that a record may take the place of.
+/// Neighbours that an identity may take the place of.
 constexpr std::size_t kWays = 8;
+/// Slots that are looked at for each new identity: at most kSlots / kSwept unused ones pile up.
+constexpr std::size_t kSwept = 16;
 
 /// FNV-1a: the same on every machine.
 class Hash {
@@ -37,16 +39,17 @@ base::Endpoint placeOf(const wire::PushNodeState& node, std::uint16_t port) {
     return {base::IpAddress::fromBytes(node.addr).value_or(base::IpAddress{}), portOf(node, port)};
 }
 
-bool says(const Record& record, const wire::PushNodeState& node, const base::Endpoint& place) {
-    return record.name == node.name && record.address == place &&
-           base::equal(record.meta, node.meta) && base::equal(record.versions, node.vsn);
+bool says(const wire::Identity& known, const wire::PushNodeState& node,
+          const base::Endpoint& place) {
+    return known.name() == node.name && known.address() == place &&
+           base::equal(known.meta(), node.meta) && base::equal(known.versionBytes(), node.vsn);
 }
 
 }  // namespace
 
-RecordPool::RecordPool() : m_slots(kSlots + kWays) {}
+IdentityCache::IdentityCache() : m_slots(kSlots + kWays) {}
 
-RecordRef RecordPool::record(const wire::PushNodeState& node, std::uint16_t port) {
+wire::IdentityRef IdentityCache::identityOf(const wire::PushNodeState& node, std::uint16_t port) {
     const base::Endpoint place = placeOf(node, port);
     Hash hash;
     hash.add(base::asBytes(node.name));
@@ -58,17 +61,23 @@ RecordRef RecordPool::record(const wire::PushNodeState& node, std::uint16_t port
     const std::size_t first = hash.value() % kSlots;
     std::size_t free = first;
     for (std::size_t slot = first + kWays; slot-- > first;) {
-        RecordRef known = m_slots[slot].lock();
-        if (!known) {
-            free = slot;
-        } else if (says(*known, node, place)) {
+        const wire::IdentityRef& known = m_slots[slot];
+        if (known && says(*known, node, place)) {
             return known;
         }
+        free = known.isShared() ? free : slot;
     }
-    auto made = std::make_shared<const Record>(
-        Record{std::string(node.name), place, base::toBytes(node.meta), base::toBytes(node.vsn)});
-    m_slots[free] = made;
-    return made;
+    dropSomeUnused();
+    return m_slots[free] = wire::Identity::of(node.name, place, node.meta, node.vsn);
+}
+
+void IdentityCache::dropSomeUnused() {
+    for (std::size_t i = 0; i < kSwept; ++i) {
+        m_swept = m_swept + 1 == m_slots.size() ? 0 : m_swept + 1;
+        if (!m_slots[m_swept].isShared()) {
+            m_slots[m_swept] = {};
+        }
+    }
 }
 
 }  // namespace swimscope::watch

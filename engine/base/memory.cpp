@@ -1,0 +1,42 @@
+#include "engine/base/memory.h"
+
+#include <cstdint>
+#include <memory>
+
+#include <malloc.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+namespace swimscope::base {
+
+namespace {
+
+/// Less is not worth a system call, and twice as much would not come from the heap.
+constexpr std::size_t kHeapStep = 1u << 16;
+
+}  // namespace
+
+void prefault([[maybe_unused]] void* first, [[maybe_unused]] std::size_t bytes) {
+#ifdef MADV_POPULATE_WRITE
+    if (bytes >= kHeapStep) {
+        const std::size_t before =
+            reinterpret_cast<std::uintptr_t>(first) % static_cast<std::size_t>(::getpagesize());
+        ::madvise(static_cast<char*>(first) - before, before + bytes, MADV_POPULATE_WRITE);
+    }
+#endif
+}
+
+void growHeap(std::size_t bytes) {
+    std::vector<std::unique_ptr<char[]>> steps(bytes / kHeapStep);
+    for (auto& step : steps) {
+        step = std::make_unique_for_overwrite<char[]>(kHeapStep);
+    }
+}
+
+void trimHeap() {
+#ifdef M_TRIM_THRESHOLD
+    malloc_trim(0);
+#endif
+}
+
+}  // namespace swimscope::base

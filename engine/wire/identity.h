@@ -1,0 +1,138 @@
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <cstdint>
+#include <string_view>
+#include <utility>
+
+#include "engine/base/address.h"
+#include "engine/base/bytes.h"
+
+namespace swimscope::wire {
+
+/// pMin pMax pCur dMin dMax dCur as announced in alive messages (protocol.md 1.2, 4.9).
+struct Versions {
+    std::uint8_t pMin = 0;
+    std::uint8_t pMax = 0;
+    std::uint8_t pCur = 0;
+    std::uint8_t dMin = 0;
+    std::uint8_t dMax = 0;
+    std::uint8_t dCur = 0;
+
+    std::array<std::uint8_t, 6> bytes() const { return {pMin, pMax, pCur, dMin, dMax, dCur}; }
+    bool operator==(const Versions&) const = default;
+};
+
+/// What a node says about itself, borrowed from wherever it was read.
+struct IdentityView {
+    std::string_view name;
+    base::Endpoint address{};
+    base::BytesView meta{};
+    Versions versions{};
+};
+
+class IdentityRef;
+
+/// The same, kept, and never changed: a node's table, its events, a watcher's answers and the
+/// verdict about a member all refer to the same one. Name, address, versions and metadata stand
+/// right behind it, so a member costs one piece of memory. What it lends lives as long as it does.
+class Identity {
+public:
+    static IdentityRef of(const IdentityView& said);
+    /// With versions as a peer wrote them, of any length; the first kMaxVersionBytes are kept.
+    static IdentityRef of(std::string_view name, const base::Endpoint& address,
+                          base::BytesView meta, base::BytesView versions);
+    static constexpr std::size_t kMaxVersionBytes = 255;
+
+    std::string_view name() const { return {reinterpret_cast<const char*>(this + 1), m_nameSize}; }
+    base::Endpoint address() const {
+        const std::uint8_t* ip = behindName();
+        return {m_ipSize == 4 ? base::IpAddress::v4(ip[0], ip[1], ip[2], ip[3]) : wideIp(), m_port};
+    }
+    base::BytesView ipBytes() const { return {behindName(), m_ipSize}; }
+    std::uint16_t port() const { return m_port; }
+    base::BytesView versionBytes() const { return {behindName() + m_ipSize, m_versionsSize}; }
+    /// All 0 unless there are exactly six.
+    Versions versions() const {
+        const base::BytesView v = versionBytes();
+        return v.size() == 6 ? Versions{v[0], v[1], v[2], v[3], v[4], v[5]} : Versions{};
+    }
+    base::BytesView meta() const { return {behindName() + m_ipSize + m_versionsSize, m_metaSize}; }
+
+    bool says(const IdentityView& other) const;
+    bool operator==(const Identity& other) const;
+
+private:
+    friend class IdentityRef;
+    Identity() = default;
+    const std::uint8_t* behindName() const {
+        return reinterpret_cast<const std::uint8_t*>(this + 1) + m_nameSize;
+    }
+    /// Of any length but four; the number of its link stands behind the metadata.
+    base::IpAddress wideIp() const;
+    void release() const;
+
+    /// How many refer to it, on any thread.
+    mutable std::atomic<std::uint32_t> m_uses = 0;
+    std::uint32_t m_nameSize = 0;
+    std::uint32_t m_metaSize = 0;
+    std::uint16_t m_port = 0;
+    std::uint8_t m_ipSize = 0;
+    std::uint8_t m_versionsSize = 0;
+};
+
+/// Holds an identity, or nothing. As a std::shared_ptr, but half as large.
+class IdentityRef {
+public:
+    IdentityRef() = default;
+    IdentityRef(const IdentityRef& other) : IdentityRef(other.m_identity) {}
+    IdentityRef(IdentityRef&& other) noexcept
+        : m_identity(std::exchange(other.m_identity, nullptr)) {}
+    IdentityRef& operator=(IdentityRef other) noexcept {
+        std::swap(m_identity, other.m_identity);
+        return *this;
+    }
+    ~IdentityRef() {
+        if (m_identity != nullptr) {
+            m_identity->release();
+        }
+    }
+
+    const Identity* get() const { return m_identity; }
+    const Identity& operator*() const { return *m_identity; }
+    const Identity* operator->() const { return m_identity; }
+    explicit operator bool() const { return m_identity != nullptr; }
+    /// Begins to fetch it from memory. Identities lie in the order in which they were heard: who
+    /// goes through a table by name asks for the one that is kAhead rows on.
+    void fetch() const {
+        __builtin_prefetch(m_identity);
+        if (m_identity != nullptr) {
+            __builtin_prefetch(reinterpret_cast<const char*>(m_identity) + 3 * sizeof(Identity));
+        }
+    }
+    static constexpr std::size_t kAhead = 12;
+    /// There is one, and somebody else holds it too.
+    bool isShared() const {
+        return m_identity != nullptr && m_identity->m_uses.load(std::memory_order_relaxed) > 1;
+    }
+    /// The very same one.
+    bool operator==(const IdentityRef&) const = default;
+
+private:
+    friend class Identity;
+    explicit IdentityRef(const Identity* identity) : m_identity(identity) {
+        if (m_identity != nullptr) {
+            m_identity->m_uses.fetch_add(1, std::memory_order_relaxed);
+        }
+    }
+
+    const Identity* m_identity = nullptr;
+};
+
+/// They say the same; neither is nothing.
+inline bool sameIdentity(const IdentityRef& a, const IdentityRef& b) {
+    return a == b || *a == *b;
+}
+
+}  // namespace swimscope::wire

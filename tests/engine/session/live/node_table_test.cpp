@@ -1,0 +1,46 @@
+#include "engine/session/live/node_table.h"
+
+#include <set>
+
+#include <gtest/gtest.h>
+
+#include "engine/wire/message_codec.h"
+
+namespace swimscope::session {
+namespace {
+
+TEST(NodeTable, ManyWhoJoinAreOneEventAndStandInTheOrderOfTheirNames) {
+    swim::Options options;
+    options.name = "us";
+    options.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
+    options.bulkEvents = true;
+    dialect::DialectNode node(options, {}, dialect::makePlain({}), /*seed=*/1);
+    node.start({});
+    std::vector<swim::Event> events;
+    NodeTable table;
+    std::set<std::string> names{"us"};
+    base::Random random(/*seed=*/1);
+    const auto versions = options.versions.bytes();
+    for (int wave = 0; wave < 3; ++wave) {
+        const std::size_t before = names.size();
+        for (int i = 0; i < 500; ++i) {
+            // Names that begin alike, end in zeros, or are the beginning of others.
+            std::string name(1 + random.below(24), 'a');
+            name[random.below(name.size())] = "\0b\xff"[random.below(3)];
+            names.insert(name);
+            node.node().datagram(
+                {}, options.advertise,
+                wire::encoded(wire::Alive{1, name, options.advertise.ip.bytes(), 1, {}, versions}));
+        }
+        node.node().takeEvents(events);
+        ASSERT_EQ(events.size(), 1u);
+        EXPECT_EQ(std::get<swim::Arrived>(events[0]).members.size(), names.size() - before);
+        const watch::ViewRef view = table.read({}, node, {});
+        EXPECT_TRUE(std::equal(
+            view->rows.begin(), view->rows.end(), names.begin(), names.end(),
+            [](const watch::Row& row, const std::string& name) { return row.name() == name; }));
+    }
+}
+
+}  // namespace
+}  // namespace swimscope::session
