@@ -5,6 +5,7 @@
 import json
 import os
 import signal
+import socket
 import time
 
 from harness import Case, JsonProcess, built, hold, poll
@@ -222,11 +223,31 @@ class LaptopTest(Case):
         laptop.wait_event("finding", cause="udp-blocked", subject="", since=since)
         hold(lambda: all(agent.status("laptop") == "alive" for agent in agents),
              "they ping it over TCP", seconds=15)
+        self.assertFalse(laptop.events("started", since=since), "its node was not started anew")
         self.network.rules(home)
         laptop.wait(lambda e: e["event"] == "finding" and "until" in e, "it is over", since=since)
         wait_agreement(agents, {"a", "b", "c", "laptop"})
         laptop.signal(signal.SIGTERM)
         agents[0].wait_status("laptop", "left")
+
+    def test_it_refutes_a_suspicion_while_udp_is_closed(self):
+        agents, laptop, home = self.joined()
+        since = laptop.mark()
+        self.network.rules(home, "meta l4proto udp drop")
+        laptop.wait_event("finding", cause="udp-blocked", subject="", since=since)
+        laptop.say("members")
+        incarnation = laptop.wait_event("member", node="laptop", since=since)[1]["incarnation"]
+        ip, port = agents[0].address.split(":")
+        with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as out:
+            out.sendto(b"\x03\x83\xa4From\xa1b\xabIncarnation" + bytes([incarnation]) +
+                       b"\xa4Node\xa6laptop", (ip, int(port)))
+        hold(lambda: all(agent.status("laptop") == "alive" for agent in agents),
+             "it outlives the 24 s of a suspicion", seconds=26)
+        since = laptop.mark()
+        laptop.say("members")
+        self.assertGreater(laptop.wait_event("member", node="laptop", since=since)[1]["incarnation"],
+                           incarnation)
+        self.assertFalse(laptop.events("contact", state="refused"))
 
     def test_what_it_says_while_udp_is_closed_is_heard(self):
         agents, laptop, home = self.joined()

@@ -18,6 +18,8 @@ using observe::Notice;
 namespace {
 
 const swim::Leave kLeave{.pushPulls = swim::kAnnouncingPushPulls};
+/// More than one, whose own UDP might be blocked.
+constexpr std::uint32_t kPingedInSilence = 3;
 
 /// Why whoever gave this table does not let us in; nothing where others may join.
 std::optional<base::Sentence> barOf(const watch::View& view) {
@@ -730,6 +732,7 @@ void Membership::look(const diagnosis::ClusterStatus& status) {
                               m_knownAt->toString()));
         return startAnew(m_settings.listen);
     }
+    pingWhoAnswers(status, facts);
     forgetTheUnheard(facts);
     lookForUs();
     const bool inCompany = facts.othersAlive > 0;
@@ -772,6 +775,30 @@ std::uint64_t heardOf(const swim::Counters& counters) {
 
 }  // namespace
 
+/// Where most members are gone, all probes of our node may go to those. Its silence then says
+/// nothing of our own network until somebody was pinged who is known to be there.
+void Membership::pingWhoAnswers(const diagnosis::ClusterStatus& status, const JoinFacts& facts) {
+    const swim::Node& node = std::as_const(*m_host).dialectNode().node();
+    const base::Duration quiet =
+        std::max<base::Duration>(kHearsNobody / 2, 2 * node.options().probeInterval);
+    if (facts.listedBy == 0 || node.livingCount() <= 2 * (facts.read + 1) ||
+        heardOf(node.counters()) != m_heard || m_loop.now() < m_heardAt + quiet) {
+        return;
+    }
+    std::uint32_t left = kPingedInSilence;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        const swim::Slot row = answersUs(member) && !member.judgement().unread
+                                   ? node.table().find(member.name())
+                                   : swim::MemberTable::kNone;
+        if (row != swim::MemberTable::kNone && node.table().state(row) == swim::State::Alive) {
+            m_host->command(/*id=*/0, swim::Ping{std::string(member.name())});
+            if (--left == 0) {
+                return;
+            }
+        }
+    }
+}
+
 void Membership::forgetTheUnheard(const JoinFacts& facts) {
     const swim::Node& node = std::as_const(*m_host).dialectNode().node();
     const std::uint64_t heard = heardOf(node.counters());
@@ -787,11 +814,18 @@ void Membership::forgetTheUnheard(const JoinFacts& facts) {
                                    census[static_cast<std::size_t>(swim::State::Suspect)];
     const base::Duration patience =
         std::max<base::Duration>(kHearsNobody, 3 * node.options().probeInterval);
+    // Whether tables still come decides what the silence means, and no round may be due in time.
+    const base::Instant halfway = m_heardAt + patience / 2;
+    if (facts.othersAlive > 0 && m_loop.now() > halfway &&
+        std::max(m_readAt, m_askedInSilence) <= halfway) {
+        m_askedInSilence = m_loop.now();
+        m_hooks.read({});
+    }
     if (m_move == Move::Leaving || m_loop.now() < m_heardAt + patience) {
         return;
     }
     // Where tables come all the same only datagrams are lost.
-    const bool reads = m_readAt > m_heardAt + patience / 2;
+    const bool reads = m_readAt > halfway;
     m_isDeaf =
         facts.othersAlive > 0 && facts.listedBy + facts.suspectFor > 0 && (reads || m_isDeaf);
     const swim::Slot ours = node.table().find(m_settings.given.name);

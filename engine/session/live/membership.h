@@ -182,6 +182,7 @@ private:
     /// Who hears nobody is cut off itself. Back again, it would tell the others that all of them
     /// are dead: so it forgets them while nobody listens, and joins anew.
     void forgetTheUnheard(const JoinFacts& facts);
+    void pingWhoAnswers(const diagnosis::ClusterStatus& status, const JoinFacts& facts);
     bool online() const;
     /// Another node of the same name in place of this one: nobody may be in the middle of a call of
     /// the old one.
@@ -252,6 +253,8 @@ private:
     base::Instant m_heardAt{};
     base::Instant m_readAt{};
     bool m_isDeaf = false;
+    /// When we last had tables read because our node heard nobody.
+    base::Instant m_askedInSilence{};
     Move m_move = Move::None;
     std::optional<base::Instant> m_moveBegan;
     std::optional<swim::CommandId> m_leaving;
