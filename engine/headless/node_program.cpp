@@ -1,5 +1,6 @@
 #include "engine/headless/node_program.h"
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <chrono>
@@ -76,6 +77,8 @@ private:
     void printReports();
     void printReport(const observe::Report& report);
     void print(const std::string& text);
+    /// Whatever room there is.
+    void tellLoss(const observe::Report& at, std::string what);
     void flush();
     bool backlogged() const { return m_output.pending() >= kHighWater; }
     bool done() const;
@@ -97,6 +100,8 @@ private:
     RepeatedLines m_repeated;
     bool m_quitting = false;
     bool m_ended = false;
+    /// Lines that had no room while we quit.
+    std::size_t m_dropped = 0;
     /// Nobody reads what we print.
     bool m_unread = false;
     Clock::time_point m_restsUntil;
@@ -262,6 +267,14 @@ void NodeProgram::printReport(const observe::Report& report) {
         m_ended = true;
         m_lastWords = Clock::now() + kLastWords;
         print(m_repeated.rest());
+        if (m_dropped > 0) {
+            tellLoss(report, std::to_string(m_dropped) +
+                                 " lines were lost: they were not read before the end");
+        }
+    }
+    if (const auto* roster = std::get_if<observe::Roster>(&report.event); roster && roster->lost) {
+        tellLoss(report,
+                 "Reports were lost: they were not read in time. The whole table replaces them.");
     }
     if (const auto* arrived = observe::arrivedIn(report); arrived != nullptr && m_json) {
         return tellArrivals(*arrived, report.wall,
@@ -284,13 +297,22 @@ void NodeProgram::printReport(const observe::Report& report) {
 }
 
 void NodeProgram::print(const std::string& text) {
-    if (!m_unread && !(m_quitting && backlogged())) {
+    if (m_quitting && backlogged() && !m_ended) {
+        m_dropped += static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
+    } else if (!m_unread) {
         const bool few = m_output.pending() < kPortion;
         m_output.append(text);
         if (few && m_output.pending() >= kPortion) {
             flush();
         }
     }
+}
+
+void NodeProgram::tellLoss(const observe::Report& at, std::string what) {
+    const observe::Report notice{
+        0, at.instant, at.wall,
+        observe::Notice{observe::Notice::Severity::Warning, base::verbatim(std::move(what))}};
+    m_output.append(m_json ? reportJson(notice, m_name) : reportText(notice));
 }
 
 void NodeProgram::flush() {

@@ -9,7 +9,7 @@ import struct
 import subprocess
 
 from harness import CEILING, Case, built, hold
-from peers import PORT, SwimscopeNode, wait_agreement
+from peers import PORT, GoPeer, SwimscopeNode, wait_agreement
 from rows_told import ToldMember, packed, row
 from watching import Once
 
@@ -23,6 +23,18 @@ def bomb():
         size += max(9, (256 + number).bit_length())
     stream = bits.to_bytes((size + 7) // 8, "little")
     return b"\x09" + packed({"Algo": 0, "Buf": stream})
+
+
+def tell_of_a_crowd(address, count, incarnation=1):
+    """A push/pull about members of whom none answers."""
+    rows = (packed({"Name": f"n{i}", "Addr": struct.pack(">I", 0x7FF00000 + i), "Port": PORT,
+                    "Meta": b"v=%d" % incarnation, "Incarnation": incarnation, "State": 0,
+                    "Vsn": bytes([1, 5, 2, 0, 0, 0])}) for i in range(count))
+    message = b"\x06" + packed({"Nodes": count, "UserStateLen": 0}) + b"".join(rows)
+    with socket.create_connection((address, PORT), CEILING) as stream:
+        stream.sendall(message)
+        while stream.recv(1 << 16):
+            pass
 
 
 class HostileTest(Case):
@@ -87,6 +99,28 @@ class HostileTest(Case):
         self.assertEqual(swept.of("sweep")[-1]["known"], 1)
         self.assertIn("--everywhere", swept.errors)
         self.assertEqual(swept.status, 1)
+
+    def test_a_crowd_that_is_gone_does_not_pass_for_closed_udp(self):
+        address = self.network.address()
+        peer = GoPeer("go", address, timing="lan")
+        tell_of_a_crowd(address, 2000)
+        ours = SwimscopeNode("ours", self.network.address(), [peer.address], timing="lan")
+        ours.wait_event("contact", state="joined")
+        hold(lambda: not ours.events("finding", cause="udp-blocked"), "UDP is open", seconds=16)
+
+    def test_lines_that_nobody_read_in_time_are_said_to_be_lost(self):
+        address = self.network.address()
+        with subprocess.Popen([built("SWIMSCOPE_NODE", "swimscope-node"), "--json", "--bind",
+                               f"{address}:{PORT}"], stdin=subprocess.PIPE,
+                              stdout=subprocess.PIPE) as ours:
+            try:
+                ours.stdout.readline()
+                for incarnation in range(1, 8):
+                    tell_of_a_crowd(address, 20000, incarnation)
+                told = any(b"were lost" in line for line in ours.stdout)
+            finally:
+                ours.kill()
+        self.assertTrue(told)
 
     def test_a_script_is_refused_by_what_it_is(self):
         binary = os.path.join(self.scratch, "binary")
