@@ -50,11 +50,6 @@ function(swimscope_floor name)
   add_library(swimscope_${name} STATIC ${sources})
   # In a unity build a floor is one unit: its headers are read once, and their templates made once.
   set_target_properties(swimscope_${name} PROPERTIES LINKER_LANGUAGE CXX UNITY_BUILD_BATCH_SIZE 0)
-  if(BUILD_SHARED_LIBS)
-    # The objects go into the library that others build on, too.
-    set_target_properties(swimscope_${name} PROPERTIES POSITION_INDEPENDENT_CODE ON)
-    target_compile_options(swimscope_${name} PRIVATE -fno-semantic-interposition)
-  endif()
   target_link_libraries(swimscope_${name} PUBLIC swimscope_options ${FLOOR_LINKS})
 endfunction()
 

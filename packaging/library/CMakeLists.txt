@@ -9,6 +9,12 @@ find_package(ZLIB REQUIRED)
 set(floors base machine wire swim net cluster)
 set(include ${PROJECT_BINARY_DIR}/include)
 
+# The static library too may become part of a plugin.
+foreach(floor ${floors})
+  set_target_properties(swimscope_${floor} PROPERTIES POSITION_INDEPENDENT_CODE ON)
+  target_compile_options(swimscope_${floor} PRIVATE -fno-semantic-interposition)
+endforeach()
+
 set(objects ${floors})
 list(TRANSFORM objects REPLACE "(.+)" "$<TARGET_OBJECTS:swimscope_\\1>")
 add_library(swimscope_library ${objects})

@@ -8,3 +8,7 @@ FetchContent_MakeAvailable(swimscope)
 set(CMAKE_UNITY_BUILD OFF)
 add_executable(somebody_else ../../../engine/examples/hello/hello.cpp)
 target_link_libraries(somebody_else PRIVATE Swimscope::cluster)
+
+# A plugin can hold the library.
+add_library(plugin MODULE ${CMAKE_CURRENT_SOURCE_DIR}/../../../engine/examples/hello/hello.cpp)
+target_link_libraries(plugin PRIVATE Swimscope::cluster)
