@@ -94,7 +94,7 @@ QString spokenText(const NodeRecord& record, qint64 now) {
                     .arg(record.observers());
     }
     if (record.judgement.unread) {
-        text += NodeRow::tr(", did not answer us");
+        text += NodeRow::tr(", not asked or no answer");
     }
     if (record.forgottenSince) {
         text +=

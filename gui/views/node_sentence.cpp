@@ -93,7 +93,8 @@ QString stateSentence(const NodeRecord& record, qint64 now) {
     }
     return record.judgement.unread
                ? bold(NodeSentence::tr("Not read.")) +
-                     NodeSentence::tr("Others hold it alive, but it did not answer us.")
+                     NodeSentence::tr(
+                         "Others hold it alive. It was not asked, or did not answer us.")
                : QString();
 }
 

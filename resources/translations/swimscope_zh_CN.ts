@@ -3776,8 +3776,8 @@
             <translation>{0} 不是文本</translation>
         </message>
         <message>
-            <source>{0} members outside of the seeds&apos; networks were not asked, because tables can send us to anybody. &quot;sweep everywhere&quot; asks them, and on the command line --everywhere.</source>
-            <translation>种子节点所在网络之外的 {0} 个成员未被询问，因为成员表可以把我们引向任何人。用“sweep everywhere”可以询问它们，命令行上则用 --everywhere。</translation>
+            <source>{0} members outside of the seeds&apos; networks were not asked, because tables can send us to anybody. &quot;sweep everywhere&quot; in the console asks them, and so does swimscope-node sweep --everywhere.</source>
+            <translation>种子节点所在网络之外的 {0} 个成员未被询问，因为成员表可以把我们引向任何人。在控制台用“sweep everywhere”可以询问它们，也可以用 swimscope-node sweep --everywhere。</translation>
         </message>
         <message>
             <source>only a member can do that: join the cluster first, with &quot;contact join&quot;</source>
@@ -5938,8 +5938,8 @@
             <translation>%1 怀疑它（%2）</translation>
         </message>
         <message>
-            <source>, did not answer us</source>
-            <translation>，没有应答我们</translation>
+            <source>, not asked or no answer</source>
+            <translation>，未被询问或没有应答</translation>
         </message>
         <message>
             <source>, forgotten by the cluster since %1</source>
@@ -11931,8 +11931,8 @@ last of %4 own pings %5 ago</source>
             <translation>未读取。</translation>
         </message>
         <message>
-            <source>Others hold it alive, but it did not answer us.</source>
-            <translation>其他成员认为它存活，但它没有应答我们。</translation>
+            <source>Others hold it alive. It was not asked, or did not answer us.</source>
+            <translation>其他成员认为它存活。它未被询问，或没有应答我们。</translation>
         </message>
         <message>
             <source>Forgotten by the cluster since %1.</source>

@@ -505,12 +505,16 @@ void ClusterWatch::onProgress(const watch::SweepProgress& progress) {
     m_record.judgeNews();
     if (std::exchange(m_leftAlone, progress.leftAlone) != progress.leftAlone &&
         progress.leftAlone > 0) {
+        // A watcher counts no further than it could ask.
+        const std::string count = std::to_string(progress.leftAlone) +
+                                  (m_record.status().members.size() > watch::kMaxHosts ? "+" : "");
         m_tell(observe::Notice{
             observe::Notice::Severity::Warning,
-            base::sentence("{0} members outside of the seeds' networks were not asked, because "
-                           "tables can send us to anybody. \"sweep everywhere\" asks them, and on "
-                           "the command line --everywhere.",
-                           progress.leftAlone)});
+            base::sentence(
+                "{0} members outside of the seeds' networks were not asked, because "
+                "tables can send us to anybody. \"sweep everywhere\" in the console asks them, "
+                "and so does swimscope-node sweep --everywhere.",
+                count)});
     }
     if (progress.answered > 0 || !m_settings.given.begins || !m_ownNode.empty()) {
         return;
