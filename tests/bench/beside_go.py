@@ -3,9 +3,12 @@
 under the same load. Prints a table; asserts nothing."""
 
 import argparse
+import concurrent.futures
 import functools
+import itertools
 import os
 import pathlib
+import random
 import socket
 import struct
 import subprocess
@@ -21,6 +24,9 @@ NAME, META = "member-{:06}.dc1", b"role=web"
 VERSIONS = bytes([1, 5, 2, 0, 0, 0])
 #: Seconds within which swimscope-node has concluded what news mean, however large the cluster.
 CONCLUDED = 6
+#: Rows that are told again in all, whatever the size of the table: beside fewer of them, what is
+#: measured is the gossip that goes on meanwhile.
+KNOWN_ROWS = 500000
 #: So many times as much is Go's program to cost beside swimscope-node, which tells everything. The
 #: goals of the library, which is silent, stand in ROWS.
 NODE_GOAL = 4
@@ -62,9 +68,10 @@ def packets(first, count, per=12):
 
 
 def table(count):
-    """A push/pull that tells of that many members."""
+    """A push/pull that tells of that many members, in no order, as memberlist tells them."""
     rows = [pack({"Name": NAME.format(number), "Addr": address(number), "Port": PORT, "Meta": META,
                   "Incarnation": 1, "State": 0, "Vsn": VERSIONS}) for number in range(count)]
+    random.Random(0).shuffle(rows)
     return (bytes([PUSH_PULL]) + pack({"Nodes": count, "UserStateLen": 0, "Join": False}) +
             b"".join(rows))
 
@@ -72,7 +79,7 @@ def table(count):
 class Member:
     """A program under load: its CPU time and its memory."""
 
-    addresses = iter(range(1, 250))
+    addresses = itertools.cycle(range(1, 250))
 
     def __init__(self, command, seeds=()):
         self.ip = f"127.199.{os.getpid() % 250}.{next(self.addresses)}"
@@ -155,7 +162,8 @@ def new_by_push_pull(command, count):
         return (member.settled() - before) / count
 
 
-def known_by_push_pull(command, count, times=10):
+def known_by_push_pull(command, count):
+    times = KNOWN_ROWS // count
     message = retold(command, count)
     with Member(command) as member:
         member.push_pull(message)
@@ -175,13 +183,14 @@ def memory_per_member(command, count):
         return (member.memory() - before) / count
 
 
-def idle(command, count=8, seconds=20):
-    """Of a member among others of its kind, as a share of a core."""
+def idle(command, count=8, seconds=60):
+    """Of a member among others of its kind, as a share of a core: after the joining is over, and
+    for as long as two rounds of push/pull take."""
     members = []
     try:
         for _ in range(count):
             members.append(Member(command, [members[0].ip] if members else []))
-        time.sleep(10)
+        time.sleep(30)
         before, began = sum(m.cpu() for m in members), time.monotonic()
         time.sleep(seconds)
         return (sum(m.cpu() for m in members) - before) / (time.monotonic() - began) / count
@@ -200,6 +209,16 @@ ROWS = [
     ("memory per member at 50,000", "bytes", 1, lambda c: memory_per_member(c, 50000), 4),
     ("idle in a cluster of 8", "% of a core", 100, idle, 8),
 ]
+
+
+def side_by_side(measure, commands):
+    """All within the same seconds, since a shared machine changes its speed; one works while the
+    others wait."""
+    def one(turn, command):
+        time.sleep(turn * CONCLUDED / len(commands))
+        return measure(command) if command else None
+    with concurrent.futures.ThreadPoolExecutor(len(commands)) as pool:
+        return list(pool.map(one, range(len(commands)), commands))
 
 
 def build_go(folder):
@@ -237,8 +256,7 @@ def main():
         for title, unit, scale, measure, goal in ROWS:
             if options.only not in title:
                 continue
-            rounds = [[measure(command) if command else None for command in programs.values()]
-                      for _ in range(options.rounds)]
+            rounds = [side_by_side(measure, programs.values()) for _ in range(options.rounds)]
             found = [None if None in column else sorted(column)[len(column) // 2] * scale
                      for column in zip(*rounds)]
             ratios = [f"{found[0] / ours:.2f}" if found[0] and ours else "-" for ours in found[1:]]
