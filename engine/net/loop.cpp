@@ -1,6 +1,5 @@
 #include "engine/net/loop.h"
 
-#include <map>
 #include <mutex>
 #include <system_error>
 #include <thread>
@@ -32,8 +31,6 @@ struct Loop::Impl {
         asio::make_work_guard(context);
     const std::chrono::steady_clock::time_point start = std::chrono::steady_clock::now();
     const std::shared_ptr<Door> door = std::make_shared<Door>();
-    /// Timers whose work is done when they are cancelled, by when that may be.
-    std::multimap<base::Instant, std::shared_ptr<asio::steady_timer>> early;
 };
 
 Loop::Loop() : m_impl(std::make_unique<Impl>()) {}
@@ -44,12 +41,7 @@ Loop::~Loop() {
 }
 
 void Loop::run() {
-    auto& early = m_impl->early;
-    while (m_impl->context.run_one() > 0) {
-        while (!early.empty() && early.begin()->first <= now()) {
-            early.extract(early.begin()).mapped()->cancel();
-        }
-    }
+    m_impl->context.run();
 }
 
 void Loop::stop() {
@@ -82,12 +74,6 @@ void Loop::after(base::Duration delay, std::function<void()> work) {
             work();
         }
     });
-}
-
-void Loop::afterAbout(base::Duration delay, std::function<void()> work) {
-    auto timer = std::make_shared<asio::steady_timer>(m_impl->context, delay + delay / 10);
-    timer->async_wait([work = std::move(work)](const asio::error_code&) { work(); });
-    m_impl->early.emplace(now() + delay - delay / 10, std::move(timer));
 }
 
 base::Instant Loop::now() const {

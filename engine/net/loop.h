@@ -29,9 +29,6 @@ public:
     bool offload(std::function<std::function<void()>()> work);
     /// Calls `work` after `delay`, once; at most as precise as the kernel's timers.
     void after(base::Duration delay, std::function<void()> work);
-    /// The same up to a tenth of `delay` sooner or later, when the thread is awake anyway: waking
-    /// up is most of what a quiet member costs.
-    void afterAbout(base::Duration delay, std::function<void()> work);
     /// Monotonic time since the loop was made.
     base::Instant now() const;
     asio::io_context& context();

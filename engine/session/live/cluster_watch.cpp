@@ -591,12 +591,11 @@ void ClusterWatch::tellCost() {
 }
 
 void ClusterWatch::later(base::Duration delay, std::function<void(ClusterWatch&)> work) {
-    m_loop.afterAbout(delay,
-                      [weak = std::weak_ptr<ClusterWatch*>(m_alive), work = std::move(work)] {
-                          if (const auto alive = weak.lock()) {
-                              work(**alive);
-                          }
-                      });
+    m_loop.after(delay, [weak = std::weak_ptr<ClusterWatch*>(m_alive), work = std::move(work)] {
+        if (const auto alive = weak.lock()) {
+            work(**alive);
+        }
+    });
 }
 
 }  // namespace swimscope::session

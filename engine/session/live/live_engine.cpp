@@ -607,7 +607,7 @@ void LiveEngine::tick() {
 }
 
 void LiveEngine::later(base::Duration delay, std::function<void(LiveEngine&)> work) {
-    m_loop.afterAbout(delay, [weak = std::weak_ptr<LiveEngine*>(m_self), work = std::move(work)] {
+    m_loop.after(delay, [weak = std::weak_ptr<LiveEngine*>(m_self), work = std::move(work)] {
         if (const auto alive = weak.lock()) {
             work(**alive);
         }

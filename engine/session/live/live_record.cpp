@@ -113,7 +113,7 @@ void LiveRecord::save() {
 }
 
 void LiveRecord::later(base::Duration delay, void (LiveRecord::*work)()) {
-    m_loop.afterAbout(delay, [weak = std::weak_ptr<LiveRecord*>(m_alive), work] {
+    m_loop.after(delay, [weak = std::weak_ptr<LiveRecord*>(m_alive), work] {
         if (const auto alive = weak.lock()) {
             ((**alive).*work)();
         }

@@ -57,23 +57,5 @@ TEST(Loop, ItsClockNeverGoesBack) {
     EXPECT_GE(loop.now(), first);
 }
 
-TEST(Loop, WorkThatMayComeAboutThenIsDoneOnceWhetherTheThreadSleepsOrNot) {
-    for (const bool busy : {false, true}) {
-        Loop loop;
-        const std::function<void()> spin = [&] { loop.post(spin); };
-        if (busy) {
-            spin();
-        }
-        int done = 0;
-        loop.afterAbout(std::chrono::hours(1), [] { ADD_FAILURE(); });
-        loop.afterAbout(std::chrono::milliseconds(10), [&] {
-            ++done;
-            loop.after(std::chrono::milliseconds(10), [&] { loop.stop(); });
-        });
-        loop.run();
-        EXPECT_EQ(done, 1);
-    }
-}
-
 }  // namespace
 }  // namespace swimscope::net
