@@ -592,7 +592,7 @@ void LiveEngine::tick() {
         if (!m_member->left()) {
             m_table.look(m_loop.now(), m_member->host().dialectNode(), *m_watch);
         }
-        m_member->look(m_watch->record().status());
+        m_member->look(*m_watch->record().heldStatus());
         m_member->warn(std::as_const(*m_member).host().dialectNode().node().counters());
         if (m_settings.given.tellsFigures) {
             const observe::NodeFigures now = figures();

@@ -51,6 +51,8 @@ public:
     void judgeNews() { m_heard ? judge() : void(); }
     /// Of the last judgement; never nothing.
     const diagnosis::ClusterStatus& status() const { return *m_status; }
+    /// The same for whoever reads it across a call that may judge anew.
+    diagnosis::ClusterStatusRef heldStatus() const { return m_status; }
     /// Nothing is asked any more: what is known now is the last word, and stands in the file.
     void close();
 
