@@ -271,6 +271,8 @@ void NodeProgram::printReport(const observe::Report& report) {
             tellLoss(report, std::to_string(m_dropped) +
                                  " lines were lost: they were not read before the end");
         }
+        // This one line goes out whatever room there is.
+        return m_output.append(m_json ? reportJson(report, m_name) : reportText(report));
     }
     if (const auto* roster = std::get_if<observe::Roster>(&report.event); roster && roster->lost) {
         tellLoss(report,
@@ -297,7 +299,7 @@ void NodeProgram::printReport(const observe::Report& report) {
 }
 
 void NodeProgram::print(const std::string& text) {
-    if (m_quitting && backlogged() && !m_ended) {
+    if (m_quitting && backlogged()) {
         m_dropped += static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
     } else if (!m_unread) {
         const bool few = m_output.pending() < kPortion;
