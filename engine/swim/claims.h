@@ -40,8 +40,6 @@ public:
     const std::optional<base::Endpoint>& nameHolder() const { return m_nameHolder; }
 
 private:
-    /// Of news about a member; that about ourselves in a refutation has a subject of its own.
-
     LocalNode judge() const;
     std::optional<MemberView> knownAt(Slot row) const;
     /// False, and rejected, when the claim is larger than we keep.

@@ -135,7 +135,12 @@ base::Status Options::validate() const {
 }
 
 std::uint32_t retransmitLimit(std::uint32_t mult, std::size_t n) {
-    return mult * static_cast<std::uint32_t>(std::ceil(std::log10(static_cast<double>(n) + 1.0)));
+    // ceil(log10(n + 1)) is the number of digits of n.
+    std::uint32_t digits = 0;
+    for (; n > 0; n /= 10) {
+        ++digits;
+    }
+    return mult * digits;
 }
 
 base::Duration suspicionTimeout(std::uint32_t mult, std::size_t n, base::Duration probeInterval) {

@@ -22,7 +22,8 @@ constexpr std::uint32_t kPiece = 32;
 constexpr std::size_t kUsualRatio = 16;
 constexpr std::size_t kGrowthStep = 65536;
 
-/// Packs codes from the least significant bit upwards; the caller guarantees the room.
+/// Packs codes from the least significant bit upwards; the caller guarantees the room, and one byte
+/// more.
 class BitWriter {
 public:
     explicit BitWriter(std::uint8_t* next) : m_next(next) {}
@@ -30,11 +31,12 @@ public:
     void put(std::uint32_t code, unsigned width) {
         m_bits |= std::uint64_t{code} << m_count;
         m_count += width;
-        while (m_count >= 8) {
-            *m_next++ = static_cast<std::uint8_t>(m_bits);
-            m_bits >>= 8;
-            m_count -= 8;
-        }
+        // One byte is whole or two are, and no processor can foresee which.
+        m_next[0] = static_cast<std::uint8_t>(m_bits);
+        m_next[1] = static_cast<std::uint8_t>(m_bits >> 8);
+        m_next += m_count / 8;
+        m_bits >>= m_count & ~7u;
+        m_count &= 7u;
     }
     std::uint8_t* finish() {
         if (m_count > 0) {

@@ -22,8 +22,15 @@ std::uint32_t getBig32(base::BytesView bytes) {
            std::uint32_t{bytes[2]} << 8 | bytes[3];
 }
 
+/// So many bytes, more than a bare ack has, take seven codes at best: eleven bytes with the first
+/// and the last code, in a wrapper of thirteen.
+constexpr std::size_t kNeverShrinks = 24;
+
 /// Replaces the packet by its compressed form, but only when that is smaller.
 void compressIfSmaller(base::Bytes& packet) {
+    if (packet.size() <= kNeverShrinks) {
+        return;
+    }
     thread_local base::Bytes squeezed;
     squeezed.clear();
     lzwCompress(packet, squeezed);

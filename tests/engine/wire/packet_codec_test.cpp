@@ -142,6 +142,14 @@ TEST_P(PacketVectors, APiggybackIsACompoundOfPingAndSuspect) {
 INSTANTIATE_TEST_SUITE_P(Generations, PacketVectors, testing::ValuesIn(test::vectorGenerations()),
                          test::GenerationName());
 
+TEST(PacketCodec, WhateverShrinksIsCompressedHoweverShort) {
+    for (std::size_t size = 1; size < 64; ++size) {
+        const base::Bytes message(size, kUser);
+        EXPECT_EQ(packetOf({message}, Security{}, {}).size(),
+                  std::min(size, compressedPacket(message).size()));
+    }
+}
+
 TEST(PacketCodec, EveryCombinationOfLayersComesBack) {
     const std::vector<base::Bytes> messages = {base::toBytes("\x08hello hello hello hello hello"),
                                                encoded(Nack{7}), encoded(Suspect{1, "a", "b"})};
