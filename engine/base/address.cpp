@@ -149,13 +149,20 @@ std::string IpAddress::toString() const {
 }
 
 std::string Endpoint::toString() const {
+    std::string text;
+    appendTo(text);
+    return text;
+}
+
+void Endpoint::appendTo(std::string& out) const {
     if (!ip.isV4()) {
-        return (ip.isV6() ? "[" + ip.toString() + "]" : ip.toString()) + ":" + std::to_string(port);
+        out += (ip.isV6() ? "[" + ip.toString() + "]" : ip.toString()) + ":" + std::to_string(port);
+        return;
     }
     char text[sizeof "255.255.255.255:65535"];
     char* end = writeV4(ip.bytes().last(kV4Bytes), text);
     *end++ = ':';
-    return {text, std::to_chars(end, std::end(text), port).ptr};
+    out.append(text, static_cast<std::size_t>(std::to_chars(end, std::end(text), port).ptr - text));
 }
 
 std::optional<Endpoint> Endpoint::parse(std::string_view text) {

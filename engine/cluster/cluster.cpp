@@ -34,9 +34,13 @@ MemberState stateOf(swim::State state) {
     return MemberState::Dead;
 }
 
-Member memberOf(const swim::Identity& identity, swim::State state) {
-    return {std::string(identity.name()), identity.address().toString(), textOf(identity.meta()),
-            stateOf(state)};
+/// In the storage that `member` has.
+void describe(const swim::Identity& identity, swim::State state, Member& member) {
+    member.name = identity.name();
+    member.address.clear();
+    identity.address().appendTo(member.address);
+    member.meta = base::asText(identity.meta());
+    member.state = stateOf(state);
 }
 
 Outcome outcomeOf(const swim::Outcome& outcome) {
@@ -54,13 +58,17 @@ struct Cluster::Impl {
             }
         };
     }
-    void handle(const cluster::Change& change) const {
+    void handle(const cluster::Change& change) {
         using Kind = cluster::Change::Kind;
         const auto& handler = change.kind == Kind::Join    ? handlers.onJoin
                               : change.kind == Kind::Leave ? handlers.onLeave
                                                            : handlers.onUpdate;
         if (handler) {
-            handler(memberOf(*change.identity, change.state));
+            // The handler may dispatch in its turn.
+            Member told = std::move(spare);
+            describe(*change.identity, change.state, told);
+            handler(told);
+            spare = std::move(told);
         }
     }
     void handle(const swim::MessageReceived& message) const {
@@ -75,6 +83,8 @@ struct Cluster::Impl {
     void handle(const cluster::Inbox::Work& work) const { work(); }
 
     Config handlers;
+    /// What a handler was told last, for its storage.
+    Member spare;
     cluster::Inbox inbox;
     std::unique_ptr<cluster::MemberThread> member;
     std::atomic<bool> stopped = false;
@@ -112,7 +122,7 @@ std::string Cluster::address() const {
 std::vector<Member> Cluster::members() const {
     std::vector<Member> members;
     for (const swim::Member& member : m_impl->member->living()) {
-        members.push_back(memberOf(*member.identity, member.state));
+        describe(*member.identity, member.state, members.emplace_back());
     }
     return members;
 }

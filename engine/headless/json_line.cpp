@@ -32,22 +32,30 @@ constexpr std::array<bool, 256> kPlainLetters = [] {
     return plain;
 }();
 
-bool isPlain(char letter) {
+bool isPlainLetter(char letter) {
     return kPlainLetters[static_cast<std::uint8_t>(letter)];
+}
+
+bool isPlain(std::string_view text) {
+    bool plain = true;
+    for (const char letter : text) {
+        plain &= isPlainLetter(letter);
+    }
+    return plain;
 }
 
 /// As jsonString, behind what is there.
 void append(std::string& out, std::string_view text) {
     out += '"';
     // So are nearly all.
-    if (std::all_of(text.begin(), text.end(), [](char letter) { return isPlain(letter); })) {
+    if (isPlain(text)) {
         out += text;
         out += '"';
         return;
     }
     const bool latin = base::passesForLatin(text);
     while (!text.empty()) {
-        const auto plain = std::find_if_not(text.begin(), text.end(), isPlain) - text.begin();
+        const auto plain = std::find_if_not(text.begin(), text.end(), isPlainLetter) - text.begin();
         out += text.substr(0, static_cast<std::size_t>(plain));
         text.remove_prefix(static_cast<std::size_t>(plain));
         if (text.empty()) {
@@ -157,18 +165,28 @@ std::string JsonLine::finish() {
 }
 
 MemberLines::MemberLines(JsonLine beginning)
-    : m_line(beginning.begin("node")), m_beginning(m_line.size()) {}
+    : m_line(beginning.begin("node") + '"'), m_beginning(m_line.size()) {}
 
 void MemberLines::endWith(JsonLine rest) {
     m_rest = rest.finish();
-    m_rest.front() = ',';
+    m_rest.replace(0, 1, R"(",)");
 }
 
-const std::string& MemberLines::about(std::string_view node, std::string_view address) {
+const std::string& MemberLines::about(std::string_view node,
+                                      const std::optional<base::Endpoint>& address) {
     m_line.resize(m_beginning);
+    // So are nearly all. Other addresses may hold the name of an interface.
+    if (isPlain(node) && address && address->ip.isV4()) {
+        m_line += node;
+        m_line += std::string_view(R"(","address":")");
+        address->appendTo(m_line);
+        return m_line += m_rest;
+    }
+    m_line.pop_back();
     append(m_line, node);
-    m_line += std::string_view(",\"address\":");
-    append(m_line, address);
+    m_line += R"(,"address":)";
+    append(m_line, address ? address->toString() : "");
+    m_line.pop_back();
     return m_line += m_rest;
 }
 

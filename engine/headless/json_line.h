@@ -2,10 +2,12 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "engine/base/address.h"
 #include "engine/base/bytes.h"
 
 namespace swimscope::headless {
@@ -56,11 +58,13 @@ public:
     explicit MemberLines(JsonLine beginning);
     /// What follows the address from now on; at least one field.
     void endWith(JsonLine rest);
-    /// Valid until the next call.
-    const std::string& about(std::string_view node, std::string_view address);
+    /// Valid until the next call. Nothing is written as an empty address.
+    const std::string& about(std::string_view node, const std::optional<base::Endpoint>& address);
 
 private:
     std::string m_line;
+    /// The quote in front of the node is part of the beginning, that behind the address of the
+    /// rest.
     std::size_t m_beginning;
     std::string m_rest;
 };

@@ -1,5 +1,6 @@
 #include "engine/headless/report_json.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/dialect/dialect.h"
@@ -236,7 +237,10 @@ public:
     void tell(const swim::Arrived& e, const std::function<void(const std::string&)>& tell) {
         MemberLines lines(begin("joined"));
         const swim::Member* before = nullptr;
-        for (const swim::Member& row : e.members) {
+        for (std::size_t i = 0; i < e.members.size(); ++i) {
+            const swim::Member& row = e.members[i];
+            e.members[std::min(i + wire::IdentityRef::kAhead, e.members.size() - 1)]
+                .identity.fetch();
             // Many have the same.
             if (before == nullptr || before->incarnation != row.incarnation ||
                 before->state != row.state ||
@@ -244,7 +248,7 @@ public:
                 lines.endWith(withRestOf(row, {}));
             }
             before = &row;
-            tell(lines.about(row.name(), row.identity->address().toString()));
+            tell(lines.about(row.name(), row.identity->address()));
         }
     }
     std::string operator()(const observe::Roster& e) {

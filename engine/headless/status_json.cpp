@@ -31,7 +31,8 @@ public:
         }
         m_last = &member;
         const base::Endpoint address = member.address();
-        return m_lines.about(member.name(), address.ip.empty() ? "" : address.toString());
+        return m_lines.about(member.name(),
+                             address.ip.empty() ? std::nullopt : std::optional(address));
     }
 
 private:
