@@ -189,29 +189,43 @@ void AddressFindings::findTwoPlaces(const Situation& situation, std::size_t memb
     }
 }
 
+/// Of anybody else nothing is known but one address, so that nothing can be compared.
+std::set<std::size_t> AddressFindings::comparable(const Situation& situation) const {
+    std::set<std::size_t> members;
+    for (const std::size_t member : situation.opinions().differing()) {
+        if (situation.opinions().addressDiffers(member)) {
+            members.insert(member);
+        }
+    }
+    const auto add = [&](const std::string& name) {
+        if (const auto member = situation.opinions().findMember(name)) {
+            members.insert(*member);
+        }
+    };
+    std::ranges::for_each(situation.opinions().observers(), add);
+    for (const auto& entry : m_alive) {
+        add(entry.first);
+    }
+    return members;
+}
+
 void AddressFindings::find(const Situation& situation, std::vector<Finding>& out) const {
     const auto& observed = situation.opinions().members();
-    std::vector<bool> loopback(observed.size());
-    std::size_t elsewhere = 0;
-    // Of whom nothing is known but one address, nothing can be compared.
-    const auto compares = [&](std::size_t member) {
-        return situation.opinions().ownColumn(member) ||
-               situation.opinions().addressDiffers(member) ||
-               (!m_alive.empty() && m_alive.contains(observed[member]));
-    };
+    const Census& census = situation.census();
+    const std::set<std::size_t> compared = comparable(situation);
     const auto findOtherPlaces = [&](std::size_t member) {
-        if (compares(member) && situation.verdict(member) != Verdict::Dead &&
+        if (compared.contains(member) && situation.verdict(member) != Verdict::Dead &&
             !situation.status(member).swimscope() && !findTakenPlace(situation, member, out)) {
             findTwoPlaces(situation, member, out);
         }
     };
-    for (std::size_t member = 0; member < observed.size(); ++member) {
+    std::set<std::size_t> unusual = compared;
+    unusual.insert(census.unplaced.begin(), census.unplaced.end());
+    std::set<std::size_t> loopback;
+    std::size_t elsewhere = observed.size() - census.unplaced.size() - census.atLoopback;
+    for (const std::size_t member : unusual) {
         const MemberTraits& traits = situation.traits(member);
-        if (!traits.undialable && traits.present() && !compares(member)) {
-            loopback[member] = traits.loopback;
-            elsewhere += traits.loopback ? 0 : 1;
-            continue;
-        }
+        elsewhere -= traits.placed() && !traits.loopback ? 1 : 0;
         const std::string_view name = observed[member];
         const MemberStatus& status = situation.status(member);
         if (status.verdict() == Verdict::Left || !status.recorded()) {
@@ -223,17 +237,20 @@ void AddressFindings::find(const Situation& situation, std::vector<Finding>& out
         if (undialable(said) || undialable(held)) {
             tellUndialable(name, undialable(said) ? said : held, /*loopback=*/false, out);
         } else if (said.ip.isLoopback() || held.ip.isLoopback()) {
-            loopback[member] = true;
+            loopback.insert(member);
         } else {
             // Whoever came to look says nothing about where the members are.
             elsewhere += status.verdict() != Verdict::Dead && !status.swimscope() ? 1 : 0;
             findOtherPlaces(member);
         }
     }
-    for (std::size_t member = 0; member < observed.size(); ++member) {
-        if (!loopback[member]) {
-            continue;
+    const bool mixed = elsewhere > 0 && census.atLoopback > 0;
+    for (std::size_t member = 0; mixed && member < observed.size(); ++member) {
+        if (situation.traits(member).loopback && !unusual.contains(member)) {
+            loopback.insert(member);
         }
+    }
+    for (const std::size_t member : loopback) {
         const bool speaks = situation.opinions().ownColumn(member).has_value();
         const auto witness = speaks ? situation.find(observed[member]) : std::nullopt;
         const bool askedElsewhere =

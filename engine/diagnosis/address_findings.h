@@ -1,6 +1,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,7 @@ private:
 
     void findTwoPlaces(const Situation& situation, std::size_t member,
                        std::vector<Finding>& out) const;
+    std::set<std::size_t> comparable(const Situation& situation) const;
     void findClaims(const Situation& situation, std::vector<Finding>& out) const;
 
     std::map<std::string, Claims, std::less<>> m_claims;

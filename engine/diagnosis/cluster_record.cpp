@@ -417,9 +417,7 @@ void ClusterRecord::Impl::conclude(base::Instant now) {
     next->at = now;
     next->blindSince = blindSince(now);
     next->members = book.members();
-    for (const MemberTraits& member : book.traits()) {
-        next->counts.add(member.judgement);
-    }
+    next->counts = book.census().counts;
     if (islands.split()) {
         for (const auto& group : islands.groups()) {
             next->islands.push_back(situation.names(group));

@@ -35,8 +35,7 @@ void Comparisons::hear(const watch::PulseTaken& event) {
 }
 
 void Comparisons::find(const Situation& situation, bool split, std::vector<Finding>& out) {
-    const bool several = situation.opinions().observers().size() > 1;
-    for (std::size_t member = 0; several && member < situation.members(); ++member) {
+    for (const std::size_t member : situation.opinions().differing()) {
         findMetadataDifference(situation, member, out);
     }
     m_roundTrips.find(out);

@@ -81,6 +81,7 @@ MemberBook::MemberBook(MemberStatuses judged) : m_members(std::move(judged)) {
         m_notable.push_back(row);
         m_traits.push_back(m_reader.read(m_members[row]));
     }
+    m_census.emplace(m_traits);
 }
 
 const MemberStatuses& MemberBook::judge(const Sources& sources) {
@@ -113,6 +114,9 @@ const MemberStatuses& MemberBook::judge(const Sources& sources) {
         followNotable(rows);
     } else {
         judgeAll(sources, sameFrame);
+    }
+    if (!m_census) {
+        m_census.emplace(m_traits);
     }
     m_begun = m_begun || (sees && sources.wholeRound);
     return m_members;
@@ -210,6 +214,7 @@ void MemberBook::follow(const MemberNames& names) {
     m_members = std::move(members);
     m_memories = std::move(memories);
     m_traits = std::move(traits);
+    m_census.reset();
 }
 
 void MemberBook::placeRestored(const OpinionTable& opinions) {
@@ -222,7 +227,10 @@ void MemberBook::placeRestored(const OpinionTable& opinions) {
 }
 
 void MemberBook::setStatus(std::size_t row, MemberStatus status) {
-    m_traits[row] = m_reader.read(status);
+    const MemberTraits traits = m_reader.read(status);
+    if (std::exchange(m_traits[row], traits) != traits) {
+        m_census.reset();
+    }
     m_members.edit(row) = std::move(status);
 }
 

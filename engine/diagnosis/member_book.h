@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "engine/diagnosis/accusations.h"
+#include "engine/diagnosis/census.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_contacts.h"
 #include "engine/diagnosis/member_traits.h"
@@ -71,6 +72,7 @@ public:
     const std::vector<std::size_t>& notable() const { return m_notable; }
     /// Of each row.
     const std::vector<MemberTraits>& traits() const { return m_traits; }
+    const Census& census() const { return *m_census; }
     /// Who was there, when that was one member; "" otherwise.
     std::string onlyOneAt(const base::Endpoint& address) const;
     /// What happened in the last judge().
@@ -188,6 +190,8 @@ private:
     std::optional<std::uint64_t> m_tablesSeen;
     std::vector<std::size_t> m_notable;
     std::vector<MemberTraits> m_traits;
+    /// Of m_traits; nothing only during judge().
+    std::optional<Census> m_census = Census(m_traits);
     TraitsReader m_reader;
     /// The metadata that was read last, and what it says: many members have the same.
     wire::IdentityRef m_described;

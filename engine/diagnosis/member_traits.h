@@ -40,6 +40,9 @@ struct MemberTraits {
     bool present() const {
         return recorded && !swimscope && verdict() != Verdict::Dead && verdict() != Verdict::Left;
     }
+    /// It is present, at an address that can be dialled.
+    bool placed() const { return present() && !undialable; }
+    bool operator==(const MemberTraits&) const = default;
 };
 static_assert(sizeof(MemberTraits) == 12);
 

@@ -72,6 +72,7 @@ void OpinionTable::forgetSummary(Id id) {
     if (m_summaries[id].known) {
         m_summaries.edit(id) = {};
         m_commonMeta.erase(id);
+        m_differing.erase(id);
     }
 }
 
@@ -424,6 +425,16 @@ Tally OpinionTable::tally(std::size_t member) const {
     return tally;
 }
 
+std::vector<std::size_t> OpinionTable::differing() const {
+    settle();
+    std::vector<std::size_t> found;
+    for (const Id id : m_differing) {
+        found.push_back(*findMember(m_names->byId[id]->name()));
+    }
+    std::sort(found.begin(), found.end());
+    return found;
+}
+
 void OpinionTable::settle() const {
     for (std::size_t member = 0; !m_settled && member < members().size(); ++member) {
         summary(member);
@@ -467,6 +478,9 @@ const OpinionTable::Summary& OpinionTable::summarise(Id id) const {
     }
     if (summary.metadataDiffers) {
         m_commonMeta[id] = commonMeta(id);
+    }
+    if (summary.metadataDiffers || summary.addressDiffers) {
+        m_differing.insert(id);
     }
     return summary;
 }

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -194,6 +195,8 @@ public:
     bool metadataDiffers(std::size_t member) const { return summary(member).metadataDiffers; }
     /// Two observers that do not hold this member dead or left give it different addresses.
     bool addressDiffers(std::size_t member) const { return summary(member).addressDiffers; }
+    /// The members of whom either is so, in order.
+    std::vector<std::size_t> differing() const;
     /// Looks at every row that waits to be looked at: afterwards const calls change nothing inside,
     /// so that a copy may be read by several threads.
     void settle() const;
@@ -276,6 +279,8 @@ private:
     mutable base::CowArray<Summary> m_summaries;
     /// Only where the metadata differs.
     mutable std::map<Id, CommonMeta> m_commonMeta;
+    /// Whose known summary says that metadata or addresses differ.
+    mutable std::set<Id> m_differing;
     /// All summaries are known.
     mutable bool m_settled = false;
 };

@@ -8,26 +8,8 @@
 
 namespace swimscope::diagnosis {
 
-namespace {
-
-/// Nearly all clusters have one product or none, and that is seen at a glance.
-bool haveOneProduct(const Situation& situation) {
-    constexpr std::uint8_t kNone = 0;
-    std::uint8_t seen = kNone;
-    for (std::size_t member = 0; member < situation.members(); ++member) {
-        const std::uint8_t product = situation.traits(member).product;
-        if (product != kNone && seen != kNone && product != seen) {
-            return false;
-        }
-        seen = product != kNone ? product : seen;
-    }
-    return seen != MemberTraits::kMany;
-}
-
-}  // namespace
-
 void findMergedProducts(const Situation& situation, std::vector<Finding>& out) {
-    if (haveOneProduct(situation)) {
+    if (situation.census().oneProduct) {
         return;
     }
     std::map<std::string, std::vector<std::string>> products;

@@ -380,7 +380,7 @@ void SettingFindings::findKeys(const Situation& situation, std::vector<Finding>&
 }
 
 void SettingFindings::findVersions(const Situation& situation, std::vector<Finding>& out) const {
-    if (oneOfEachVersion(situation).size() < 2) {
+    if (situation.census().oneOfEachVersion.size() < 2) {
         return;
     }
     VersionGroups groups = groupByVersions(situation);

@@ -57,6 +57,7 @@ Situation::Situation(base::Instant now, const OpinionTable& opinions, const Memb
       m_members(book.members()),
       m_notable(book.notable()),
       m_traits(book.traits()),
+      m_census(book.census()),
       m_contacts(contacts),
       m_rhythm(rhythm),
       m_settle(settleOf(m_members.size())),

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/diagnosis/census.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_contacts.h"
 #include "engine/diagnosis/member_traits.h"
@@ -52,6 +53,7 @@ public:
     /// table of its own and no past, and is neither left nor a node of ours that we ask.
     const std::vector<std::size_t>& notable() const { return m_notable; }
     const MemberTraits& traits(std::size_t member) const { return m_traits[member]; }
+    const Census& census() const { return m_census; }
     std::string_view member(std::size_t number) const { return m_members[number].name(); }
     const MemberStatus& status(std::size_t member) const { return m_members[member]; }
     Verdict verdict(std::size_t member) const { return traits(member).verdict(); }
@@ -111,6 +113,7 @@ private:
     const MemberStatuses& m_members;
     const std::vector<std::size_t>& m_notable;
     const std::vector<MemberTraits>& m_traits;
+    const Census& m_census;
     const MemberContacts& m_contacts;
     Rhythm m_rhythm;
     /// Columns of the table, in order.

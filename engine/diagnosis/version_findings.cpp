@@ -202,29 +202,10 @@ VersionGroups groupByVersions(const Situation& situation) {
     return groups;
 }
 
-std::vector<std::size_t> oneOfEachVersion(const Situation& situation) {
-    std::vector<std::size_t> found;
-    std::array<std::optional<std::size_t>, MemberTraits::kMany + 1> placeOf;
-    for (std::size_t member = 0; member < situation.members(); ++member) {
-        const MemberTraits& traits = situation.traits(member);
-        if (!traits.recorded || traits.swimscope) {
-            continue;
-        }
-        std::optional<std::size_t>& place = placeOf[traits.versions];
-        if (!place || traits.versions == MemberTraits::kMany) {
-            place = found.size();
-            found.push_back(member);
-        } else if (situation.verdict(found[*place]) != Verdict::Alive) {
-            found[*place] = member;
-        }
-    }
-    return found;
-}
-
 void findVersionRange(const Situation& situation, std::vector<Finding>& out) {
     // One of each kind shows whether all can speak to all; only the living make the range narrow.
     std::vector<Speaker> kinds;
-    for (const std::size_t member : oneOfEachVersion(situation)) {
+    for (const std::size_t member : situation.census().oneOfEachVersion) {
         kinds.push_back(speakerOf(situation, member));
     }
     if (std::all_of(std::begin(kKinds), std::end(kKinds),

@@ -15,7 +15,5 @@ void findVersionRange(const Situation& situation, std::vector<Finding>& out);
 /// fault of the cluster's.
 using VersionGroups = std::vector<std::vector<std::size_t>>;
 VersionGroups groupByVersions(const Situation& situation);
-/// One of each of these groups, alive if any is; without the cost of listing everybody.
-std::vector<std::size_t> oneOfEachVersion(const Situation& situation);
 
 }  // namespace swimscope::diagnosis

@@ -1,8 +1,8 @@
 #include <algorithm>
-#include <bit>
 #include <iterator>
 #include <map>
 #include <set>
+#include <span>
 #include <unordered_set>
 
 #include "engine/base/endpoint_hash.h"
@@ -211,47 +211,16 @@ void renamed(const Evidence& evidence, const base::Endpoint& address,
     out.prove(finding.nodes(gone).build());
 }
 
-/// Of the members that count, those that may stand at one place with another: all that do, and a
-/// few more. In order.
-template <typename Counts>
-std::vector<std::size_t> crowded(const Situation& situation, Counts counts) {
-    std::vector<std::size_t> found;
-    found.reserve(situation.members());
-    for (std::size_t member = 0; member < situation.members(); ++member) {
-        if (counts(situation.traits(member))) {
-            found.push_back(member);
-        }
-    }
-    // Each sieve looks at other bits of the place, and lets one in sixteen through by chance.
-    for (const int turn : {0, 16}) {
-        const std::size_t size = std::bit_ceil(16 * found.size());
-        std::vector<bool> once(size);
-        std::vector<bool> twice(size);
-        const auto bitOf = [&](std::size_t member) {
-            return std::rotr(situation.traits(member).place, turn) & (size - 1);
-        };
-        for (const std::size_t member : found) {
-            const std::size_t bit = bitOf(member);
-            (once[bit] ? twice : once)[bit] = true;
-        }
-        std::erase_if(found, [&](std::size_t member) { return !twice[bitOf(member)]; });
-    }
-    return found;
-}
-
 /// Members by where they say that they are, where two or more stand at one place.
 void atOnePlace(const Evidence& evidence, const std::set<base::Endpoint>& shared, Hypotheses& out) {
     const Situation& situation = evidence.situation;
     std::vector<std::pair<base::Endpoint, const MemberStatus*>> places;
-    const auto counts = [](const MemberTraits& traits) {
-        return !traits.swimscope && traits.verdict() != Verdict::Left;
-    };
-    for (const std::size_t member : crowded(situation, counts)) {
+    for (const std::size_t member : situation.census().crowded) {
         const MemberStatus& status = situation.status(member);
         // Whom only Serf's list names has an address when it was known before.
         const base::Endpoint address = status.address();
         const bool placed = address.ip.isV4() || address.ip.isV6();
-        if (placed) {
+        if (placed && !status.swimscope() && status.verdict() != Verdict::Left) {
             places.push_back({{address.ip.unmapped(), address.port}, &status});
         }
     }
@@ -292,14 +261,6 @@ void crossed(const Evidence& evidence, std::set<base::Endpoint>& explained, Hypo
         explained.insert(a.address());
         explained.insert(b->address());
     }
-}
-
-bool anybodyCame(const Situation& situation) {
-    std::size_t member = 0;
-    while (member < situation.members() && !situation.traits(member).came) {
-        ++member;
-    }
-    return member < situation.members();
 }
 
 /// Who has come of late, whatever became of it since, and who was there before.
@@ -357,7 +318,7 @@ bool merged(const Situation& situation, Hypotheses& out) {
         return situation.status(member).past()->away || situation.verdict(member) == Verdict::Left;
     };
     if (std::none_of(situation.notable().begin(), situation.notable().end(), isGone) ||
-        !anybodyCame(situation)) {
+        !situation.census().anybodyCame) {
         return false;
     }
     const Arrivals arrivals(situation);
@@ -489,7 +450,7 @@ void leftButRuns(const Situation& situation, Hypotheses& out) {
 
 /// Many came at once, and nobody went: probably they were a cluster before.
 void cameTogether(const Situation& situation, Hypotheses& out) {
-    if (!anybodyCame(situation)) {
+    if (!situation.census().anybodyCame) {
         return;
     }
     struct Together {
@@ -498,9 +459,14 @@ void cameTogether(const Situation& situation, Hypotheses& out) {
         std::vector<std::string> names;
     };
     std::map<base::Instant, Together> arrivals;
-    const auto sharing = crowded(situation, [](const MemberTraits& traits) { return traits.came; });
-    const auto isAmong = [](const std::vector<std::size_t>& all, std::size_t member) {
-        return std::binary_search(all.begin(), all.end(), member);
+    // Asked in order, so that whoever was passed is cut off.
+    std::span<const std::size_t> crowded = situation.census().crowded;
+    std::span<const std::size_t> notable = situation.notable();
+    const auto isAmong = [](std::span<const std::size_t>& rest, std::size_t member) {
+        while (!rest.empty() && rest.front() < member) {
+            rest = rest.subspan(1);
+        }
+        return !rest.empty() && rest.front() == member;
     };
     std::unordered_set<base::Endpoint, base::EndpointHash> places;
     std::size_t residents = 0;
@@ -518,10 +484,10 @@ void cameTogether(const Situation& situation, Hypotheses& out) {
             near = arrivals.emplace(*status.came(), Together()).first;
         }
         // Several names at one place are one process after the other.
-        if (isAmong(sharing, member) && !places.insert(status.address()).second) {
+        if (isAmong(crowded, member) && !places.insert(status.address()).second) {
             continue;
         }
-        if (++near->second.count <= kMaxFindingNodes || isAmong(situation.notable(), member)) {
+        if (++near->second.count <= kMaxFindingNodes || isAmong(notable, member)) {
             near->second.names.emplace_back(status.name());
         }
     }
@@ -547,14 +513,10 @@ void cameTogether(const Situation& situation, Hypotheses& out) {
 void alike(const Situation& situation, Hypotheses& out) {
     std::map<std::string, std::vector<std::string>> names;
     std::map<std::string, std::vector<std::string>> ids;
-    for (std::size_t member = 0; member < situation.members(); ++member) {
-        const MemberTraits& traits = situation.traits(member);
-        // Most names are plain already, and no two members have one name.
-        if (!traits.present() || (traits.plainName && !traits.hasNodeId)) {
-            continue;
-        }
+    // Most names are plain already, and no two members have one name.
+    for (const std::size_t member : situation.census().mistakable) {
         const MemberStatus& status = situation.status(member);
-        if (!traits.plainName) {
+        if (!situation.traits(member).plainName) {
             names[plainName(std::string(status.name()))].emplace_back(status.name());
         }
         if (!status.role()->nodeId.empty()) {

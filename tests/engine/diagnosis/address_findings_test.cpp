@@ -30,6 +30,26 @@ TEST(AddressFindings, LoopbackAmongOrdinaryAddresses) {
               "host that is somebody else");
 }
 
+TEST(AddressFindings, LoopbackIsFoundAmongThoseWhoWereNotAskedWhenItComesToBe) {
+    Story story;
+    std::string address = "10.0.1.1:7946";
+    const auto round = [&] {
+        story.wait(5s).round({"a"}, [&](ViewBuilder& view) {
+            view.row("b", watch::Belief::Alive, address.starts_with("10.") ? 1 : 2)
+                .address(address);
+        });
+    };
+    for (int i = 0; i < 3; ++i) {
+        round();
+    }
+    EXPECT_TRUE(story.findings().empty()) << story.all();
+    address = "127.0.0.1:7946";
+    for (int i = 0; i < 3; ++i) {
+        round();
+        EXPECT_TRUE(story.text(CauseCode::BadAddress).starts_with("b tells everybody"));
+    }
+}
+
 TEST(AddressFindings, AWholeClusterOnLoopbackIsALaboratory) {
     Story story;
     story.sweep(memberNames("a", 3), [](ViewBuilder& view) {

@@ -34,10 +34,21 @@ TEST(OpinionTable, ItAndItsCopiesStayRightWhileObserversAndMembersComeAndGo) {
         for (int i = 0; i < 3; ++i) {
             view.row(anybody(), watch::Belief::Alive,
                      1 + static_cast<std::uint32_t>(random.below(4)));
+            if (random.below(4) == 0) {
+                view.address("10.9.9.9:7946");
+            }
         }
         table.put(view.build());
         table.forget(anybody());
         table.drop({anybody(), anybody()});
+        const std::vector<std::size_t> listed = table.differing();
+        std::vector<std::size_t> differing;
+        for (std::size_t member = 0; member < table.members().size(); ++member) {
+            if (table.addressDiffers(member) || table.metadataDiffers(member)) {
+                differing.push_back(member);
+            }
+        }
+        EXPECT_EQ(listed, differing);
         expectSummariesOf(table);
         expectSummariesOf(before);
     }
