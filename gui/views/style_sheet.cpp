@@ -1,12 +1,25 @@
 #include "gui/views/style_sheet.h"
 
 #include <QFile>
+#include <utility>
 
 #include "gui/views/theme.h"
+#include "gui/views/zoom.h"
 
 namespace swimscope::gui {
 
+int indicatorSize() {
+    return 2 * scaled(8);
+}
+
 QString fillTokens(QString sheet, const Theme& theme) {
+    const int size = indicatorSize();
+    for (const auto& [mark, pixels] : {std::pair{"@indicator@", size - 2},
+                                       {"@indicatorRadius@", size / 2},
+                                       {"@dotRing@", scaled(5)},
+                                       {"@dot@", size - 2 * scaled(5)}}) {
+        sheet.replace(QLatin1String(mark), QStringLiteral("%1px").arg(pixels));
+    }
     for (const Theme::Token& token : Theme::tokens()) {
         const QString mark = QLatin1Char('@') + QLatin1String(token.name) + QLatin1Char('@');
         sheet.replace(mark, (theme.*token.colour).name());

@@ -234,6 +234,12 @@ ThemeNotifier& ThemeNotifier::instance() {
 
 ThemeNotifier::ThemeNotifier() : m_probe(&desktopIsDark) {
     m_desktopIsDark = QApplication::palette().color(QPalette::Window).lightness() < 128;
+    connect(&Zoom::instance(), &Zoom::changed, this, [this] {
+        // The sheet has sizes too.
+        if (g_current != nullptr) {
+            apply(m_choice);
+        }
+    });
 }
 
 void ThemeNotifier::setDesktopProbe(std::function<bool()> probe) {

@@ -13,6 +13,7 @@
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/timeline/time_text.h"
 #include "gui/views/state_glyph.h"
+#include "gui/views/style_sheet.h"
 #include "gui/views/widget_kit.h"
 #include "gui/views/zoom.h"
 
@@ -187,7 +188,8 @@ void PredictionPanel::showChoices(const QStringList& texts, int right) {
             continue;
         }
         shown.text->setText(texts[i]);
-        shown.button->setFixedHeight(shown.text->fontMetrics().lineSpacing());
+        shown.button->setFixedHeight(
+            std::max(shown.text->fontMetrics().lineSpacing(), indicatorSize()));
         shown.button->setAccessibleName(texts[i]);
         shown.button->setEnabled(!answer && (m_guide.waits() || !judged));
         shown.text->setEnabled(shown.button->isEnabled());

@@ -5,7 +5,9 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRadioButton>
 #include <QSignalSpy>
+#include <QStyleOptionButton>
 #include <QTableView>
 
 #include "gui/models/event_log_model.h"
@@ -61,6 +63,22 @@ private Q_SLOTS:
         Zoom::instance().set(100);
         QVERIFY(qAbs(button->font().pointSizeF() - before) < 0.01);
         QVERIFY(qAbs(page->font().pointSizeF() - pageBefore) < 0.01);
+    }
+
+    void growsRadioButtonsWhetherCheckedOrNot() {
+        ThemeNotifier::instance().apply(ThemeChoice::Light);
+        QRadioButton button;
+        for (const int percent : {100, 150, 200}) {
+            Zoom::instance().set(percent);
+            for (const bool checked : {false, true}) {
+                QStyleOptionButton option;
+                option.initFrom(&button);
+                option.state |= checked ? QStyle::State_On : QStyle::State_Off;
+                QCOMPARE(button.style()->pixelMetric(QStyle::PM_ExclusiveIndicatorHeight, &option,
+                                                     &button),
+                         16 * percent / 100);
+            }
+        }
     }
 
     void growsFixedHeightsAndTables() {
