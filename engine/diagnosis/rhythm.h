@@ -15,7 +15,9 @@ public:
     static constexpr base::Duration kOnePeek = std::chrono::seconds(60);
 
     void progress(const watch::SweepProgress& progress) {
-        m_every = progress.every;
+        // A round that ends a rest has not yet repeated what was read before it.
+        const bool repeats = progress.done || progress.every == base::Duration{};
+        m_every = repeats ? progress.every : std::max(m_every, progress.every);
         m_runs = progress.done ? base::Duration{} : progress.took;
         if (progress.done) {
             m_wholeRound = true;

@@ -23,7 +23,7 @@ inline constexpr std::size_t kMailboxCapacity = 65536;
 inline constexpr std::size_t kMailboxBytes = 128u << 20;
 
 /// Members that come within this are told together, so many of them as one report.
-inline constexpr base::Duration kArrivalsTogether = std::chrono::milliseconds(10);
+inline constexpr base::Duration kArrivalsTogether = std::chrono::milliseconds(50);
 inline constexpr std::size_t kManyArrivals = 16;
 
 /// A push/pull state above this share of what an encrypted stream may carry is worth a warning.
@@ -36,10 +36,16 @@ inline constexpr base::Duration kJudgeDelay = std::chrono::milliseconds(50);
 inline constexpr int kJudgePause = 400;
 inline constexpr base::Duration kMaxJudgeDelay = std::chrono::seconds(5);
 inline constexpr base::Duration kTrafficInterval = std::chrono::seconds(1);
-/// Between two judgements of a healthy cluster of which nothing new is heard.
+/// A member's tick comes so much earlier than its probe, whose round trip it would lengthen.
+inline constexpr base::Duration kTickBeforeProbe = std::chrono::microseconds(20);
+/// Between two judgements of a healthy cluster of which nothing new is heard, and between two looks
+/// of a member that rests; so many reports of routine wait for the next of these.
 inline constexpr base::Duration kHealthyInterval = std::chrono::seconds(5);
+inline constexpr std::size_t kMaxRoutine = 64;
 /// A member hands its own table to the record of the cluster this often when nothing changes in it.
 inline constexpr base::Duration kOwnTableInterval = std::chrono::seconds(5);
+/// When something does, the pause is so long for each row, and no longer than that.
+inline constexpr base::Duration kOwnTablePause = std::chrono::microseconds(200);
 /// Between two times that the members of a cluster are written to their file, and what is read of
 /// such a file.
 inline constexpr base::Duration kSaveInterval = std::chrono::seconds(30);
@@ -76,6 +82,8 @@ inline constexpr base::Duration kMoveRevives = std::chrono::seconds(10);
 inline constexpr std::size_t kMaxSeedsExamined = 8;
 /// Datagrams that the engine thread has left alone for so long are taken by its stand-in.
 inline constexpr std::chrono::milliseconds kEngineLate{50};
+/// Nothing that follows from a table of so many members keeps the engine thread for that long.
+inline constexpr std::size_t kSmallCluster = 256;
 /// An engine thread that takes nothing for longer hangs, and nobody answers for it any more.
 inline constexpr base::Duration kMaxStandIn = std::chrono::seconds(30);
 /// Datagrams that wait for the engine thread behind its stand-in; those beyond are lost.

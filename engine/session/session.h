@@ -63,7 +63,9 @@ struct LiveSettings {
     base::Duration every = std::chrono::seconds(5);
     /// Tells our node's figures each second while they change; off: only to who asks.
     bool tellsFigures = true;
-    /// A member reads a quiet cluster less often: its own node hears what happens.
+    /// A member reads a quiet cluster less often, while nothing is wrong or undecided: its own node
+    /// hears what happens. Its answered probes and its push/pulls are then told together, at most
+    /// five seconds late and before anything else.
     bool restsWhenQuiet = false;
     /// Begin with a round of peeks (and taps) by itself; off: only commands.
     bool begins = true;

@@ -25,8 +25,10 @@ struct Sweep {
     base::Duration every{};
     /// Options::strangers is no limit for this one.
     bool everywhere = false;
-    /// After a round that found nothing new the next one comes three times as late, while our own
-    /// node hears news anyway: whoever gets them from it begins another sweep.
+    /// After a round that found nothing new the next one comes three times as late, and after two
+    /// such rounds six times, while our own node hears news anyway: whoever gets them from it
+    /// begins another sweep. Of five seconds that makes memberlist's own interval between
+    /// push/pulls.
     bool restsWhenQuiet = false;
 };
 /// Pings the members known from peeks in turn, `perSecond` in all (0: Options::tapPerSecond), until

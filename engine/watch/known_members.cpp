@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/memory.h"
 #include "engine/watch/limits.h"
 
 namespace swimscope::watch {
@@ -105,6 +106,9 @@ void KnownMembers::allowNetworkOf(const base::IpAddress& seed) {
     const base::IpAddress ip = seed.unmapped();
     if (!inNetworks(m_networks, ip) && m_networks.size() < kMaxNetworks) {
         m_networks.push_back({ip, ip.isV4() ? kNetworkBits : kNetworkBitsV6});
+        for (KnownMember& contact : m_all) {
+            contact.stranger = isStranger(contact.address());
+        }
         m_strangersAt.reset();
         countStrangers();
     }
@@ -117,9 +121,8 @@ void KnownMembers::countStrangers() {
     m_strangers = 0;
     m_livingStrangers = 0;
     for (const KnownMember& contact : m_all) {
-        const bool strange = isStranger(contact.address());
-        m_strangers += strange ? 1 : 0;
-        m_livingStrangers += strange && contact.living() ? 1 : 0;
+        m_strangers += contact.stranger ? 1 : 0;
+        m_livingStrangers += contact.stranger && contact.living() ? 1 : 0;
     }
 }
 
@@ -144,7 +147,9 @@ void KnownMembers::setTcpOnly(const base::Endpoint& place, bool only) {
 bool KnownMembers::meet(const View& view) {
     bool whole = true;
     std::vector<KnownMember> strangers;
-    strangers.reserve(std::clamp(view.rows.size(), m_all.size(), kMaxHosts) - m_all.size());
+    if (view.rows.size() > 2 * m_all.size() && m_all.size() < kMaxHosts) {
+        base::reserveToFill(strangers, std::min(view.rows.size() + m_all.size(), kMaxHosts));
+    }
     auto next = m_all.begin();
     for (const Row& row : view.rows) {
         view.fetchAhead(row);
@@ -163,13 +168,16 @@ bool KnownMembers::meet(const View& view) {
         }
         if (next == m_all.end() || next->name() != row.name()) {
             if (m_all.size() + strangers.size() < kMaxHosts) {
-                strangers.push_back(
-                    KnownMember{row.identity, row.incarnation, 0, 0, false, address.port, {}});
+                strangers.push_back(KnownMember{row.identity, row.incarnation, 0, 0, false,
+                                                isStranger(address), address.port});
             } else {
                 whole = false;
             }
         } else if (row.incarnation >= next->incarnation) {
-            m_version += next->address() == address ? 0 : 1;
+            if (next->identity != row.identity && next->address() != address) {
+                ++m_version;
+                next->stranger = isStranger(address);
+            }
             next->identity = row.identity;
             next->port = address.port;
             next->incarnation = row.incarnation;
@@ -179,6 +187,10 @@ bool KnownMembers::meet(const View& view) {
         return whole;
     }
     ++m_version;
+    if (strangers.capacity() >= m_all.size() + strangers.size()) {
+        // Thousands at once stay where they are.
+        m_all.swap(strangers);
+    }
     const auto middle = static_cast<std::ptrdiff_t>(m_all.size());
     m_all.insert(m_all.end(), std::make_move_iterator(strangers.begin()),
                  std::make_move_iterator(strangers.end()));
@@ -252,13 +264,6 @@ const KnownMember* KnownMembers::pingableAfter(std::string_view name) const {
     }
     const auto found = std::find_if(m_all.begin(), start, wanted);
     return found == start ? nullptr : &*found;
-}
-
-void KnownMembers::measured(std::string_view name, base::Duration rtt) {
-    const auto found = std::lower_bound(m_all.begin(), m_all.end(), name, before);
-    if (found != m_all.end() && found->name() == name) {
-        found->rtt = rtt;
-    }
 }
 
 ViewRef KnownMembers::viewOf(std::string_view observer) const {

@@ -12,7 +12,6 @@
 
 #include "engine/base/address.h"
 #include "engine/base/allow_list.h"
-#include "engine/base/time.h"
 #include "engine/watch/limits.h"
 #include "engine/watch/view.h"
 
@@ -28,10 +27,10 @@ struct KnownMember {
     std::uint32_t livingIn = 0;
     /// Whether the last view that named it called it alive or suspect.
     bool livedLast = false;
+    /// As KnownMembers::isStranger.
+    bool stranger = false;
     /// Its own, or the default one.
     std::uint16_t port = 0;
-    /// Our own last measurement.
-    std::optional<base::Duration> rtt;
 
     std::string_view name() const { return identity->name(); }
     base::Endpoint address() const { return {identity->address().ip, port}; }
@@ -56,6 +55,9 @@ public:
     void allowNetworkOf(const base::IpAddress& seed);
     void allowStrangers(std::size_t most) { m_mostStrangers = most; }
     bool mayBeAsked(const base::Endpoint& place) const;
+    bool mayBeAsked(const KnownMember& contact) const {
+        return m_strangers <= m_mostStrangers || !contact.stranger;
+    }
     bool isStranger(const base::Endpoint& place) const;
     /// Living members that may not be asked.
     std::size_t leftAlone() const { return m_strangers <= m_mostStrangers ? 0 : m_livingStrangers; }
@@ -67,7 +69,7 @@ public:
     void setTcpOnly(const base::Endpoint& place, bool only);
     /// May be pinged by datagram.
     bool mayBePinged(const KnownMember& contact) const {
-        return contact.living() && mayBeAsked(contact.address()) && !tcpOnly(contact.address());
+        return contact.living() && mayBeAsked(contact) && !tcpOnly(contact.address());
     }
 
     /// Who is named no more since the last call; at most kMaxFormer.
@@ -84,7 +86,6 @@ public:
     /// Grows whenever somebody comes, goes, moves or changes between living and not.
     std::uint64_t version() const { return m_version; }
 
-    void measured(std::string_view name, base::Duration rtt);
     /// The current view of an observer.
     ViewRef viewOf(std::string_view observer) const;
 

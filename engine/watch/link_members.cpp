@@ -49,7 +49,6 @@ bool LinkMembers::ack(base::Instant now, const wire::Ack& ack) {
     }
     Member& member = m_members[greeting->place];
     member.rtt = now - greeting->at;
-    m_context.contacts.measured(member.name, *member.rtt);
     return true;
 }
 

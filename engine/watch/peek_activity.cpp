@@ -1,6 +1,7 @@
 #include "engine/watch/peek_activity.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <utility>
 
@@ -11,8 +12,8 @@ namespace swimscope::watch {
 
 namespace {
 
-/// As Sweep::restsWhenQuiet.
-constexpr int kRest = 3;
+/// As Sweep::restsWhenQuiet, by the number of rounds in a row that found nothing new.
+constexpr std::array kRests{1, 3, 6};
 
 std::string milliseconds(base::Duration duration) {
     char text[32];
@@ -142,7 +143,7 @@ void PeekActivity::startRound(base::Instant now) {
     }
     for (const bool answersUsually : {true, false}) {
         for (const KnownMember& contact : contacts.all()) {
-            if (contact.living() && contacts.mayBeAsked(contact.address()) &&
+            if (contact.living() && contacts.mayBeAsked(contact) &&
                 answersUsually == (contacts.viewOf(contact.name()) != nullptr)) {
                 standing.round->addKnown({contact.address(), std::string(contact.name())});
             }
@@ -327,7 +328,7 @@ bool PeekActivity::lookForTheGone() {
     }
     bool any = false;
     for (const KnownMember& contact : context().contacts.all()) {
-        if (context().contacts.mayBeAsked(contact.address()) &&
+        if (context().contacts.mayBeAsked(contact) &&
             (!contact.living() ||
              m_standing->round->passedOver(std::string(contact.name()), contact.address()))) {
             any = lookFor(std::string(contact.name()), contact.address()) || any;
@@ -355,7 +356,8 @@ void PeekActivity::endRoundIfComplete(base::Instant now) {
     const auto before = std::exchange(standing.known, context().contacts.version());
     const bool quiet = before == standing.known && done.failed == 0;
     const bool rests = standing.sweep.restsWhenQuiet && context().own.read && quiet;
-    standing.every = (rests ? kRest : 1) * standing.sweep.every;
+    standing.quietRounds = rests ? std::min(standing.quietRounds + 1, kRests.size() - 1) : 0;
+    standing.every = kRests[standing.quietRounds] * standing.sweep.every;
     done.every = standing.every;
     done.done = true;
     const std::unique_ptr<SweepRound> round = std::move(standing.round);

@@ -58,6 +58,7 @@ private:
         bool lookedForTheGone = false;
         /// KnownMembers::version() after the last round.
         std::optional<std::uint64_t> known;
+        std::size_t quietRounds = 0;
         /// Until the next round.
         base::Duration every{};
         /// The last time that a round had anything to do but wait for the silent.

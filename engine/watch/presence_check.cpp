@@ -53,7 +53,6 @@ bool PresenceCheck::ack(base::Instant now, const wire::Ack& ack) {
         Pinged told;
         told.rtt = now - sent->at;
         told.payload = base::toBytes(ack.payload.value_or(base::BytesView{}));
-        m_context.contacts.measured(m_name, *told.rtt);
         datagramEnded(std::move(told));
     }
     return true;

@@ -151,7 +151,6 @@ bool TapActivity::ack(base::Instant now, const base::Endpoint&, const wire::Ack&
     }
     m_missed.erase(sent->name);
     const base::Duration rtt = now - sent->at;
-    context().contacts.measured(sent->name, rtt);
     context().tell(Pinged{std::move(sent->name), sent->to, rtt,
                           base::toBytes(ack.payload.value_or(base::BytesView{}))});
     return true;

@@ -3,10 +3,12 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
+#include "engine/base/ref.h"
 #include "engine/base/time.h"
 #include "engine/base/words.h"
 #include "engine/wire/identity.h"
@@ -36,6 +38,33 @@ struct Row {
     bool operator==(const Row&) const = default;
 };
 
+/// The rows of one table. Copies share them, so a table that is told again as it was costs nothing,
+/// however large it is.
+class Rows {
+public:
+    Rows() = default;
+    /// There is no moving, which would leave nothing to read.
+    Rows(const Rows&) = default;
+    Rows& operator=(const Rows&) = default;
+    Rows(std::vector<Row> rows) : m_rows(base::Ref<std::vector<Row>>::make(std::move(rows))) {}
+
+    auto begin() const { return m_rows->begin(); }
+    auto end() const { return m_rows->end(); }
+    std::size_t size() const { return m_rows->size(); }
+    bool empty() const { return m_rows->empty(); }
+    const Row& operator[](std::size_t row) const { return (*m_rows)[row]; }
+    const Row& back() const { return m_rows->back(); }
+    operator const std::vector<Row>&() const { return *m_rows; }
+    /// For writing: what a copy shares is copied first.
+    std::vector<Row>& edit() { return m_rows.edit(); }
+    bool operator==(const Rows& other) const {
+        return m_rows == other.m_rows || *m_rows == *other.m_rows;
+    }
+
+private:
+    base::Ref<std::vector<Row>> m_rows = base::Ref<std::vector<Row>>::make();
+};
+
 /// One answer, whole or partial. Immutable and shared between threads.
 struct View {
     /// Name of the member that answered; "" when nobody could be named, or not the same one twice.
@@ -50,7 +79,7 @@ struct View {
     std::string before;
     std::string after;
     /// By name, bytewise; no name twice (the last one counts, as everywhere in memberlist).
-    std::vector<Row> rows;
+    Rows rows;
     /// The application's state; its dialect reads it.
     base::Bytes userState;
     /// When the request left and when the answer was complete.

@@ -174,7 +174,7 @@ void LabBeliefs::hear(const sim::LabFrame& frame, const Shown& shown) {
         view->answeredAt = view->askedAt;
         for (const auto& [record, host] : records) {
             if (word[host]) {
-                view->rows.push_back(
+                view->rows.edit().push_back(
                     {record, frame.nodes[sim::indexOf(host)].incarnation, heldBelief(*word[host])});
             }
         }

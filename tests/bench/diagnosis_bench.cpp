@@ -43,8 +43,8 @@ watch::Answered tableOf(const std::vector<wire::IdentityRef>& all, std::size_t o
     view->askedAt = view->answeredAt = base::Instant{} + std::chrono::seconds(turn + 1);
     for (std::size_t i = 0; i < all.size(); ++i) {
         const bool changes = i % 100 == 7;
-        view->rows.push_back({all[i], static_cast<std::uint32_t>(changes ? turn + 1 : 1),
-                              changes ? odd : watch::Belief::Alive});
+        view->rows.edit().push_back({all[i], static_cast<std::uint32_t>(changes ? turn + 1 : 1),
+                                     changes ? odd : watch::Belief::Alive});
     }
     return {std::move(view)};
 }
@@ -105,7 +105,7 @@ void ConcludeASplit(benchmark::State& state) {
         auto view = std::make_shared<watch::View>(*whole.view);
         for (std::size_t i = 0; i < kMembers; ++i) {
             if (i % 2 != observer % 2) {
-                view->rows[i].belief = watch::Belief::Dead;
+                view->rows.edit()[i].belief = watch::Belief::Dead;
             }
         }
         record.hear(base::Instant{} + 1s, watch::Answered{std::move(view)});

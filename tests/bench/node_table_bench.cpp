@@ -38,7 +38,7 @@ public:
         view->observer = m_records[observer]->name();
         view->asked = m_records[observer]->address();
         for (std::size_t i = 0; i < m_records.size(); ++i) {
-            view->rows.push_back({m_records[i], 1, belief(i)});
+            view->rows.edit().push_back({m_records[i], 1, belief(i)});
         }
         m_now += std::chrono::milliseconds(5);
         view->askedAt = view->answeredAt = m_now;

@@ -104,17 +104,18 @@ private:
     static bool byName(const watch::Row& row, std::string_view name) { return row.name() < name; }
 
     void put(watch::Row row) {
-        const auto at =
-            std::lower_bound(m_view.rows.begin(), m_view.rows.end(), row.name(), byName);
-        if (at != m_view.rows.end() && at->name() == row.name()) {
+        std::vector<watch::Row>& rows = m_view.rows.edit();
+        const auto at = std::lower_bound(rows.begin(), rows.end(), row.name(), byName);
+        if (at != rows.end() && at->name() == row.name()) {
             *at = std::move(row);
         } else {
-            m_view.rows.insert(at, std::move(row));
+            rows.insert(at, std::move(row));
         }
     }
     template <typename Change>
     ViewBuilder& edit(Change change) {
-        const auto at = std::lower_bound(m_view.rows.begin(), m_view.rows.end(), m_name, byName);
+        std::vector<watch::Row>& rows = m_view.rows.edit();
+        const auto at = std::lower_bound(rows.begin(), rows.end(), m_name, byName);
         const wire::Identity& was = *at->identity;
         Said said{was.address(), base::toBytes(was.meta()), base::toBytes(was.versionBytes())};
         change(said);

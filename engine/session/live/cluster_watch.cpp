@@ -49,6 +49,11 @@ bool linksTell(diagnosis::CauseCode cause) {
     }
 }
 
+/// Something is wrong or undecided, and it may be that only tables tell how it goes on.
+bool isTroubled(const diagnosis::ClusterStatus& status) {
+    return status.headline.severity != diagnosis::Severity::Info || status.undecidedUntil;
+}
+
 }  // namespace
 
 ClusterWatch::ClusterWatch(net::Loop& loop, CheckedSettings settings, Tell tell)
@@ -144,7 +149,6 @@ void ClusterWatch::start() {
     if (m_settings.given.begins) {
         sweepOn();
     }
-    tick();
 }
 
 void ClusterWatch::sweepOn() {
@@ -290,7 +294,7 @@ void ClusterWatch::ask(watch::CommandId id, watch::Command command) {
     if (auto* sweep = std::get_if<watch::Sweep>(&command)) {
         if (sweep->seeds.empty()) {
             sweep->every = m_settings.given.every;
-            sweep->restsWhenQuiet = m_settings.given.restsWhenQuiet;
+            sweep->restsWhenQuiet = m_settings.given.restsWhenQuiet && !m_keptAwake;
             std::transform(m_settings.given.seeds.begin(), m_settings.given.seeds.end(),
                            std::back_inserter(sweep->seeds), withoutName);
             if (!m_ownNode.empty()) {
@@ -566,9 +570,18 @@ void ClusterWatch::followAddress() {
     }
 }
 
-void ClusterWatch::tick() {
+bool ClusterWatch::rests() const {
+    return m_rests && !isTroubled(m_record.status());
+}
+
+void ClusterWatch::look() {
+    m_record.look();
     if (m_settings.given.tellsFigures) {
         tellCost();
+    }
+    if (const bool troubled = isTroubled(m_record.status()); troubled ? m_rests : m_keptAwake) {
+        m_keptAwake = troubled;
+        readAnew();
     }
     followAddress();
     if (m_findsLost) {
@@ -577,7 +590,6 @@ void ClusterWatch::tick() {
     if (m_settings.given.measuresInDoubt || m_settings.given.contact == ContactLevel::Join) {
         measureInDoubt();
     }
-    later(kTrafficInterval, [](ClusterWatch& self) { self.tick(); });
 }
 
 void ClusterWatch::tellCost() {

@@ -38,6 +38,10 @@ public:
     /// Where members can ping us; known once it is bound.
     const base::Endpoint& address() const { return m_self; }
     void start();
+    /// About once a second from the start on, and less often while it rests.
+    void look();
+    /// The next round comes late, because nothing happens and nothing is wrong.
+    bool rests() const;
     /// What may be sent from now on.
     void setContact(ContactLevel level);
     /// What is sent at this moment, while there is no node of ours.
@@ -97,7 +101,6 @@ private:
     bool isForeign(const watch::View& view) const;
     void onSilence(const base::Endpoint& at);
     void onProgress(const watch::SweepProgress& progress);
-    void tick();
     void tellCost();
     /// Where members doubt each other, their links tell whom to believe.
     void measureInDoubt();
@@ -129,6 +132,8 @@ private:
     base::Instant m_levelSince{};
     /// The next round comes late, because nothing happens.
     bool m_rests = false;
+    /// It would, but something is wrong or undecided.
+    bool m_keptAwake = false;
     /// The round of now has not come to everybody yet.
     bool m_manyWait = false;
     bool m_answered = false;

@@ -25,6 +25,25 @@ std::optional<base::Endpoint> holderOf(const std::string& name,
     return answers ? std::optional(member->address()) : std::nullopt;
 }
 
+/// An exchange of tables is none: it tells each change that it brings.
+bool isAboutMembers(const swim::Event& event) {
+    return !std::holds_alternative<swim::ProbeAnswered>(event) &&
+           !std::holds_alternative<swim::ProbeFailed>(event) &&
+           !std::holds_alternative<swim::MessageReceived>(event) &&
+           !std::holds_alternative<swim::Rejected>(event) &&
+           !std::holds_alternative<swim::HealthChanged>(event) &&
+           !std::holds_alternative<swim::UdpBlocked>(event) &&
+           !std::holds_alternative<swim::PushPullDone>(event) &&
+           !std::holds_alternative<swim::Outcome>(event);
+}
+
+/// What a member does day and night when all is well.
+bool isRoutine(const swim::Event* event) {
+    const auto* probe = std::get_if<swim::ProbeAnswered>(event);
+    return (probe != nullptr && probe->kind == swim::ProbeKind::Direct) ||
+           std::get_if<swim::PushPullDone>(event) != nullptr;
+}
+
 }  // namespace
 
 LiveEngine::LiveEngine(net::Loop& loop, CheckedSettings settings, Sink sink)
@@ -173,6 +192,7 @@ void LiveEngine::tellReading() {
 }
 
 void LiveEngine::execute(swim::CommandId id, Command command) {
+    m_stirredAt = m_loop.now();
     CommandRunner(*this, id).run(std::move(command));
 }
 
@@ -482,12 +502,15 @@ void LiveEngine::onWatch(observe::Event event) {
 }
 
 void LiveEngine::onNode(base::Instant now, dialect::DialectNode::AnyEvent event) {
+    if (!isRoutine(std::get_if<swim::Event>(&event))) {
+        m_stirredAt = now;
+    }
     if (auto* spoken = std::get_if<dialect::Event>(&event)) {
         const auto* sent = std::get_if<dialect::UserEvent>(spoken);
         return !sent || m_told.userEvents.add(*sent) ? report(std::move(*spoken)) : void();
     }
     swim::Event& said = std::get<swim::Event>(event);
-    if (m_table.hear(said)) {
+    if (isAboutMembers(said)) {
         m_watch->wake();
     }
     if (auto* joined = std::get_if<swim::Joined>(&said)) {
@@ -541,26 +564,37 @@ void LiveEngine::keepArrivals(std::vector<swim::Member> members) {
     std::move(members.begin(), members.end(), std::back_inserter(m_arrivals));
 }
 
-/// Before anything else is told.
+observe::Report LiveEngine::reportOf(observe::Event event) const {
+    return {0, m_loop.now(), std::chrono::system_clock::now(), std::move(event)};
+}
+
+void LiveEngine::tellRoutine() {
+    for (observe::Report& report : m_routine) {
+        m_sink(std::move(report));
+    }
+    m_routine.clear();
+}
+
 void LiveEngine::tellArrivals() {
+    tellRoutine();
     std::vector<swim::Member> members = std::exchange(m_arrivals, {});
-    const auto tell = [this](observe::Event event) {
-        m_sink({0, m_loop.now(), std::chrono::system_clock::now(), std::move(event)});
-    };
     if (members.size() >= kManyArrivals) {
-        return tell(swim::Event(swim::Arrived{std::move(members)}));
+        return m_sink(reportOf(swim::Event(swim::Arrived{std::move(members)})));
     }
     for (swim::Member& member : members) {
-        tell(swim::Event(swim::Joined{std::move(member)}));
+        m_sink(reportOf(swim::Event(swim::Joined{std::move(member)})));
     }
 }
 
 void LiveEngine::report(observe::Event event) {
+    if (isRoutine(std::get_if<swim::Event>(&event)) && rests() && m_routine.size() < kMaxRoutine) {
+        return m_routine.push_back(reportOf(std::move(event)));
+    }
     tellArrivals();
     if (const auto* contact = std::get_if<observe::ContactState>(&event)) {
         m_contact = *contact;
     }
-    m_sink({0, m_loop.now(), std::chrono::system_clock::now(), std::move(event)});
+    m_sink(reportOf(std::move(event)));
 }
 
 void LiveEngine::answer(swim::CommandId id, bool ok, base::Words text) {
@@ -579,15 +613,30 @@ observe::NodeFigures LiveEngine::figures() const {
             m_member->payloadLimits()};
 }
 
+bool LiveEngine::rests() const {
+    return m_watch->rests() && m_loop.now() >= m_stirredAt + kHealthyInterval;
+}
+
 void LiveEngine::tick() {
+    // While this computer slept the others have given us up.
+    if (m_clocks.slept(readClocks(m_loop.now())) && m_member) {
+        m_stirredAt = m_loop.now();
+        m_member->woke();
+    }
+    if (!rests() || m_loop.now() >= m_lookedAt + kHealthyInterval - kTrafficInterval / 2) {
+        look();
+    }
+    later(m_member ? m_member->host().restUntilTick() : kTrafficInterval,
+          [](LiveEngine& self) { self.tick(); });
+}
+
+void LiveEngine::look() {
+    m_lookedAt = m_loop.now();
+    m_watch->look();
     joinWhenFree();
     sayGoodbyeAgain();
     forgetTheHeard();
     m_watch->record().reached(!m_member || !(m_member->unreachable() || m_member->deaf()));
-    // While this computer slept the others have given us up.
-    if (m_clocks.slept(readClocks(m_loop.now())) && m_member) {
-        m_member->woke();
-    }
     if (m_member) {
         if (!m_member->left()) {
             m_table.look(m_loop.now(), m_member->host().dialectNode(), *m_watch);
@@ -603,7 +652,7 @@ void LiveEngine::tick() {
             }
         }
     }
-    later(kTrafficInterval, [](LiveEngine& self) { self.tick(); });
+    tellRoutine();
 }
 
 void LiveEngine::later(base::Duration delay, std::function<void(LiveEngine&)> work) {

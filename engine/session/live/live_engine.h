@@ -83,10 +83,16 @@ private:
     void tellReading();
     void report(observe::Event event);
     void keepArrivals(std::vector<swim::Member> members);
+    /// Before anything else is told.
     void tellArrivals();
+    void tellRoutine();
+    observe::Report reportOf(observe::Event event) const;
     void answer(swim::CommandId id, bool ok, base::Words text);
     observe::NodeFigures figures() const;
+    /// Nothing but routine has happened for a while: see LiveSettings::restsWhenQuiet.
+    bool rests() const;
     void tick();
+    void look();
     /// What waits for our leave goes on once our last words have left the sockets.
     void goOnWhenDrained(base::Instant end);
     void later(base::Duration delay, std::function<void(LiveEngine&)> work);
@@ -114,6 +120,11 @@ private:
     ToldOnce m_told;
     /// Members that our node has just heard of: an exchange of tables brings thousands.
     std::vector<swim::Member> m_arrivals;
+    /// What was held back during a rest.
+    std::vector<observe::Report> m_routine;
+    /// The last command, or the last thing that our node told beside routine; the last look.
+    base::Instant m_stirredAt{};
+    base::Instant m_lookedAt{};
     /// To which level we go when our node has left, Join again included: the last one that was
     /// chosen. Nothing when the session ends then.
     std::optional<observe::ContactLevel> m_lowering;

@@ -19,7 +19,6 @@ void LiveRecord::start() {
     restore();
     // The watcher asks at once whom an earlier start knew.
     judge();
-    tick();
 }
 
 void LiveRecord::restore() {
@@ -37,9 +36,15 @@ void LiveRecord::dismiss(const std::string& member) {
 }
 
 void LiveRecord::judgeSoon() {
-    if (!std::exchange(m_planned, true)) {
-        later(std::clamp(kJudgePause * m_took, m_pause, kMaxJudgeDelay), &LiveRecord::judge);
+    if (std::exchange(m_planned, true)) {
+        return;
     }
+    m_loop.after(std::clamp(kJudgePause * m_took, m_pause, kMaxJudgeDelay),
+                 [weak = std::weak_ptr<LiveRecord*>(m_alive)] {
+                     if (const auto alive = weak.lock()) {
+                         (*alive)->judge();
+                     }
+                 });
 }
 
 void LiveRecord::judge() {
@@ -66,20 +71,20 @@ void LiveRecord::judge() {
     m_took = threadTime() - before;
 }
 
-/// Silence is no event: what follows from it is looked for in a rhythm.
-void LiveRecord::tick() {
+void LiveRecord::look() {
     if (m_closed) {
         return;
     }
-    // Where all is well, only that somebody does not answer for long can follow from it.
-    if (!m_status->headline.healthy || m_loop.now() >= m_status->at + kHealthyInterval) {
+    if (!m_status->headline.healthy) {
         judgeSoon();
+    } else if (m_loop.now() >= m_status->at + kHealthyInterval) {
+        // Where all is well, only that somebody does not answer for long can follow from silence.
+        judge();
     }
     if (m_loop.now() - m_saved >= kSaveInterval) {
         m_saved = m_loop.now();
         save();
     }
-    later(kTrafficInterval, &LiveRecord::tick);
 }
 
 base::Instant LiveRecord::lookAtClocks(base::Instant now) {
@@ -110,14 +115,6 @@ void LiveRecord::save() {
     if (!written && !std::exchange(m_unwritable, true)) {
         m_tell(observe::Notice{observe::Notice::Severity::Warning, written.error().sentence()});
     }
-}
-
-void LiveRecord::later(base::Duration delay, void (LiveRecord::*work)()) {
-    m_loop.after(delay, [weak = std::weak_ptr<LiveRecord*>(m_alive), work] {
-        if (const auto alive = weak.lock()) {
-            ((**alive).*work)();
-        }
-    });
 }
 
 }  // namespace swimscope::session

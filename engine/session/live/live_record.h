@@ -27,6 +27,9 @@ public:
     LiveRecord(net::Loop& loop, const std::string& file, Tell tell);
 
     void start();
+    /// From the start on, as ClusterWatch::look: silence is no event, so what follows from it is
+    /// looked for in a rhythm.
+    void look();
     /// `Event` is a watcher's or a node's.
     template <typename Event>
     void hear(base::Instant now, const Event& event) {
@@ -58,12 +61,10 @@ public:
 
 private:
     void judgeSoon();
-    void tick();
     /// Before anything is heard or judged; gives the instant at which that is.
     base::Instant lookAtClocks(base::Instant now);
     void restore();
     void save();
-    void later(base::Duration delay, void (LiveRecord::*work)());
 
     net::Loop& m_loop;
     RecordFile m_file;

@@ -6,6 +6,7 @@
 
 #include "engine/base/reuse.h"
 #include "engine/net/bound_socket.h"
+#include "engine/session/limits.h"
 #include "engine/swim/member_table.h"
 
 namespace swimscope::session {
@@ -41,6 +42,22 @@ void MemberHost::answerWhileBusy() {
             m_dialectNode.datagram(m_loop.now(), from, bytes);
             m_driver.flush();
         });
+}
+
+base::Duration MemberHost::restUntilTick() {
+    const swim::Node& node = std::as_const(m_dialectNode).node();
+    const auto probe = node.clockwork().nextProbe;
+    if (!probe || node.options().probeInterval % kTrafficInterval != base::Duration::zero()) {
+        return kTrafficInterval;
+    }
+    base::Duration pause = (*probe - kTickBeforeProbe - m_loop.now()) % kTrafficInterval;
+    while (pause < kTrafficInterval / 10) {
+        pause += kTrafficInterval;
+    }
+    if (m_standIn && node.table().size() <= kSmallCluster) {
+        m_standIn->rest(pause + kEngineLate);
+    }
+    return pause;
 }
 
 void MemberHost::joinSeeds(std::vector<std::string> seeds) {

@@ -36,6 +36,10 @@ public:
     /// From now on others are answered while our loop is at heavy work. To be called again once
     /// keys may have changed.
     void answerWhileBusy();
+    /// At the end of the session's tick: how long it is until the next one. That comes just before
+    /// a probe, since waking up costs more than either. In a small cluster the stand-in sleeps
+    /// until it is overdue, which is in time for whoever waits a whole probe interval for an ack.
+    base::Duration restUntilTick();
     void joinSeeds(std::vector<std::string> seeds);
     void stopJoining();
     /// Seeds are asked, and none has answered yet.

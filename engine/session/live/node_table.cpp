@@ -7,7 +7,6 @@
 
 #include "engine/base/memory.h"
 #include "engine/session/limits.h"
-#include "engine/session/live/clock_steps.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::session {
@@ -59,48 +58,31 @@ void sortByName(const swim::MemberTable& table, std::span<SortedRow> rows, std::
     }
 }
 
-/// Whether what the node believes may be another table after this.
-bool changesTable(const swim::Event& event) {
-    return !std::holds_alternative<swim::ProbeAnswered>(event) &&
-           !std::holds_alternative<swim::ProbeFailed>(event) &&
-           !std::holds_alternative<swim::MessageReceived>(event) &&
-           !std::holds_alternative<swim::Rejected>(event) &&
-           !std::holds_alternative<swim::HealthChanged>(event) &&
-           !std::holds_alternative<swim::UdpBlocked>(event) &&
-           !std::holds_alternative<swim::Outcome>(event);
-}
-
 }  // namespace
-
-bool NodeTable::hear(const swim::Event& event) {
-    const bool changes = changesTable(event);
-    m_changed = m_changed || changes;
-    // An exchange of tables tells each change that it brings; what it may bring beside them is a
-    // higher incarnation.
-    return changes && !std::holds_alternative<swim::PushPullDone>(event);
-}
 
 void NodeTable::look(base::Instant now, dialect::DialectNode& dialectNode, ClusterWatch& watch) {
     followKeys(std::as_const(dialectNode).node().security(), watch);
     if (!watch.hasNode()) {
         m_toldAt = {};
-    } else if (due(now)) {
-        const base::Duration before = threadTime();
+    } else if (due(now, std::as_const(dialectNode).node().table())) {
         const base::Endpoint& at = std::as_const(dialectNode).node().options().advertise;
         watch.record().hear(now, watch::Event(watch::Answered{read(now, dialectNode, at)}));
-        m_took = threadTime() - before;
     }
 }
 
 /// Told again in the rhythm of the rounds, since only the present counts.
-bool NodeTable::due(base::Instant now) const {
-    const base::Duration rest = std::min(kJudgePause * m_took, kOwnTableInterval);
-    return now - m_toldAt >= (m_changed ? rest : kOwnTableInterval);
+bool NodeTable::due(base::Instant now, const swim::MemberTable& table) const {
+    const base::Duration rest =
+        std::min(kOwnTablePause * std::ssize(table.order()), kOwnTableInterval);
+    return now - m_toldAt >= (isTold(table) ? kOwnTableInterval : rest);
+}
+
+bool NodeTable::isTold(const swim::MemberTable& table) const {
+    return m_lastChange == table.lastChange() && m_pools.lock() == table.pools();
 }
 
 watch::ViewRef NodeTable::read(base::Instant now, dialect::DialectNode& dialectNode,
                                const base::Endpoint& asked) {
-    m_changed = false;
     m_toldAt = now;
     auto view = std::make_shared<watch::View>();
     view->observer = std::as_const(dialectNode).node().options().name;
@@ -111,20 +93,30 @@ watch::ViewRef NodeTable::read(base::Instant now, dialect::DialectNode& dialectN
     view->encrypted = security.encryptionEnabled() && security.verifyOutgoing;
     view->userState = dialectNode.dialect().localState(/*join=*/false);
     const swim::MemberTable& table = std::as_const(dialectNode).node().table();
+    if (!isTold(table)) {
+        m_rows = rowsOf(table);
+        m_pools = table.pools();
+        m_lastChange = table.lastChange();
+    }
+    view->rows = m_rows;
+    return view;
+}
+
+watch::Rows NodeTable::rowsOf(const swim::MemberTable& table) {
     follow(table);
     // The node's rows are read as they lie in memory, and so are their identities.
     std::vector<std::uint32_t> places(table.pools()->identities.nameLimit());
     for (std::uint32_t place = 0; place < m_order.size(); ++place) {
         places[m_order[place]] = place;
     }
-    base::reserveToFill(view->rows, m_order.size());
-    view->rows.resize(m_order.size());
+    std::vector<watch::Row> rows;
+    base::reserveToFill(rows, m_order.size());
+    rows.resize(m_order.size());
     table.forEach([&](swim::Slot row) {
-        view->rows[places[row]] = {table.identityRef(row), table.incarnation(row),
-                                   beliefOf(table.state(row))};
+        rows[places[row]] = {table.identityRef(row), table.incarnation(row),
+                             beliefOf(table.state(row))};
     });
-    m_view = view;
-    return view;
+    return rows;
 }
 
 void NodeTable::follow(const swim::MemberTable& table) {
@@ -132,7 +124,7 @@ void NodeTable::follow(const swim::MemberTable& table) {
     std::size_t kept = 0;
     for (std::size_t i = 0; i < m_order.size(); ++i) {
         const swim::Slot row = m_order[i];
-        const watch::Row& told = m_view->rows[i];
+        const watch::Row& told = m_rows[i];
         if (table.holds(row) &&
             (table.identityRef(row) == told.identity || table.name(row) == told.name())) {
             m_order[kept++] = row;

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -13,29 +15,29 @@ namespace swimscope::session {
 /// it to the watcher beside the node, and the node's keys too.
 class NodeTable {
 public:
-    /// What our node tells; true when it is about what a member is.
-    bool hear(const swim::Event& event);
-    /// About once a second: hands on the table when it changed, and follows the keys. A table that
-    /// takes long to read is handed on less often.
+    /// About once a second: hands on the table when it changed, and follows the keys. A large table
+    /// is handed on less often.
     void look(base::Instant now, dialect::DialectNode& dialectNode, ClusterWatch& watch);
     /// The table as an answer from `asked`, for whoever hands it on now.
     watch::ViewRef read(base::Instant now, dialect::DialectNode& dialectNode,
                         const base::Endpoint& asked);
 
 private:
-    bool due(base::Instant now) const;
+    bool due(base::Instant now, const swim::MemberTable& table) const;
+    bool isTold(const swim::MemberTable& table) const;
+    watch::Rows rowsOf(const swim::MemberTable& table);
     void followKeys(const wire::Security& security, ClusterWatch& watch);
 
     /// Makes m_order what the node knows now.
     void follow(const swim::MemberTable& table);
 
-    /// The node's rows by name, and the answer that was last made of them.
+    /// The node's rows by name, and what was last made of them.
     std::vector<swim::Slot> m_order;
-    watch::ViewRef m_view;
-    bool m_changed = true;
+    watch::Rows m_rows;
+    /// Of the table then: another node may have taken the place of ours since.
+    std::weak_ptr<swim::SharedPools> m_pools;
+    std::uint64_t m_lastChange = 0;
     base::Instant m_toldAt{};
-    /// The last time that the table was handed on.
-    base::Duration m_took{};
     /// As the watcher has them; it begins with those of the settings.
     std::vector<base::Bytes> m_keys;
     /// What comes in, and what goes out.

@@ -13,6 +13,7 @@
 #include <poll.h>
 #include <sys/eventfd.h>
 #include <sys/socket.h>
+#include <sys/timerfd.h>
 #include <unistd.h>
 
 #include "engine/base/random.h"
@@ -41,6 +42,19 @@ bool readable(int descriptor, int timeoutMs) {
     return ::poll(&wanted, 1, timeoutMs) > 0;
 }
 
+/// It is readable from then on, and not before.
+void setTimer(int timer, base::Duration time) {
+    const auto seconds = std::chrono::floor<std::chrono::seconds>(time);
+    const itimerspec once{{}, {seconds.count(), std::chrono::nanoseconds(time - seconds).count()}};
+    ::timerfd_settime(timer, 0, &once, nullptr);
+}
+
+int makeTimer() {
+    const int timer = ::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC);
+    setTimer(timer, base::Duration(1));
+    return timer;
+}
+
 }  // namespace
 
 struct PingStandIn::Impl final : wire::PacketSink {
@@ -66,6 +80,8 @@ struct PingStandIn::Impl final : wire::PacketSink {
           thread([this] { run(); }) {}
 
     void run();
+    /// False when the stand-in ends first.
+    bool await(int descriptor) const;
     bool engineHangs() const;
     bool takeOne();
     void handOver(const base::Endpoint& endpoint, base::BytesView bytes);
@@ -76,6 +92,8 @@ struct PingStandIn::Impl final : wire::PacketSink {
     net::Loop& loop;
     const int socket;
     const int ended = eventfd(0, EFD_CLOEXEC);
+    /// Readable unless it rests.
+    const int awake = makeTimer();
     const Node node;
     const std::shared_ptr<Handover> handover;
 
@@ -92,13 +110,16 @@ struct PingStandIn::Impl final : wire::PacketSink {
     std::thread thread;
 };
 
+bool PingStandIn::Impl::await(int descriptor) const {
+    std::array<pollfd, 2> wanted{{{descriptor, POLLIN, 0}, {ended, POLLIN, 0}}};
+    // Where there was no descriptor to spare for its timer, it does not rest.
+    ::poll(wanted.data(), wanted.size(), descriptor < 0 ? 0 : -1);
+    return wanted[1].revents == 0;
+}
+
 void PingStandIn::Impl::run() {
-    for (;;) {
-        std::array<pollfd, 2> wanted{{{socket, POLLIN, 0}, {ended, POLLIN, 0}}};
-        ::poll(wanted.data(), wanted.size(), -1);
-        if (readable(ended, static_cast<int>(kEngineLate.count()))) {
-            return;
-        }
+    while (await(awake) && await(socket) &&
+           !readable(ended, static_cast<int>(kEngineLate.count()))) {
         while (!engineHangs() && !readable(ended, 0) && takeOne()) {
         }
     }
@@ -183,6 +204,11 @@ PingStandIn::~PingStandIn() {
     eventfd_write(m_impl->ended, 1);
     m_impl->thread.join();
     ::close(m_impl->ended);
+    ::close(m_impl->awake);
+}
+
+void PingStandIn::rest(base::Duration time) {
+    setTimer(m_impl->awake, time);
 }
 
 void PingStandIn::learn(const wire::Security& security) {

@@ -33,6 +33,9 @@ public:
                 Take take);
     ~PingStandIn();
 
+    /// Once it is done with the next datagrams it sleeps until this time is over, which is above 0;
+    /// a later call takes the place of this.
+    void rest(base::Duration time);
     /// Keys can change while a node runs.
     void learn(const wire::Security& security);
 

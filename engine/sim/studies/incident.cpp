@@ -473,11 +473,11 @@ void Play::readOurTable() {
     view->encrypted = !m_options.secrets.keys.empty();
     for (const swim::Member& member : host.node().members()) {
         m_truth.heardOf(std::string(member.name()));
-        view->rows.push_back(
+        view->rows.edit().push_back(
             {member.identity, member.incarnation, static_cast<watch::Belief>(member.state)});
     }
-    std::sort(view->rows.begin(), view->rows.end(),
-              [](const watch::Row& a, const watch::Row& b) { return a.name() < b.name(); });
+    std::ranges::sort(view->rows.edit(),
+                      [](const watch::Row& a, const watch::Row& b) { return a.name() < b.name(); });
     m_record.hear(now(), watch::Answered{std::move(view)});
 }
 

@@ -23,5 +23,20 @@ TEST(Rhythm, ARoundThatTakesLongerIsWaitedFor) {
     EXPECT_GT(*rhythm.patience(), 60s);
 }
 
+TEST(Rhythm, WhatWasReadBeforeARestCountsUntilItIsReadAgain) {
+    Rhythm rhythm;
+    watch::SweepProgress progress;
+    progress.every = 30s;
+    progress.done = true;
+    rhythm.progress(progress);
+    progress.every = 5s;
+    progress.done = false;
+    rhythm.progress(progress);
+    EXPECT_GT(*rhythm.patience(), 36s);
+    progress.done = true;
+    rhythm.progress(progress);
+    EXPECT_LT(*rhythm.patience(), 30s);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -20,7 +20,7 @@ inline watch::ViewRef seenBy(const std::string& observer, watch::Belief stateOfB
     const auto row = [&](const std::string& name, const char* at, watch::Belief belief) {
         auto record = wire::Identity::of(name, *base::Endpoint::parse(at),
                                          base::toBytes(std::string_view("role=db")), {});
-        view->rows.push_back({record, 3, belief});
+        view->rows.edit().push_back({record, 3, belief});
     };
     row("a", "10.0.0.1:7946", watch::Belief::Alive);
     row("b\x1b[2J", "10.0.0.2:7946", stateOfB);

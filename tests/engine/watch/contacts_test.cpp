@@ -50,8 +50,8 @@ TEST(KnownMembers, AsManyHostsOfASeedsNetworkAreAskedOverIpv6AsOverIpv4) {
     contacts.allowStrangers(0);
     View made;
     made.observer = "a";
-    made.rows = {row("a", 1, Belief::Alive)};
-    made.rows[0].identity = wire::Identity::of({"a", {here("fd00::1:1"), 7946}, {}, {}});
+    made.rows.edit() = {row("a", 1, Belief::Alive)};
+    made.rows.edit()[0].identity = wire::Identity::of({"a", {here("fd00::1:1"), 7946}, {}, {}});
     contacts.learn(std::make_shared<const View>(made));
     contacts.allowNetworkOf(here("fd00::1"));
     EXPECT_TRUE(contacts.mayBeAsked({here("fd00::ff"), 7946}));
@@ -62,8 +62,8 @@ TEST(KnownMembers, ARowWithoutAPortMeansTheDefaultOne) {
     KnownMembers contacts(8301);
     View made;
     made.observer = "a";
-    made.rows = {row("a", 1, Belief::Alive)};
-    made.rows[0].identity =
+    made.rows.edit() = {row("a", 1, Belief::Alive)};
+    made.rows.edit()[0].identity =
         wire::Identity::of({"a", {base::IpAddress::v4(10, 0, 0, 1), 0}, {}, {}});
     contacts.learn(std::make_shared<const View>(made));
     EXPECT_EQ(contacts.find("a")->address().port, 8301);
@@ -169,12 +169,19 @@ TEST(KnownMembers, StrangersAreAskedOnlyWhileTheyAreFew) {
     EXPECT_TRUE(contacts.mayBeAsked(at(9, 1)));
 }
 
-TEST(KnownMembers, AMeasurementIsKept) {
+TEST(KnownMembers, WhoMovesOrWhoseNetworkIsAllowedIsAStrangerOrNotAccordingly) {
     KnownMembers contacts(7946);
+    contacts.allowStrangers(0);
+    contacts.allowNetworkOf(placeOf(1).ip);
     contacts.learn(view("a", {row("a", 1, Belief::Alive)}));
-    contacts.measured("a", std::chrono::milliseconds(3));
-    contacts.measured("nobody", std::chrono::milliseconds(3));
-    EXPECT_EQ(contacts.find("a")->rtt, base::Duration(std::chrono::milliseconds(3)));
+    EXPECT_EQ(contacts.leftAlone(), 0u);
+    const base::Endpoint far{base::IpAddress::v4(10, 9, 9, 9), 7946};
+    contacts.learn(view("a", {test::rowAt("a", far, Belief::Alive, /*incarnation=*/2)}));
+    EXPECT_EQ(contacts.leftAlone(), 1u);
+    EXPECT_FALSE(contacts.mayBeAsked(*contacts.find("a")));
+    contacts.allowNetworkOf(far.ip);
+    EXPECT_EQ(contacts.leftAlone(), 0u);
+    EXPECT_TRUE(contacts.mayBeAsked(*contacts.find("a")));
 }
 
 }  // namespace

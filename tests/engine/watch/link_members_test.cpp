@@ -19,7 +19,8 @@ protected:
         for (const char* name : {"a", "b", "dead"}) {
             auto record = wire::Identity::of(name, *base::Endpoint::parse("10.0.0.1:7946"), {}, {});
             const bool dead = record->name() == "dead";
-            view->rows.push_back({std::move(record), 1, dead ? Belief::Dead : Belief::Alive});
+            view->rows.edit().push_back(
+                {std::move(record), 1, dead ? Belief::Dead : Belief::Alive});
         }
         context.contacts.learn(view);
     }

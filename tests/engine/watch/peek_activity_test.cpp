@@ -83,13 +83,13 @@ TEST(Sweeping, WhereOurNodeHearsTheNewsAQuietClusterIsReadLessOften) {
     };
     EXPECT_GE(rounds(true), 9u) << "nobody else would tell";
     watched.watcher().setOwnNode(own->asked, [&](base::Instant) { return own; });
-    EXPECT_LE(rounds(true), 6u);
-    EXPECT_EQ(watched.all<SweepProgress>().back().every, 15s);
+    EXPECT_LE(rounds(true), 4u);
+    EXPECT_EQ(watched.all<SweepProgress>().back().every, 30s);
     EXPECT_GE(rounds(false), 9u);
     // Who does not answer is looked for in the usual rhythm.
     rounds(true);
     ASSERT_TRUE(watched.cluster.apply(sim::Kill{3}));
-    watched.cluster.runFor(20s);
+    watched.cluster.runFor(40s);
     EXPECT_EQ(watched.all<SweepProgress>().back().every, 5s);
 }
 

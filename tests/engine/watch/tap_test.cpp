@@ -157,7 +157,7 @@ TEST(Tap, NothingIsCaughtUpAfterAPause) {
     auto view = std::make_shared<View>();
     view->observer = "a";
     auto record = wire::Identity::of("a", *base::Endpoint::parse("10.0.0.1:7946"), {}, {});
-    view->rows.push_back({std::move(record), 1, Belief::Alive});
+    view->rows.edit().push_back({std::move(record), 1, Belief::Alive});
     context.contacts.learn(view);
     TapActivity tap(context);
     base::Instant now{1h};

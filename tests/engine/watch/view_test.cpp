@@ -11,7 +11,7 @@ Row row(const char* name) {
 
 TEST(View, FindsARowByItsWholeName) {
     View view;
-    view.rows = {row("a"), row("b-1"), row("b-2")};
+    view.rows.edit() = {row("a"), row("b-1"), row("b-2")};
     ASSERT_NE(view.find("b-1"), nullptr);
     EXPECT_EQ(view.find("b-1")->name(), "b-1");
     EXPECT_EQ(view.find("b"), nullptr);

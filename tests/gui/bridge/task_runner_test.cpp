@@ -41,7 +41,7 @@ std::vector<swimscope::observe::Report> largeCluster(int observers, int members)
         view->observer = records[static_cast<std::size_t>(i)]->name();
         for (int row = 0; row < members; ++row) {
             const bool dead = i % 10 == 0 && row % 7 == 0;
-            view->rows.push_back(
+            view->rows.edit().push_back(
                 {records[static_cast<std::size_t>(row)], 1,
                  dead ? swimscope::watch::Belief::Dead : swimscope::watch::Belief::Alive});
         }

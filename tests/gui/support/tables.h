@@ -23,7 +23,7 @@ public:
                  std::uint32_t incarnation = 1, const std::string& meta = {}) {
         auto record = wire::Identity::of(name, {base::IpAddress::v4(10, 0, 0, 1), 7946},
                                          base::toBytes(std::string_view(meta)), {});
-        m_view.rows.push_back({std::move(record), incarnation, belief});
+        m_view.rows.edit().push_back({std::move(record), incarnation, belief});
         return *this;
     }
     /// Rows are missing.
@@ -34,8 +34,8 @@ public:
     }
     watch::ViewRef answer(base::Instant at) const {
         auto view = std::make_shared<watch::View>(m_view);
-        std::sort(view->rows.begin(), view->rows.end(),
-                  [](const auto& a, const auto& b) { return a.name() < b.name(); });
+        std::ranges::sort(view->rows.edit(),
+                          [](const auto& a, const auto& b) { return a.name() < b.name(); });
         view->askedAt = at;
         view->answeredAt = at;
         return view;

@@ -7,6 +7,8 @@
 namespace swimscope::session {
 namespace {
 
+using namespace std::chrono_literals;
+
 /// A host on a kernel-chosen port whose events are counted.
 struct Host {
     Host(net::Loop& theLoop, const std::string& name,
@@ -22,7 +24,13 @@ struct Host {
         dialect::DialectOptions words;
         words.nodeName = name;
         MemberHost::Callbacks callbacks{
-            [this](base::Instant, const dialect::DialectNode::AnyEvent&) { ++events; },
+            [this](base::Instant, const dialect::DialectNode::AnyEvent& event) {
+                ++events;
+                const auto* outcome = std::get_if<swim::Outcome>(std::get_if<swim::Event>(&event));
+                if (outcome && onOutcome) {
+                    onOutcome(*outcome);
+                }
+            },
             [this](bool problem, const std::string& text) {
                 sentence = text;
                 ++(problem ? problems : answers);
@@ -40,6 +48,7 @@ struct Host {
     int problems = 0;
     int answers = 0;
     std::string sentence;
+    std::function<void(const swim::Outcome&)> onOutcome;
     std::unique_ptr<MemberHost> host;
 };
 
@@ -53,6 +62,28 @@ TEST(MemberHost, TellsWhenASeedHasAnswered) {
     EXPECT_EQ(b.problems, 0);
     EXPECT_GT(b.events, 0);
     EXPECT_EQ(b.host->dialectNode().node().members().size(), 2u);
+}
+
+TEST(MemberHost, IsAnsweredForWhenItsEngineMissesATick) {
+    net::Loop busy;
+    net::Loop loop;
+    Host a(busy, "a");
+    Host b(loop, "b");
+    a.host->answerWhileBusy();
+    EXPECT_LE(a.host->restUntilTick(), 1100ms);
+    // Its loop never runs.
+    int answered = 0;
+    b.onOutcome = [&](const swim::Outcome& outcome) {
+        answered += outcome.ok ? 1 : 0;
+        answered < 3 ? loop.post([&] {
+            b.host->command(1, swim::Ping{"a", a.address});
+        })
+                     : loop.stop();
+    };
+    b.host->command(1, swim::Ping{"a", a.address});
+    loop.after(30s, [&] { loop.stop(); });
+    loop.run();
+    EXPECT_EQ(answered, 3);
 }
 
 TEST(MemberHost, TellsWhenNoSeedHasAnswered) {

@@ -44,6 +44,36 @@ TEST(MemberSession, MeetsAnotherAndBothSeeIt) {
     Pair pair;
 }
 
+TEST(MemberSession, ReadsLessOftenOnlyWhileNothingIsWrong) {
+    using namespace std::chrono_literals;
+    LiveSettings settings = member("one");
+    settings.every = 100ms;
+    settings.restsWhenQuiet = true;
+    // With metadata of their own they do not pass for Swimscopes, which are never a finding.
+    const auto other = [](const std::string& name) {
+        LiveSettings made = member(name);
+        made.meta = base::toBytes("other");
+        return made;
+    };
+    Pair pair(settings, other("two"));
+    const auto rests = [](const watch::SweepProgress& round) { return round.every == 600ms; };
+    ASSERT_TRUE(pair.a.awaitEvent<watch::SweepProgress>(rests));
+    // It changes no table any more once it has joined, and answers.
+    Watched alike(joining(other("Two"), pair.a));
+    ASSERT_TRUE(pair.a.awaitEvent<observe::Concluded>([](const observe::Concluded& concluded) {
+        return concluded.status->headline.severity == diagnosis::Severity::Warning;
+    }));
+    int inARow = 0;
+    pair.a.forget();
+    EXPECT_TRUE(pair.a.awaitEvent<watch::SweepProgress>([&](const watch::SweepProgress& round) {
+        inARow = round.every == 100ms ? inARow + (round.done ? 1 : 0) : 0;
+        return inARow == 10;
+    }));
+    alike.end();
+    pair.a.forget();
+    EXPECT_TRUE(pair.a.awaitEvent<watch::SweepProgress>(rests));
+}
+
 TEST(MemberSession, MeetsAnotherOverIpv6) {
     LiveSettings one = member("one");
     one.bind = "[::1]:0";

@@ -42,5 +42,26 @@ TEST(NodeTable, ManyWhoJoinAreOneEventAndStandInTheOrderOfTheirNames) {
     }
 }
 
+TEST(NodeTable, ATableThatIsToldAgainSharesItsRowsUntilItOrTheNodeIsAnother) {
+    const auto started = [](const std::string& name) {
+        swim::Options options;
+        options.name = name;
+        options.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
+        auto node = std::make_unique<dialect::DialectNode>(options, wire::Security(),
+                                                           dialect::makePlain({}), /*seed=*/1);
+        node->start({});
+        return node;
+    };
+    NodeTable table;
+    auto node = started("us");
+    const watch::ViewRef first = table.read({}, *node, {});
+    EXPECT_EQ(&table.read({}, *node, {})->rows[0], &first->rows[0]);
+    node = started("another");
+    EXPECT_EQ(table.read({}, *node, {})->rows[0].name(), "another");
+    node->command({}, 1, swim::UpdateNode{});
+    EXPECT_EQ(table.read({}, *node, {})->rows[0].incarnation, 2u);
+    EXPECT_EQ(first->rows[0].name(), "us");
+}
+
 }  // namespace
 }  // namespace swimscope::session

@@ -7,6 +7,7 @@
 #include "engine/net/asio_address.h"
 #include "engine/net/bound_socket.h"
 #include "engine/net/sockets.h"
+#include "engine/session/limits.h"
 #include "engine/session/settings.h"
 #include "engine/wire/message_codec.h"
 #include "tests/support/packet_recorder.h"
@@ -73,6 +74,18 @@ TEST(PingStandIn, AnswersWhileTheEngineIsBusyAndHandsEverythingOn) {
     EXPECT_EQ(node.ackedSeqNo(), 8u);
     node.loop.run();
     EXPECT_EQ(node.taken.size(), 3u);
+}
+
+TEST(PingStandIn, AfterARestItAnswersWhatHasComeMeanwhile) {
+    BusyNode node({"busy"});
+    for (std::uint32_t seqNo = 1; seqNo <= 3; ++seqNo) {
+        node.standIn->rest(std::chrono::hours(1));
+        node.ping(seqNo, "busy");
+        node.standIn->rest(2 * kEngineLate);
+        EXPECT_EQ(node.ackedSeqNo(), seqNo);
+    }
+    // Nor does a rest keep it from ending.
+    node.standIn->rest(std::chrono::hours(1));
 }
 
 TEST(PingStandIn, AnswersOnlyThoseWhomTheNodeWouldAnswer) {
