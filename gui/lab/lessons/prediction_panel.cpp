@@ -53,6 +53,7 @@ PredictionPanel::PredictionPanel(LessonGuide& guide, QWidget* parent)
     connect(m_playOn, &QPushButton::clicked, this, &PredictionPanel::playOn);
     connect(m_next, &QPushButton::clicked, this, &PredictionPanel::nextWanted);
     connect(m_group, &QButtonGroup::idClicked, this, &PredictionPanel::choose);
+    connect(&Zoom::instance(), &Zoom::changed, this, &PredictionPanel::refresh);
     followLanguage(*this, [this] { retranslate(); });
 }
 

@@ -12,6 +12,8 @@
 
 #include "gui/lab/lessons/prediction_panel.h"
 #include "gui/models/lab_model.h"
+#include "gui/views/style_sheet.h"
+#include "gui/views/zoom.h"
 #include "tests/gui/support/lesson_frames.h"
 #include "tests/gui/support/pictures.h"
 #include "tests/gui/support/test_program.h"
@@ -85,6 +87,17 @@ private Q_SLOTS:
         model.show(lessonFrame(m_script, 13, true));
         QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Not so. Right was: suspect"));
         QVERIFY(!find<QPushButton>(card, "lessonPlayOn").isVisibleTo(&card));
+    }
+
+    void aChoiceIsWholeAtAnyZoom() {
+        LabModel model;
+        LessonCard card(model);
+        ask(model, m_script);
+        for (const int percent : {150, 80, 100}) {
+            swimscope::gui::Zoom::instance().set(percent);
+            QVERIFY(find<QRadioButton>(card, "lessonChoice0").height() >=
+                    swimscope::gui::indicatorSize());
+        }
     }
 
     void theEndIsATaskAndTheNextLesson() {
