@@ -13,6 +13,21 @@ TEST(JsonLine, WritesFieldsInOrderOnOneLine) {
     EXPECT_EQ(JsonLine().finish(), "{}\n");
 }
 
+TEST(MemberLines, AreTheLinesThatWouldBeWrittenOneByOne) {
+    JsonLine beginning;
+    JsonLine rest;
+    MemberLines lines(beginning.add("event", "joined"));
+    lines.endWith(rest.add("state", "alive"));
+    for (const char* node : {"plain", "", "\"quoted\"\n", "gr\xff"}) {
+        for (const char* address : {"10.0.0.1:7946", "[::1]:1", ""}) {
+            JsonLine one;
+            one.add("event", "joined").add("node", node).add("address", address);
+            EXPECT_EQ(lines.about(node, base::Endpoint::parse(address)),
+                      one.add("state", "alive").finish());
+        }
+    }
+}
+
 TEST(JsonLine, WritesTagsAsAnObject) {
     JsonLine line;
     line.add("none", std::map<std::string, std::string>{});
