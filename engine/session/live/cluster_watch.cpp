@@ -309,6 +309,8 @@ void ClusterWatch::ask(watch::CommandId id, watch::Command command) {
     } else if (std::holds_alternative<watch::Stop>(command)) {
         // What was stopped is not begun again.
         m_unlinked.clear();
+        m_rests = false;
+        m_keptAwake = false;
     } else if (auto* examination = std::get_if<watch::Diagnose>(&command)) {
         m_examinations.insert(id);
         if (examination->back || m_settings.given.contact == ContactLevel::Join) {

@@ -620,7 +620,7 @@ bool LiveEngine::rests() const {
 void LiveEngine::tick() {
     // While this computer slept the others have given us up.
     if (m_clocks.slept(readClocks(m_loop.now())) && m_member) {
-        m_stirredAt = m_loop.now();
+        m_watch->wake();
         m_member->woke();
     }
     if (!rests() || m_loop.now() >= m_lookedAt + kHealthyInterval - kTrafficInterval / 2) {

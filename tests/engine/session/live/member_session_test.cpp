@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include <gtest/gtest.h>
 
 #include "engine/dialect/dialect.h"
@@ -72,6 +74,32 @@ TEST(MemberSession, ReadsLessOftenOnlyWhileNothingIsWrong) {
     alike.end();
     pair.a.forget();
     EXPECT_TRUE(pair.a.awaitEvent<watch::SweepProgress>(rests));
+}
+
+TEST(MemberSession, AtRestItTellsEveryProbeAndAllInOrder) {
+    LiveSettings settings = member("one");
+    settings.every = std::chrono::milliseconds(500);
+    settings.restsWhenQuiet = true;
+    Pair pair(settings);
+    // Most of these come during the rest.
+    std::size_t probes = 0;
+    ASSERT_TRUE(
+        pair.a.awaitEvent<swim::ProbeAnswered>([&](const auto&) { return ++probes == 12; }));
+    pair.a.submit(Health{});
+    const auto* figures = pair.a.awaitEvent<observe::NodeFigures>(
+        [](const observe::NodeFigures& told) { return told.id != 0; });
+    ASSERT_TRUE(figures);
+    const std::uint64_t begun = figures->counters->probes;
+    auto& reports = pair.a.reports;
+    // A status takes the place of one that waits.
+    std::erase_if(reports, Watched::find<observe::Concluded>);
+    const auto ended = std::count_if(reports.begin(), reports.end(), [](const auto& report) {
+        return Watched::find<swim::ProbeAnswered>(report) ||
+               Watched::find<swim::ProbeFailed>(report);
+    });
+    // One may be under way.
+    EXPECT_GE(static_cast<std::uint64_t>(ended) + 1, begun);
+    EXPECT_TRUE(std::ranges::is_sorted(reports, {}, &observe::Report::instant));
 }
 
 TEST(MemberSession, MeetsAnotherOverIpv6) {
