@@ -21,6 +21,9 @@ inline constexpr int kUdpKernelBufferMin = 64 << 10;
 /// Connections that peers hold open with us. A further one takes the place of the one that has been
 /// silent the longest, and waits in the listen queue while all are busy.
 inline constexpr std::size_t kMaxAccepted = 512;
+/// A connection counts as busy for so long after it was accepted or heard: whoever dials hundreds
+/// at once speaks on none before it has dialled all.
+inline constexpr base::Duration kTimeToSpeak = std::chrono::milliseconds(500);
 inline constexpr base::Duration kAcceptBackoffMin = std::chrono::milliseconds(5);
 inline constexpr base::Duration kAcceptBackoffMax = std::chrono::seconds(1);
 /// Unsent bytes of one stream; above every legal message, below what a slow reader could cost us.

@@ -39,7 +39,7 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
 
     void streamOpened(TcpStream& stream) override { owner->onStreamOpened(stream.id()); }
     void streamData(TcpStream& stream, base::BytesView bytes) override {
-        stream.setHeardAt(++reads);
+        stream.setSilence({/*spokeBefore=*/true, loop.now()});
         owner->onStreamData(stream.id(), bytes);
     }
     void streamEnded(TcpStream& stream) override { owner->onStreamEnded(stream.id()); }
@@ -68,7 +68,6 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
     std::map<ExchangeId, std::shared_ptr<TcpStream>> streams;
     std::uint64_t lastAccepted = 0;
     std::size_t acceptedOpen = 0;
-    std::uint64_t reads = 0;
     /// Shared by all streams: bytes are handed on before the next read.
     std::array<std::uint8_t, kReceiveBuffer> buffer;
 };
@@ -119,15 +118,16 @@ bool TcpChannel::State::makeRoom() {
     }
     std::shared_ptr<TcpStream> silent;
     for (const auto& [id, stream] : streams) {
-        if (isAccepted(id) && (!silent || stream->heardAt() < silent->heardAt()) &&
+        if (isAccepted(id) && (!silent || stream->silence() < silent->silence()) &&
             stream->quiet()) {
             silent = stream;
         }
     }
-    if (silent) {
-        silent->fail({Failure::Other, base::sentence("stream closed: too many are open")});
+    if (!silent || loop.now() < silent->silence().since + kTimeToSpeak) {
+        return false;
     }
-    return silent != nullptr;
+    silent->reset({Failure::Other, base::sentence("stream closed: too many are open")});
+    return true;
 }
 
 void TcpChannel::State::retryAccept(std::size_t listener) {
@@ -152,6 +152,7 @@ void TcpChannel::State::take(tcp::socket socket) {
     const ExchangeId id{lastAccepted};
     const auto stream = std::make_shared<TcpStream>(*this, id, std::move(socket));
     stream->adopt();
+    stream->setSilence({/*spokeBefore=*/false, loop.now()});
     streams.emplace(id, stream);
     ++acceptedOpen;
     owner->onStreamAccepted(id, fromAsio(from));

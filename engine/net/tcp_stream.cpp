@@ -221,6 +221,12 @@ void TcpStream::fail(const machine::NetworkError& error) {
     }
 }
 
+void TcpStream::reset(const machine::NetworkError& error) {
+    asio::error_code ignored;
+    m_socket.set_option(asio::socket_base::linger(/*enabled=*/true, /*timeout=*/0), ignored);
+    fail(error);
+}
+
 void TcpStream::failLater(machine::NetworkError error) {
     asio::post(m_socket.get_executor(),
                [self = shared_from_this(), error = std::move(error)] { self->fail(error); });

@@ -42,9 +42,15 @@ public:
     bool dead() const { return m_dead; }
     /// Whether nothing is on its way in either direction, as far as this computer knows.
     bool quiet() const;
-    /// When its last bytes were read, as its owner counts; 0 when the peer has not said a byte.
-    std::uint64_t heardAt() const { return m_heardAt; }
-    void setHeardAt(std::uint64_t turn) { m_heardAt = turn; }
+    /// Of the peer, as the owner notes it; the longest of those who never spoke is the least.
+    struct Silence {
+        bool spokeBefore = false;
+        base::Instant since{};
+
+        auto operator<=>(const Silence&) const = default;
+    };
+    const Silence& silence() const { return m_silence; }
+    void setSilence(const Silence& silence) { m_silence = silence; }
     /// Our end of it.
     asio::ip::tcp::endpoint local() const;
 
@@ -60,7 +66,9 @@ public:
     void close();
     /// Ends it at once. Its owner is told, unless it has closed it.
     void fail(const machine::NetworkError& error);
-    /// The same, but not from inside the caller.
+    /// The same with a reset: a peer takes an ordinary end for the sign that all was read.
+    void reset(const machine::NetworkError& error);
+    /// As fail(), but not from inside the caller.
     void failLater(machine::NetworkError error);
     /// Closes the socket at once, without streamFailed.
     void die();
@@ -85,7 +93,7 @@ private:
     /// Bytes of the first queue entry that have left.
     std::size_t m_sentOfFirst = 0;
     std::size_t m_queuedBytes = 0;
-    std::uint64_t m_heardAt = 0;
+    Silence m_silence;
     bool m_open = false;
     bool m_writing = false;
     bool m_peerEnded = false;

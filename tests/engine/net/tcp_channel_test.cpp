@@ -206,6 +206,10 @@ TEST_F(TcpChannels, TheSilentMakeRoomForThoseWhoCome) {
     EXPECT_TRUE(closed(1));
     EXPECT_TRUE(closed(kMaxAccepted - 1));
     EXPECT_FALSE(closed(kMaxAccepted));
+    asio::error_code error;
+    char byte = 0;
+    peers[1].receive(asio::buffer(&byte, 1), 0, error);
+    EXPECT_EQ(error, asio::error::connection_reset) << "an ordinary end would pass for a receipt";
 }
 
 TEST_F(TcpChannels, ForgetEverythingWhenDestroyed) {
