@@ -1,5 +1,6 @@
 #include "engine/cluster/cluster.h"
 
+#include <algorithm>
 #include <atomic>
 #include <future>
 #include <optional>
@@ -154,6 +155,8 @@ void Cluster::setMeta(std::string_view meta, Then then) {
 }
 
 bool Cluster::leave(std::chrono::nanoseconds timeout) {
+    // For the node 0 is no timeout at all.
+    timeout = std::max(timeout, std::chrono::nanoseconds(1));
     std::promise<bool> told;
     m_impl->member->command(swim::Leave{timeout, swim::kAnnouncingPushPulls},
                             [&told](const swim::Outcome& outcome) { told.set_value(outcome.ok); });
@@ -189,7 +192,9 @@ int Cluster::fd() const {
 }
 
 void Cluster::every(std::chrono::nanoseconds interval, std::function<void()> work) {
-    m_impl->member->every(interval, std::move(work));
+    if (work) {
+        m_impl->member->every(interval, std::move(work));
+    }
 }
 
 }  // namespace swimscope

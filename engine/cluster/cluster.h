@@ -125,7 +125,8 @@ public:
     /// Who is alive or suspected, ourselves included, in order of name.
     std::vector<Member> members() const;
 
-    /// Asks these members once to let us in; done when one has. Config::seeds need no call.
+    /// Asks these members once to let us in; done when one has answered. That our name is
+    /// taken there is told to onNotice. Config::seeds need no call.
     void join(std::vector<std::string> seeds, Then then = {});
     /// Gossips the bytes: they go to a few members at random, and nobody passes them on but
     /// programs that choose to, as the example message_channel does. About 1,390 bytes fit, fewer
@@ -133,6 +134,7 @@ public:
     /// or so.
     void broadcast(std::string_view bytes, Then then = {});
     /// Up to 20 MiB to one member by a stream of its own. Done when the member has read them.
+    /// An empty message is told to nobody there, as in memberlist.
     void send(std::string_view member, std::string_view bytes, Then then = {});
     /// One datagram to one member. Nobody learns whether it arrives.
     void sendBestEffort(std::string_view member, std::string_view bytes, Then then = {});

@@ -1,6 +1,9 @@
 #include "engine/swim/broadcast_tickets.h"
 
+#include <algorithm>
 #include <utility>
+
+#include "engine/swim/limits.h"
 
 namespace swimscope::swim {
 
@@ -70,7 +73,8 @@ BroadcastTickets::Ticket BroadcastTickets::issue(Use use, CommandId command, bas
     const Ticket ticket = ++m_last;
     m_holders.emplace(ticket, Holder{use, command, m_core.now, passedOn});
     if (timeout > base::Duration{}) {
-        m_core.timers.set({TimerKind::Ticket, ticket}, m_core.now + timeout);
+        m_core.timers.set({TimerKind::Ticket, ticket},
+                          m_core.now + std::min(timeout, kLongestTimeout));
     }
     return ticket;
 }

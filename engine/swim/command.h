@@ -17,7 +17,8 @@ namespace swimscope::swim {
 struct Join {
     std::vector<std::string> seeds;
 };
-/// Leaves: the others will see us as left. Done when the broadcast is spent, or at the timeout.
+/// Leaves: the others will see us as left. Done when the broadcast is spent, or at the timeout;
+/// 0 is none.
 struct Leave {
     base::Duration timeout = std::chrono::seconds(5);
     /// A push/pull with so many others tells it as well, for where no datagram arrives.

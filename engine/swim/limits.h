@@ -37,6 +37,8 @@ inline constexpr std::size_t kMaxAccusers = 64;
 /// Seeds of one join command, and addresses tried for one seed name.
 inline constexpr std::size_t kMaxSeeds = 1024;
 inline constexpr std::size_t kMaxAddressesPerSeed = 64;
+/// A longer timeout of a command is this one, which no instant overflows with.
+inline constexpr base::Duration kLongestTimeout = std::chrono::years(10);
 /// Peers gossiped to, and asked to ping for us, in one round.
 inline constexpr std::size_t kMaxFanOut = 64;
 /// So many others hear at once by push/pull that an application's node leaves; of other news when

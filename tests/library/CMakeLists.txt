@@ -27,6 +27,15 @@ endforeach()
 add_step(serf_member installed_library example_programs ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/serf_member -DTO=${examples}/serf_member
   "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
+# Whatever "From memberlist to Swimscope" names at the second door is there.
+set(guide ${PROJECT_SOURCE_DIR}/engine/cluster/from_memberlist.md)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${guide})
+file(READ ${guide} text)
+string(REGEX MATCHALL "(base|wire|machine|swim|net)::[A-Za-z]+" names "${text}")
+list(TRANSFORM names PREPEND "using swimscope::")
+file(CONFIGURE OUTPUT names.cpp CONTENT "#include <swimscope/node.h>\n${names};\n")
+add_step(names installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only
+  -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/names.cpp)
 add_step(subproject "" "" ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/subproject -DTO=${CMAKE_CURRENT_BINARY_DIR}/subproject
   "-DFLAGS=${CMAKE_CXX_FLAGS}" -P ${script})

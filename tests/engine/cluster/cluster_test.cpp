@@ -11,6 +11,7 @@
 
 #include <gtest/gtest.h>
 #include <poll.h>
+#include <sys/resource.h>
 
 namespace swimscope {
 namespace {
@@ -103,6 +104,43 @@ TEST(Cluster, BytesArriveAsTheyWereSent) {
     }
     EXPECT_FALSE(a.messages[1].reliable);
     EXPECT_EQ(a.messages[1].from, b->address());
+}
+
+TEST(Cluster, OfABurstEverythingArrivesThatIsSaidToHave) {
+    // Both ends of each stream are in this process.
+    rlimit files{};
+    ::getrlimit(RLIMIT_NOFILE, &files);
+    files.rlim_cur = files.rlim_max;
+    ::setrlimit(RLIMIT_NOFILE, &files);
+    Party a("a");
+    Party b("b", {a->address()});
+    ASSERT_TRUE(handleUntil({&a, &b}, [&] { return b.joined.size() == 2; }));
+    constexpr std::size_t kBurst = 1500;
+    std::size_t ended = 0;
+    std::size_t delivered = 0;
+    for (std::size_t i = 0; i < kBurst; ++i) {
+        b->send("a", "one of many", [&](const Outcome& outcome) {
+            ++ended;
+            delivered += outcome.ok ? 1 : 0;
+        });
+    }
+    EXPECT_TRUE(
+        handleUntil({&a, &b}, [&] { return ended == kBurst && a.messages.size() >= delivered; }))
+        << a.messages.size() << " of " << delivered;
+    EXPECT_GT(delivered, 0u);
+}
+
+TEST(Cluster, AnyDurationMayBeGivenAndWorkMayBeEmpty) {
+    for (const auto timeout :
+         {std::chrono::nanoseconds::max(), 0ns, std::chrono::nanoseconds::min()}) {
+        Party a("a");
+        Party b("b", {a->address()});
+        b->every(1ns, {});
+        b->every(std::chrono::nanoseconds::max(), [] { ADD_FAILURE(); });
+        ASSERT_TRUE(handleUntil({&a, &b}, [&] { return b.joined.size() == 2; }));
+        EXPECT_EQ(b->leave(timeout), timeout > 0ns);
+        EXPECT_TRUE(handleUntil({&a, &b}, [&] { return a.gone.size() == 1; }));
+    }
 }
 
 TEST(Cluster, WhatDoesNotFitIsRefusedWithAReason) {
