@@ -190,6 +190,22 @@ void MemberContacts::heardFrom(base::Instant now, const std::string& member,
     m_missed.clear();
 }
 
+void MemberContacts::reopenUdp(base::Instant now) {
+    std::size_t read = 0;
+    for (const auto& [name, one] : m_members) {
+        if (one.acked && one.lostInARow < kSilentPings && !one.failing()) {
+            return;
+        }
+        read += one.takesStreamsOnly() ? 1 : 0;
+    }
+    for (auto& [name, one] : m_members) {
+        if (read > 1 && !one.failing()) {
+            one.forgetLost(now);
+            one.readUnpinged.reset();
+        }
+    }
+}
+
 void MemberContact::forgetLost(base::Instant now) {
     const std::uint32_t lost = std::min(lostInARow, pings);
     lostBits = lost < kRemembered ? lostBits >> lost : 0;
@@ -317,6 +333,9 @@ void MemberContacts::pinged(base::Instant now, const watch::Pinged& pinged) {
     if (pinged.refused == machine::Failure::Forbidden && contact->failing()) {
         contact->how = watch::NoAnswer::Forbidden;
         contact->why = sentence("this computer does not let a ping out");
+    }
+    if (pinged.rtt && contact->lostInARow >= kSilentPings) {
+        reopenUdp(now);
     }
     ++contact->pings;
     contact->lostBits = contact->lostBits << 1 | (pinged.rtt ? 0 : 1);

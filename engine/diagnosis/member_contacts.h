@@ -139,6 +139,8 @@ private:
     MemberContact* contactOf(const std::string& member);
     /// Ends an outage of ours, if there was one.
     void heardFrom(base::Instant now, const std::string& member, const MemberContact& contact);
+    /// An ack has come. If nobody's did before, though several were read, what was closed was ours.
+    void reopenUdp(base::Instant now);
 
     std::map<std::string, MemberContact, std::less<>> m_members;
     /// The same for find(), which every cause calls for every member.

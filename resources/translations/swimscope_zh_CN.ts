@@ -2838,6 +2838,10 @@
             <translation>所有能够判断的成员都认为 {0} 已失效</translation>
         </message>
         <message>
+            <source>Start {0} again, unless it is coming back just now: some list it as a member, so it is too early to remove it.</source>
+            <translation>请重新启动 {0}，除非它正在恢复：仍有成员把它列在成员表中，现在移除它为时过早。</translation>
+        </message>
+        <message>
             <source>Look whether the host of {0} runs and has its network; silence alone does not prove that it is gone.</source>
             <translation>请检查 {0} 的主机是否在运行、网络是否正常；仅凭没有应答不能证明它已不在。</translation>
         </message>

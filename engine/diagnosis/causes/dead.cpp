@@ -62,7 +62,12 @@ void advise(const Situation& situation, const MemberStatus& status, const Member
     const std::string command =
         gone ? dialect::forceLeaveCommand(productOf(situation, status), status.name())
              : std::string();
-    if (!gone) {
+    if (!gone && refuses(contact)) {
+        finding.advice(
+            sentence("Start {0} again, unless it is coming back just now: some list it as a "
+                     "member, so it is too early to remove it.",
+                     status.name()));
+    } else if (!gone) {
         finding.advice(
             sentence("Look whether the host of {0} runs and has its network; silence "
                      "alone does not prove that it is gone.",

@@ -557,6 +557,40 @@ TEST(ClusterRecord, OurNodesProbesShowThatUdpIsBlocked) {
     EXPECT_EQ(story.loss(), 0.0);
 }
 
+TEST(ClusterRecord, WhenOurOwnUdpOpensAgainThoseNotYetPingedAreNotBlamed) {
+    Story story;
+    const auto ping = [&story](const std::string& node, std::optional<base::Duration> rtt) {
+        story.wait(1s).hear(watch::Pinged{node, test::addressOf(node), rtt, {}});
+    };
+    const std::vector<std::string> all{"a", "b", "c"};
+    for (int i = 0; i < 12; ++i) {
+        for (const std::string& node : all) {
+            ping(node, i < 2 ? std::optional<base::Duration>(1ms) : std::nullopt);
+        }
+        story.round(all);
+    }
+    ASSERT_EQ(story.count(CauseCode::UdpBlocked), 1u) << story.all();
+    for (const std::string& node : all) {
+        ping(node, 1ms);
+        story.round(all);
+        EXPECT_EQ(story.all().find("no ping reaches it"), std::string::npos) << story.all();
+    }
+}
+
+TEST(ClusterRecord, WhoseHostRefusesIsNotCalledSilentWhileSomeStillListIt) {
+    Story story;
+    for (int i = 0; i < 30; ++i) {
+        story.wait(5s).silent("c", watch::NoAnswer::Refused);
+        story.round({"a", "b"}, [](ViewBuilder& view) { view.row("c", watch::Belief::Dead, 1); });
+        story.status();
+    }
+    story.wait(1s).round(
+        {"a"}, [](ViewBuilder& view) { view.alive("b").row("c", watch::Belief::Alive, 2); });
+    const Finding* dead = story.find(CauseCode::Dead);
+    ASSERT_TRUE(dead) << story.all();
+    EXPECT_TRUE(dead->advice.english().starts_with("Start c again, unless it is coming back"));
+}
+
 TEST(ClusterRecord, WhoIsReachedByOthersTakesDatagrams) {
     JoinedStory story;
     story.rounds(20, JoinedStory::answered("c", swim::ProbeKind::Indirect));
