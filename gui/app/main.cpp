@@ -75,6 +75,19 @@ bool printsWithoutScreen(int argc, char** argv) {
     return !text.isEmpty();
 }
 
+/// While the QApplication is made. Without a display Qt would abort, and advise a new installation.
+void explainNoDisplay(QtMsgType type, const QMessageLogContext&, const QString& message) {
+    if (type != QtFatalMsg) {
+        std::fprintf(stderr, "%s\n", qPrintable(message));
+        return;
+    }
+    std::fputs(
+        "swimscope: no display can be opened for the window. On a terminal the same is told by "
+        "swimscope-node, as in: swimscope-node sweep HOST:PORT\n",
+        stderr);
+    std::_Exit(EXIT_FAILURE);
+}
+
 QString saved(const QString& given, const char* key) {
     return given.isEmpty() ? QSettings().value(QLatin1String(key)).toString() : given;
 }
@@ -174,7 +187,9 @@ int main(int argc, char** argv) {
     }
     const bool styleChosen = styleWasChosen(argc, argv);
     std::vector<char*> arguments = withNodeName(argc, argv);
+    const QtMessageHandler usual = qInstallMessageHandler(explainNoDisplay);
     QApplication application(argc, arguments.data());
+    qInstallMessageHandler(usual);
     QSettings::setDefaultFormat(QSettings::IniFormat);
     QApplication::setQuitOnLastWindowClosed(false);
     std::optional<std::string> environmentKeys;

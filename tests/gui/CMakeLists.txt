@@ -13,6 +13,11 @@ foreach(option help version)
     ENVIRONMENT "QT_QPA_PLATFORM=xcb;DISPLAY=" LABELS gui TIMEOUT 60)
 endforeach()
 
+add_test(NAME gui.window_without_screen COMMAND swimscope --peek 127.0.0.1)
+set_tests_properties(gui.window_without_screen PROPERTIES
+  PASS_REGULAR_EXPRESSION "no display can be opened"
+  ENVIRONMENT "QT_QPA_PLATFORM=xcb;DISPLAY=" LABELS gui TIMEOUT 60)
+
 # One program per folder, because a program per file would link the engine sixty times; one test per
 # class, and each runs in a process of its own, so that it has no neighbour's windows.
 # Views and the whole window run against a real X server where there is one, because focus and grabs
