@@ -340,7 +340,11 @@ void tellArrivals(const swim::Arrived& arrived, std::chrono::system_clock::time_
 }
 
 std::string helpJson() {
-    return JsonLine().add("event", "help").add("text", session::helpText()).finish();
+    return JsonLine()
+        .add("event", "help")
+        .add("at", isoTime(std::chrono::system_clock::now()))
+        .add("text", session::helpText())
+        .finish();
 }
 
 std::string refusalJson(const std::string& why, std::chrono::system_clock::time_point wall) {
