@@ -67,6 +67,10 @@ void NodeTable::look(base::Instant now, dialect::DialectNode& dialectNode, Clust
     } else if (due(now, std::as_const(dialectNode).node().table())) {
         const base::Endpoint& at = std::as_const(dialectNode).node().options().advertise;
         watch.record().hear(now, watch::Event(watch::Answered{read(now, dialectNode, at)}));
+        if (m_rows.size() > kSmallCluster) {
+            // It has had its pause, and until it is judged the last status holds a second table.
+            watch.record().judgeNews();
+        }
     }
 }
 
