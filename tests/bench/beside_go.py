@@ -162,6 +162,19 @@ def new_by_push_pull(command, count):
         return (member.settled() - before) / count
 
 
+def insertion(command, count):
+    """The same without the gossip of the seconds after it, which for a small table is half of what
+    we cost. Not of swimscope-node, which has not concluded anything by then."""
+    if "--json" in command([]):
+        return None
+    message = retold(command, count)
+    with Member(command) as member:
+        before = member.settled()
+        member.push_pull(message)
+        time.sleep(1)
+        return (member.cpu() - before) / count
+
+
 def known_by_push_pull(command, count):
     times = KNOWN_ROWS // count
     message = retold(command, count)
@@ -202,6 +215,7 @@ def idle(command, count=8, seconds=60):
 ROWS = [
     ("new member by gossip", "us", 1e6, new_by_gossip, 8),
     ("new member by push/pull, 10,000", "us", 1e6, lambda c: new_by_push_pull(c, 10000), 8),
+    ("  within its first second", "us", 1e6, lambda c: insertion(c, 10000), 8),
     ("new member by push/pull, 50,000", "us", 1e6, lambda c: new_by_push_pull(c, 50000), 8),
     ("known member by push/pull, 1,000", "us", 1e6, lambda c: known_by_push_pull(c, 1000), 8),
     ("known member by push/pull, 10,000", "us", 1e6, lambda c: known_by_push_pull(c, 10000), 8),
