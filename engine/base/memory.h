@@ -7,6 +7,13 @@
 /// of touching memory. None of them changes a result, and each may do nothing. Any thread.
 namespace swimscope::base {
 
+/// Begins to bring what is at this address into the processor's cache. It need not be valid.
+inline void prefetch(const void* address) {
+    __builtin_prefetch(address);
+    // Without it GCC finds that a function which only prefetches does nothing, and drops its calls.
+    asm volatile("");
+}
+
 /// These bytes are about to be written: their pages are asked for at once, not one by one.
 void prefault(void* first, std::size_t bytes);
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/memory.h"
+
 namespace swimscope::swim {
 
 namespace {
@@ -125,7 +127,7 @@ BroadcastBucket::Run BroadcastBucket::takeRun(std::size_t room, std::size_t over
     auto& items = shelf->items;
     // One line of the cache holds eight items; they are fetched side by side.
     for (std::size_t i = 8; i < std::min(wanted, items.size()); i += 8) {
-        __builtin_prefetch(&items[items.size() - 1 - i]);
+        base::prefetch(&items[items.size() - 1 - i]);
     }
     for (; run.count < wanted && !items.empty(); items.pop_back()) {
         if (items.back().slot == kGone) {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/base/memory.h"
 #include "engine/swim/member.h"
 
 namespace swimscope::swim {
@@ -35,12 +36,12 @@ public:
     /// Begin to fetch from memory what guessName, and then findName, will look at.
     void fetchHash(std::uint32_t hash) const {
         if (!m_index.empty()) {
-            __builtin_prefetch(&m_index[hash & (m_index.size() - 1)]);
+            base::prefetch(&m_index[hash & (m_index.size() - 1)]);
         }
     }
     void fetchName(std::uint32_t name) const {
         if (name != kNone) {
-            __builtin_prefetch(m_names[name].latest.get());
+            base::prefetch(m_names[name].latest.get());
         }
     }
     /// The number of an identity with these contents. The same contents give the same number as

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "engine/base/cow_array.h"
+#include "engine/base/memory.h"
 #include "engine/base/random.h"
 #include "engine/swim/member.h"
 #include "engine/swim/shared_pools.h"
@@ -51,7 +52,7 @@ public:
         const Slot name = m_world->identities.guessName(hash);
         m_world->identities.fetchName(name);
         if (name < m_rows.size()) {
-            __builtin_prefetch(&m_rows[name]);
+            base::prefetch(&m_rows[name]);
         }
     }
     bool holds(Slot slot) const {

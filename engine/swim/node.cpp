@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/memory.h"
 #include "engine/base/reuse.h"
 #include "engine/swim/broadcast_tickets.h"
 #include "engine/swim/claims.h"
@@ -166,7 +167,7 @@ void Node::Impl::fetch(std::size_t step, bool toExpire) const {
     if (step == 0) {
         const char* bytes = reinterpret_cast<const char*>(this);
         for (std::size_t offset = 0; offset < sizeof(Impl); offset += kCacheLine) {
-            __builtin_prefetch(bytes + offset, /*for writing*/ 1);
+            base::prefetch(bytes + offset);
         }
         return;
     }

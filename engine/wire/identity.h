@@ -8,6 +8,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
+#include "engine/base/memory.h"
 
 namespace swimscope::wire {
 
@@ -106,9 +107,9 @@ public:
     /// Begins to fetch it from memory. Identities lie in the order in which they were heard: who
     /// goes through a table by name asks for the one that is kAhead rows on.
     void fetch() const {
-        __builtin_prefetch(m_identity);
+        base::prefetch(m_identity);
         if (m_identity != nullptr) {
-            __builtin_prefetch(reinterpret_cast<const char*>(m_identity) + 3 * sizeof(Identity));
+            base::prefetch(reinterpret_cast<const char*>(m_identity) + 3 * sizeof(Identity));
         }
     }
     static constexpr std::size_t kAhead = 12;

@@ -91,6 +91,7 @@ COLOUR = re.compile(
     r"|\bqRgba?\s*\(|\bQColor\s*[({]\s*[^)}\s]|\bQColor\s+\w+\s*[({]\s*(?:\d|\"|u\"|Qt::)")
 
 CHANGE_EVENT = re.compile(r"\bchangeEvent\b")
+PREFETCH = re.compile(r"\b__builtin_prefetch\b")
 
 # Put together from halves so that this file keeps its own rule.
 UNFINISHED_MARKS = ["TO" + "DO", "FIX" + "ME", "XX" + "X", "HA" + "CK"]
@@ -196,6 +197,14 @@ def followed_changes(tree):
         for line, _ in source.matches(CHANGE_EVENT, source.code):
             yield Violation(source.path, line,
                             "use followLanguage() or followChanges() of gui/views/widget_kit.h")
+
+
+def kept_prefetches(tree):
+    """The compiler drops a bare prefetch without a word, and only a benchmark would tell."""
+    for source in tree.sources:
+        if source.is_cpp and source.path != "engine/base/memory.h":
+            for line, _ in source.matches(PREFETCH, source.code):
+                yield Violation(source.path, line, "use prefetch() of engine/base/memory.h")
 
 
 def finished_work(tree):
@@ -341,6 +350,6 @@ def _walked_names(source):
 
 RULES = [floors, gui_rooms, full_paths, libraries, qt_free_engine, no_threads_below_session,
          no_clocks_below_session, ordered_iteration, class_sizes, colours_in_theme,
-         followed_changes, finished_work, old_names, no_skipped_tests, no_sleeping_tests,
-         parity_table, citations, names_in_readmes, engine_in_chinese,
+         followed_changes, kept_prefetches, finished_work, old_names, no_skipped_tests,
+         no_sleeping_tests, parity_table, citations, names_in_readmes, engine_in_chinese,
          window_in_chinese, terms_in_chinese]

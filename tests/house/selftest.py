@@ -192,6 +192,10 @@ class FileRules(RuleTest):
         self.assertPasses(rules.followed_changes, "gui/views/a.cpp",
                           "followLanguage(*this, [this] { retranslate(); });")
 
+    def test_memory_is_prefetched_in_one_way(self):
+        self.assertTrips(rules.kept_prefetches, "engine/swim/a.h", "__builtin_prefetch(row);")
+        self.assertPasses(rules.kept_prefetches, "engine/swim/a.h", "base::prefetch(row);")
+
     def test_marks_of_unfinished_work(self):
         for mark in ["TO" + "DO", "FIX" + "ME"]:
             self.assertTrips(rules.finished_work, "engine/swim/a.cpp", f"// {mark}: later")

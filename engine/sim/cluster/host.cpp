@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/memory.h"
 #include "engine/sim/limits.h"
 
 namespace swimscope::sim {
@@ -134,12 +135,12 @@ std::optional<Input> Host::release(base::Instant now) {
 
 void Host::fetch(std::size_t step, bool toExpire) const {
     if (step == 0) {
-        __builtin_prefetch(this, /*for writing*/ 1);
-        __builtin_prefetch(&m_address);
-        __builtin_prefetch(&m_inbox);
-        __builtin_prefetch(&m_late);
+        base::prefetch(this);
+        base::prefetch(&m_address);
+        base::prefetch(&m_inbox);
+        base::prefetch(&m_late);
     } else if (step == 1) {
-        __builtin_prefetch(m_node.get());
+        base::prefetch(m_node.get());
     } else if (m_node != nullptr) {
         m_node->fetch(step - 2, toExpire);
     }
