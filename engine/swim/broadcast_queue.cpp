@@ -26,7 +26,7 @@ void BroadcastQueue::reserve(std::size_t entries) {
     base::reserveToFill(m_entries, entries);
     base::reserveToFill(m_messages, entries);
     base::reserveToFill(m_told, entries);
-    m_bySubject.reserve(entries + 1);
+    m_bySubject.resize(std::max(m_bySubject.size(), entries + 1));
 }
 
 std::uint32_t BroadcastQueue::allocate(Entry entry) {
@@ -48,17 +48,19 @@ std::uint32_t BroadcastQueue::allocate(Entry entry) {
 void BroadcastQueue::setMessage(std::uint32_t slot, SharedBytes bytes, std::size_t length,
                                 Ticket ticket) {
     m_messages[slot] = std::move(bytes);
+    if (m_told[slot].hasTicket != 0) {
+        m_tickets.erase(slot);
+    }
     m_told[slot] = Told{0, /*plain=*/false, ticket != 0, static_cast<std::uint32_t>(length)};
-    m_tickets.erase(slot);
     if (ticket != 0) {
         m_tickets.emplace(slot, ticket);
     }
 }
 
-SharedBytes BroadcastQueue::written(std::uint32_t slot) const {
-    auto bytes = SharedBytes::make(m_write(m_entries[slot].subject));
-    base::check(bytes->size() == lengthOf(slot));
-    return bytes;
+void BroadcastQueue::write(std::uint32_t slot, base::Bytes& out) const {
+    out.clear();
+    m_write(m_entries[slot].subject, out);
+    base::check(out.size() == lengthOf(slot));
 }
 
 void BroadcastQueue::drop(std::uint32_t slot) {
@@ -77,7 +79,8 @@ void BroadcastQueue::release(Subject subject) {
     if (subject < m_bySubject.size() && m_bySubject[subject] != 0) {
         const std::uint32_t slot = m_bySubject[subject] - 1;
         if (m_messages[slot] == nullptr) {
-            m_messages[slot] = written(slot);
+            m_messages[slot] = SharedBytes::make();
+            write(slot, m_messages[slot].edit());
         }
         m_entries[slot].subject = kNobody;
         m_bySubject[subject] = 0;
@@ -185,15 +188,18 @@ void BroadcastQueue::tell(std::span<const BroadcastBucket::Item> run, bool forTh
                           std::vector<base::BytesView>& out) {
     // In a simulation of thousands every queue is cold: the entries are fetched side by side.
     for (const BroadcastBucket::Item& item : run) {
-        __builtin_prefetch(&m_messages[item.slot]);
-        __builtin_prefetch(&m_told[item.slot], /*for writing*/ 1);
+        base::prefetch(&m_messages[item.slot]);
+        base::prefetch(&m_told[item.slot]);
     }
     for (const BroadcastBucket::Item& item : run) {
-        const bool isWritten = m_messages[item.slot] != nullptr;
-        if (!isWritten) {
-            m_lastWords.push_back(written(item.slot));
+        if (m_messages[item.slot] != nullptr) {
+            out.emplace_back(*m_messages[item.slot]);
+        } else {
+            m_written.resize(std::max(m_written.size(), out.size() + 1));
+            base::Bytes& bytes = m_written[out.size()];
+            write(item.slot, bytes);
+            out.emplace_back(bytes);
         }
-        out.emplace_back(isWritten ? *m_messages[item.slot] : *m_lastWords.back());
         m_told[item.slot].times = m_told[item.slot].times + 1;
         note(item.slot, forTheLastTime, /*replaced=*/false);
         if (forTheLastTime) {
@@ -273,7 +279,7 @@ void BroadcastQueue::fetch() const {
     constexpr std::size_t kBuckets = 6;
     const std::size_t end = std::min(m_firstBucket + kBuckets, m_buckets.size());
     for (std::size_t i = m_firstBucket; i < end; ++i) {
-        __builtin_prefetch(&m_buckets[i], /*for writing*/ 1);
+        base::prefetch(&m_buckets[i]);
     }
 }
 

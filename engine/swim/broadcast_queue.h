@@ -39,8 +39,8 @@ public:
     /// memberlist's unique broadcast: it never replaces anything and is never replaced.
     static constexpr Subject kNobody = BroadcastBucket::kMaxSlots;
 
-    /// What is to be said about a subject, as long as it was announced.
-    using Write = std::function<base::Bytes(Subject)>;
+    /// Appends what is to be said about a subject, as long as it was announced.
+    using Write = std::function<void(Subject, base::Bytes&)>;
 
     BroadcastQueue() = default;
     explicit BroadcastQueue(Write write) : m_write(std::move(write)) {}
@@ -102,7 +102,8 @@ private:
     std::uint32_t allocate(Entry entry);
     void setMessage(std::uint32_t slot, SharedBytes bytes, std::size_t length, Ticket ticket);
     std::size_t lengthOf(std::uint32_t slot) const { return m_told[slot].length; }
-    SharedBytes written(std::uint32_t slot) const;
+    /// In the place of what `out` holds.
+    void write(std::uint32_t slot, base::Bytes& out) const;
     void drop(std::uint32_t slot);
     void insert(std::uint32_t slot);
     BroadcastBucket& bucketOf(std::size_t transmits);
@@ -140,6 +141,8 @@ private:
     std::vector<Note> m_notes;
     /// Messages that were drawn and that nobody else holds, kept for whoever drew them.
     std::vector<SharedBytes> m_lastWords;
+    /// Those that were written for the last draw, by their place in it; kept for their storage.
+    std::vector<base::Bytes> m_written;
 };
 
 }  // namespace swimscope::swim

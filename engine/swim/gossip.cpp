@@ -37,18 +37,21 @@ std::optional<base::Instant> Gossip::deadline() const {
     return m_next || !hasNews() ? m_next : nextRoundAfter(m_core.now);
 }
 
-base::Bytes Gossip::encodedAlive(Slot row) const {
+void Gossip::writeAlive(Slot row, base::Bytes& out) const {
     const Identity& identity = m_core.table.identity(row);
     const auto versions = identity.versions().bytes();
-    return wire::encoded(wire::Alive{m_core.table.incarnation(row), identity.name(),
-                                     identity.ipBytes(), identity.port(), identity.meta(),
-                                     versions});
+    wire::encode(wire::Alive{m_core.table.incarnation(row), identity.name(), identity.ipBytes(),
+                             identity.port(), identity.meta(), versions},
+                 out);
 }
 
 SharedBytes Gossip::aliveMessage(Slot row) const {
     return m_core.table.pools()->alives.message(m_core.table.identityNumber(row),
-                                                m_core.table.incarnation(row),
-                                                [&] { return encodedAlive(row); });
+                                                m_core.table.incarnation(row), [&] {
+                                                    base::Bytes bytes;
+                                                    writeAlive(row, bytes);
+                                                    return bytes;
+                                                });
 }
 
 void Gossip::broadcastAlive(Slot row, Ticket ticket) {

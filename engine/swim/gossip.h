@@ -24,7 +24,7 @@ public:
     Gossip(NodeCore& core, BroadcastTickets& tickets)
         : m_core(core),
           m_tickets(tickets),
-          m_queue([this](Subject subject) { return encodedAlive(rowOf(subject)); }) {}
+          m_queue([this](Subject subject, base::Bytes& out) { writeAlive(rowOf(subject), out); }) {}
 
     /// News about a member takes the place of older news about it.
     static Subject subjectOf(Slot row) { return row + 1; }
@@ -70,7 +70,7 @@ public:
 
 private:
     static Slot rowOf(Subject subject) { return subject - 1; }
-    base::Bytes encodedAlive(Slot row) const;
+    void writeAlive(Slot row, base::Bytes& out) const;
     void sendDatagram(const base::Endpoint& to, base::Bytes bytes);
     /// Appends as many broadcasts as fit `room` to the messages in the buffers, which go to `to`.
     void drawNews(const base::Endpoint& to, std::size_t room, std::size_t maxCount);

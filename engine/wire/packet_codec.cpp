@@ -32,20 +32,14 @@ void compressIfSmaller(base::Bytes& packet) {
         return;
     }
     thread_local base::Bytes squeezed;
+    thread_local base::Bytes wrapped;
     squeezed.clear();
     lzwCompress(packet, squeezed);
-    base::Bytes wrapped = encoded(Compress{0, squeezed});
+    wrapped.clear();
+    encode(Compress{0, squeezed}, wrapped);
     if (wrapped.size() < packet.size()) {
-        packet.swap(wrapped);
+        packet = wrapped;
     }
-}
-
-base::Bytes withRoomForCrc(base::BytesView packet) {
-    base::Bytes out;
-    out.reserve(kCrcHeader + packet.size());
-    out.resize(kCrcHeader);
-    out.insert(out.end(), packet.begin(), packet.end());
-    return out;
 }
 
 /// Fills the first kCrcHeader bytes, which are for the checksum of the others.
@@ -263,7 +257,7 @@ base::Bytes encodePacket(std::span<const base::BytesView> messages, const Securi
         compressIfSmaller(packet);
     }
     if (options.crc && !crcInPlace) {
-        packet = withRoomForCrc(packet);
+        packet.insert(packet.begin(), kCrcHeader, 0);
     }
     if (options.crc) {
         writeCrc(packet);

@@ -102,8 +102,8 @@ TEST(BroadcastQueue, NewerNewsAboutANameReplacesOlderNews) {
 
 TEST(BroadcastQueue, NewsCanBeWrittenWhenItIsDrawn) {
     std::string said = "ABC";
-    BroadcastQueue queue([&](BroadcastQueue::Subject subject) {
-        return base::Bytes(5 + subject, static_cast<std::uint8_t>(said[subject]));
+    BroadcastQueue queue([&](BroadcastQueue::Subject subject, base::Bytes& out) {
+        out.insert(out.end(), 5 + subject, static_cast<std::uint8_t>(said[subject]));
     });
     for (BroadcastQueue::Subject subject = 0; subject < 3; ++subject) {
         queue.queueUnwritten(subject, 5 + subject);
