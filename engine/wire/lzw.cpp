@@ -53,36 +53,40 @@ private:
 
 class BitReader {
 public:
-    explicit BitReader(base::BytesView input)
-        : m_next(input.data()), m_end(input.data() + input.size()) {}
+    explicit BitReader(base::BytesView input) : m_input(input) {}
 
     bool get(unsigned width, std::uint32_t& code) {
-        if (m_count < width && m_end - m_next >= 4) {
-            const std::uint32_t word =
-                m_next[0] | m_next[1] << 8 | m_next[2] << 16 | std::uint32_t{m_next[3]} << 24;
-            m_bits |= std::uint64_t{word} << m_count;
-            m_next += 4;
-            m_count += 32;
-        }
-        while (m_count < width) {
-            if (m_next == m_end) {
-                return false;
+        const std::size_t first = m_position / 8;
+        const std::uint8_t* at = m_input.data() + first;
+        std::uint32_t word = 0;
+        if (first + 4 <= m_input.size()) {
+            word = at[0] | at[1] << 8 | at[2] << 16 | std::uint32_t{at[3]} << 24;
+        } else if (m_position + width <= 8 * m_input.size()) {
+            for (std::size_t i = 0; first + i < m_input.size(); ++i) {
+                word |= std::uint32_t{at[i]} << 8 * i;
             }
-            m_bits |= std::uint64_t{*m_next++} << m_count;
-            m_count += 8;
+        } else {
+            return false;
         }
-        code = static_cast<std::uint32_t>(m_bits & ((1u << width) - 1));
-        m_bits >>= width;
-        m_count -= width;
+        code = word >> m_position % 8 & ((1u << width) - 1);
+        m_position += width;
         return true;
     }
 
 private:
-    const std::uint8_t* m_next;
-    const std::uint8_t* m_end;
-    std::uint64_t m_bits = 0;
-    unsigned m_count = 0;
+    base::BytesView m_input;
+    /// In bits.
+    std::size_t m_position = 0;
 };
+
+/// Every byte at the place of its value, and room for a piece behind the last.
+constexpr auto kLiterals = [] {
+    std::array<std::uint8_t, kClear + kPiece> bytes{};
+    for (std::size_t i = 0; i < kClear; ++i) {
+        bytes[i] = static_cast<std::uint8_t>(i);
+    }
+    return bytes;
+}();
 
 }  // namespace
 
@@ -183,15 +187,25 @@ struct LzwDecoder::Table {
         std::uint32_t start = 0;
         std::uint32_t length = 0;
     };
+    /// Those of literals are places in kLiterals.
     std::array<Entry, kCodes> entries;
+
+    Table() {
+        for (std::uint32_t code = 0; code < kClear; ++code) {
+            entries[code] = {code, 1};
+        }
+    }
 };
 
 struct LzwDecoder::Run {
     Table& table;
     base::Bytes& out;
+    /// Where in `out` ours begins; all other places and sizes count from there.
     std::size_t begin;
+    std::uint8_t* first;
     std::size_t limit;
-    std::size_t size;
+    std::size_t room;
+    std::size_t size = 0;
     std::uint32_t high = kEnd;
     unsigned width = kFirstWidth;
     Table::Entry previous{};
@@ -202,40 +216,33 @@ struct LzwDecoder::Run {
         previous = {};
     }
 
-    bool room(std::size_t more) {
-        if (more > limit - size) {
-            return false;
+    /// `more` bytes fit the limit.
+    void makeRoom(std::size_t more) {
+        const std::size_t wanted = std::min(limit, size + more + std::min(size, kGrowthStep));
+        if (begin + wanted > out.capacity()) {
+            // Without this the vector would set aside twice as much as it has.
+            out.reserve(begin + std::min(limit, wanted + wanted / 2));
         }
-        if (size + more > out.size()) {
-            const std::size_t grown = std::min(limit, size + more + std::min(size, kGrowthStep));
-            if (grown > out.capacity()) {
-                // Without this the vector would set aside twice as much as it has.
-                out.reserve(std::min(limit, grown + grown / 2));
-            }
-            base::prefault(out.data() + out.size(), grown - out.size());
-            out.resize(grown);
-        }
-        return true;
+        base::prefault(out.data() + out.size(), wanted - room);
+        out.resize(begin + wanted);
+        first = out.data() + begin;
+        room = wanted;
     }
 
-    void copy(Table::Entry entry) {
-        const std::uint8_t* from = out.data() + begin + entry.start;
-        std::uint8_t* to = out.data() + size;
-        if (entry.start + entry.length <= size - begin) {
-            if (entry.length <= kPiece && size + kPiece <= out.size()) {
-                std::array<std::uint8_t, kPiece> piece;
-                std::memcpy(piece.data(), from, kPiece);
-                std::memcpy(to, piece.data(), kPiece);
-            } else {
-                std::memcpy(to, from, entry.length);
-            }
-            return;
+    /// Which kind of string comes next no processor can foresee, so all are copied in one way.
+    void copy(Table::Entry entry, bool literal) {
+        const std::array<const std::uint8_t*, 2> sources{first, kLiterals.data()};
+        const std::uint8_t* from = sources[literal] + entry.start;
+        std::uint8_t* to = first + size;
+        if (entry.length <= kPiece && size + kPiece <= room) {
+            std::array<std::uint8_t, kPiece> piece;
+            std::memcpy(piece.data(), from, kPiece);
+            std::memcpy(to, piece.data(), kPiece);
+        } else {
+            std::memmove(to, from, entry.length);
         }
-        // The string ends with the byte that is being written first (code equal to the next free
-        // one), so only a copy in ascending order is right.
-        for (std::uint32_t i = 0; i < entry.length; ++i) {
-            to[i] = from[i];
-        }
+        // The string of the next free code ends with the byte that was only now written first.
+        to[entry.length - 1] = from[entry.length - 1];
     }
 
     LzwResult data(std::uint32_t code) {
@@ -247,21 +254,16 @@ struct LzwDecoder::Run {
         if (previous.length != 0) {
             table.entries[high] = {previous.start, previous.length + 1};
         }
-        const auto start = static_cast<std::uint32_t>(size - begin);
-        Table::Entry entry{start, 1};
-        if (code >= kClear) {
-            entry = table.entries[code];
+        const Table::Entry entry = table.entries[code];
+        if (size + entry.length > room) {
+            if (size + entry.length > limit) {
+                return LzwResult::TooLarge;
+            }
+            makeRoom(entry.length);
         }
-        if (!room(entry.length)) {
-            return LzwResult::TooLarge;
-        }
-        if (code < kClear) {
-            out[size] = static_cast<std::uint8_t>(code);
-        } else {
-            copy(entry);
-        }
+        copy(entry, code < kClear);
+        previous = {static_cast<std::uint32_t>(size), entry.length};
         size += entry.length;
-        previous = {start, entry.length};
         grow();
         return LzwResult::Ok;
     }
@@ -316,12 +318,12 @@ LzwResult LzwDecoder::decode(base::BytesView input, std::size_t maxOutput, base:
 
 LzwResult LzwDecoder::decodeFront(base::BytesView input, std::size_t maxOutput, base::Bytes& out) {
     const std::size_t begin = out.size();
-    const std::size_t limit = begin + maxOutput;
-    Run run{*m_table, out, begin, limit, begin};
-    out.reserve(std::min(limit, begin + input.size() * kUsualRatio));
-    out.resize(std::min(limit, begin + std::min(input.size() * 4, kGrowthStep)));
+    const std::size_t room = std::min({maxOutput, input.size() * 4, kGrowthStep});
+    out.reserve(begin + std::min(maxOutput, input.size() * kUsualRatio));
+    out.resize(begin + room);
+    Run run{*m_table, out, begin, out.data() + begin, maxOutput, room};
     const LzwResult result = run.all(input);
-    out.resize(run.size);
+    out.resize(begin + run.size);
     return result;
 }
 
