@@ -56,14 +56,6 @@ bool isControl(BytesView sequence) {
 
 }  // namespace
 
-BytesView asBytes(std::string_view text) {
-    return {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()};
-}
-
-std::string_view asText(BytesView bytes) {
-    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
-}
-
 Bytes toBytes(BytesView bytes) {
     return Bytes(bytes.begin(), bytes.end());
 }

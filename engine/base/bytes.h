@@ -15,9 +15,13 @@ using Bytes = std::vector<std::uint8_t>;
 using BytesView = std::span<const std::uint8_t>;
 
 /// Bytes of a text, borrowed: valid as long as the text is.
-BytesView asBytes(std::string_view text);
+inline BytesView asBytes(std::string_view text) {
+    return {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()};
+}
 /// Bytes seen as text, borrowed; no encoding is implied (names on the wire are not always UTF-8).
-std::string_view asText(BytesView bytes);
+inline std::string_view asText(BytesView bytes) {
+    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+}
 Bytes toBytes(BytesView bytes);
 Bytes toBytes(std::string_view text);
 

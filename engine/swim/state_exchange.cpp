@@ -1,5 +1,7 @@
 #include "engine/swim/state_exchange.h"
 
+#include <algorithm>
+#include <array>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -11,8 +13,8 @@ namespace swimscope::swim {
 
 namespace {
 
-/// Where a name stands is fetched from memory so many rows before it is looked up.
-constexpr std::size_t kRowsAhead = 8;
+/// Of so many rows it is fetched from memory side by side where their names stand.
+constexpr std::size_t kRowsTogether = 16;
 
 /// As it is written.
 wire::PushNodeState written(const MemberView& member) {
@@ -62,20 +64,24 @@ const base::Bytes& StateExchange::ours(bool join) const {
 
 base::Status StateExchange::merge(const wire::PushPull& theirs, bool join,
                                   const base::Endpoint& peer) {
-    auto status = checkVersions(theirs.nodes, m_core.table);
-    if (status && join) {
-        status = askApplication(theirs.nodes);
+    auto status = checkVersions(theirs.nodes.samples(), m_core.table);
+    if (status && join && m_core.delegate.checksMerge()) {
+        status = askApplication(theirs.nodes.all());
     }
     if (!status) {
         return status;
     }
     m_claims.expect(theirs.nodes.size());
-    for (std::size_t i = 0; i < theirs.nodes.size(); ++i) {
-        if (i + kRowsAhead < theirs.nodes.size()) {
-            m_core.table.pools()->identities.fetchHash(
-                IdentityPool::hashOf(theirs.nodes[i + kRowsAhead].name));
+    std::array<wire::PushNodeState, kRowsTogether> rows;
+    for (std::size_t first = 0; first < theirs.nodes.size(); first += rows.size()) {
+        const std::size_t count = std::min(rows.size(), theirs.nodes.size() - first);
+        for (std::size_t i = 0; i < count; ++i) {
+            rows[i] = theirs.nodes[first + i];
+            m_core.table.pools()->identities.fetchHash(IdentityPool::hashOf(rows[i].name));
         }
-        takeRow(theirs.nodes[i], peer);
+        for (std::size_t i = 0; i < count; ++i) {
+            takeRow(rows[i], peer);
+        }
     }
     if (!theirs.userState.empty()) {
         m_core.delegate.mergeRemoteState(theirs.userState, join);
@@ -100,9 +106,6 @@ base::Status StateExchange::merge(const TableState& theirs, bool join, const bas
 }
 
 base::Status StateExchange::askApplication(std::span<const wire::PushNodeState> rows) const {
-    if (!m_core.delegate.checksMerge()) {
-        return {};
-    }
     std::vector<PeerClaim> peers;
     peers.reserve(rows.size());
     for (const auto& row : rows) {
@@ -143,7 +146,8 @@ void StateExchange::takeRow(const wire::PushNodeState& row, const base::Endpoint
 }
 
 void StateExchange::checkOwnName(const wire::PushPull& theirs) {
-    for (const auto& row : theirs.nodes) {
+    for (std::size_t i = 0; i < theirs.nodes.size(); ++i) {
+        const wire::PushNodeState row = theirs.nodes[i];
         if (!m_core.isSelf(row.name)) {
             continue;
         }

@@ -365,10 +365,8 @@ void Examination::readTable(const wire::PushPull& table) {
     std::vector<Row> rows;
     rows.reserve(std::min(table.nodes.size(), kMaxRows));
     std::vector<std::string> gone;
-    for (const wire::PushNodeState& node : table.nodes) {
-        if (rows.size() == kMaxRows) {
-            break;
-        }
+    while (rows.size() < std::min(table.nodes.size(), kMaxRows)) {
+        const wire::PushNodeState node = table.nodes[rows.size()];
         const auto ip = base::IpAddress::fromBytes(node.addr);
         const base::Endpoint at{ip.value_or(base::IpAddress{}),
                                 node.port == 0 ? m_context.options.defaultPort : node.port};

@@ -103,7 +103,7 @@ private:
 
 }  // namespace
 
-bool fastDecodeAlive(base::BytesView body, Alive& alive) {
+[[gnu::flatten]] bool fastDecodeAlive(base::BytesView body, Alive& alive) {
     UsualReader reader(body);
     reader
         .mark(
@@ -138,9 +138,8 @@ bool fastDecodeAlive(base::BytesView body, Alive& alive) {
     return reader.holds();
 }
 
-std::optional<PushNodeState> takeUsualNodeState(base::BytesView& bytes) {
+[[gnu::flatten]] bool takeUsualNodeState(base::BytesView& bytes, PushNodeState& node) {
     UsualReader reader(bytes);
-    PushNodeState node;
     std::uint8_t state = 0;
     reader
         .mark(
@@ -178,11 +177,11 @@ std::optional<PushNodeState> takeUsualNodeState(base::BytesView& bytes) {
             "Vsn")
         .text(node.vsn);
     if (!reader.holds()) {
-        return std::nullopt;
+        return false;
     }
     node.state = state;
     bytes = reader.rest();
-    return node;
+    return true;
 }
 
 }  // namespace swimscope::wire

@@ -268,8 +268,8 @@ base::Result<PushPullHeader> takePushPullHeader(base::BytesView& bytes, Scratch&
 }
 
 base::Result<PushNodeState> takePushNodeState(base::BytesView& bytes, Scratch& scratch) {
-    if (const auto usual = takeUsualNodeState(bytes)) {
-        return *usual;
+    if (PushNodeState usual; takeUsualNodeState(bytes, usual)) {
+        return usual;
     }
     return takeStruct<PushNodeState>("node state", kNodeStateKeys, bytes, scratch);
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/memory.h"
 #include "engine/base/snappy.h"
 #include "engine/wire/cipher.h"
 #include "engine/wire/foreign.h"
@@ -408,19 +407,15 @@ StreamDecoder::Progress StreamDecoder::finishPushPull(base::BytesView body) {
         m_message = std::move(out);
         return Progress::Done;
     }
-    // A node of a real cluster takes over 60 bytes, so this is enough without believing the count.
     const auto count = static_cast<std::size_t>(header->nodes);
-    base::reserveToFill(out.nodes, std::min(count, body.size() / 48));
-    for (std::size_t i = 0; i < count; ++i) {
-        if (body.empty()) {
-            return fail(Fault::Truncated, sentence("the push/pull has fewer nodes than it says"));
-        }
-        auto node = takePushNodeState(body, m_scratch);
-        if (!node) {
-            return fail(Fault::BadMessage, node.error());
-        }
-        out.nodes.push_back(*node);
+    auto nodes = NodeStates::take(count, body, m_scratch);
+    if (!nodes) {
+        return fail(Fault::BadMessage, nodes.error());
     }
+    if (nodes->size() < count) {
+        return fail(Fault::Truncated, sentence("the push/pull has fewer nodes than it says"));
+    }
+    out.nodes = *std::move(nodes);
     if (body.size() < m_tailLength) {
         return fail(Fault::Truncated, sentence("the user state is shorter than it says"));
     }

@@ -10,13 +10,14 @@
 #include "engine/wire/message.h"
 #include "engine/wire/message_codec.h"
 #include "engine/wire/msgpack_scanner.h"
+#include "engine/wire/node_states.h"
 #include "engine/wire/security.h"
 
 namespace swimscope::wire {
 
 struct PushPull {
     PushPullHeader header;
-    std::vector<PushNodeState> nodes;
+    NodeStates nodes;
     base::BytesView userState;
 };
 

@@ -13,7 +13,7 @@ using Progress = wire::StreamDecoder::Progress;
 void touchMessage(const wire::StreamMessage& message) {
     if (const auto* pushPull = std::get_if<wire::PushPull>(&message)) {
         require(pushPull->nodes.size() == static_cast<std::size_t>(pushPull->header.nodes));
-        for (const wire::PushNodeState& node : pushPull->nodes) {
+        for (const wire::PushNodeState& node : pushPull->nodes.all()) {
             touch(node.name);
             touch(node.addr);
             touch(node.meta);

@@ -46,7 +46,8 @@ TEST(Streams, WhatHasChangedIsToldToTheNextWhoAsks) {
     const auto toldOfB = [&] {
         const Answer answer(ask());
         const auto& state = std::get<wire::PushPull>(answer.decoder.message());
-        const auto b = std::find_if(state.nodes.begin(), state.nodes.end(),
+        const auto rows = state.nodes.all();
+        const auto b = std::find_if(rows.begin(), rows.end(),
                                     [](const wire::PushNodeState& row) { return row.name == "b"; });
         return std::string(base::asText(b->meta)) + " " + std::to_string(b->state) + " " +
                std::string(base::asText(state.userState));

@@ -98,7 +98,7 @@ private:
             EXPECT_EQ(pushPull->header.nodes, 0);
             EXPECT_EQ(pushPull->header.userStateLen, 0);
             EXPECT_FALSE(pushPull->header.join);
-            EXPECT_TRUE(pushPull->nodes.empty());
+            EXPECT_EQ(pushPull->nodes.size(), 0u);
             EXPECT_TRUE(pushPull->userState.empty());
             return true;
         }

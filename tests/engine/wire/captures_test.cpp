@@ -78,9 +78,9 @@ void expectSamePushPull(const base::Bytes& stream, const base::Bytes& peeled,
     const auto& a = std::get<PushPull>(whole.message());
     const auto& b = std::get<PushPull>(bare.message());
     EXPECT_EQ(a.header, b.header);
-    EXPECT_EQ(a.nodes, b.nodes);
+    EXPECT_EQ(a.nodes.all(), b.nodes.all());
     EXPECT_TRUE(base::equal(a.userState, b.userState));
-    EXPECT_FALSE(a.nodes.empty());
+    EXPECT_GT(a.nodes.size(), 0u);
 }
 
 void expectCaptures(const Json& file, const std::vector<base::Bytes>& keys) {
@@ -140,7 +140,7 @@ TEST(Captures, TheTableOfAnAlertmanagerSurvivesAPushPull) {
         ASSERT_EQ(decoder.feed(encodePushPull(/*join=*/false, nodes, state)),
                   StreamDecoder::Progress::Done);
         const auto& pushPull = std::get<PushPull>(decoder.message());
-        EXPECT_EQ(pushPull.nodes, nodes);
+        EXPECT_EQ(pushPull.nodes.all(), nodes);
         EXPECT_TRUE(base::equal(pushPull.userState, state));
     }
 }

@@ -90,15 +90,15 @@ TEST(FastDecode, NodeStatesAreCutOffOneByOne) {
     bytes.insert(bytes.end(), more.begin(), more.end());
     bytes.push_back(0x07);
     base::BytesView rest(bytes);
-    const auto one = takeUsualNodeState(rest);
-    const auto two = takeUsualNodeState(rest);
-    ASSERT_TRUE(one && two);
-    EXPECT_EQ(one->name, "a");
-    EXPECT_EQ(one->state, 2);
-    EXPECT_EQ(one->incarnation, 70000u);
-    EXPECT_EQ(two->name, "b");
+    PushNodeState node;
+    ASSERT_TRUE(takeUsualNodeState(rest, node));
+    EXPECT_EQ(node.name, "a");
+    EXPECT_EQ(node.state, 2);
+    EXPECT_EQ(node.incarnation, 70000u);
+    ASSERT_TRUE(takeUsualNodeState(rest, node));
+    EXPECT_EQ(node.name, "b");
     EXPECT_EQ(rest.size(), 1u);
-    EXPECT_FALSE(takeUsualNodeState(rest));
+    EXPECT_FALSE(takeUsualNodeState(rest, node));
     EXPECT_EQ(rest.size(), 1u);
 }
 

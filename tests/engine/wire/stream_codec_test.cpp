@@ -326,7 +326,7 @@ TEST(StreamCodec, ManyNodesComeBackUnderEveryLayer) {
             ASSERT_TRUE(isDone(*decoder)) << decoder->why();
             const auto& pushPull = std::get<PushPull>(decoder->message());
             EXPECT_EQ(pushPull.nodes.size(), 5000u);
-            EXPECT_EQ(pushPull.nodes.back().name, "some-node");
+            EXPECT_EQ(pushPull.nodes[4999].name, "some-node");
             EXPECT_EQ(pushPull.userState.size(), 3000u);
         }
     }

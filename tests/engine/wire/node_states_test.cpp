@@ -1,0 +1,76 @@
+#include "engine/wire/node_states.h"
+
+#include <array>
+#include <string>
+
+#include <gtest/gtest.h>
+
+namespace swimscope::wire {
+namespace {
+
+constexpr std::array<std::uint8_t, 4> kAt{10, 0, 0, 1};
+constexpr std::array<std::uint8_t, 6> kPlain{1, 5, 2, 0, 0, 0};
+constexpr std::array<std::uint8_t, 6> kOfSerf{1, 5, 2, 2, 5, 4};
+
+std::string namesOf(std::span<const PushNodeState> nodes) {
+    std::string names;
+    for (const PushNodeState& node : nodes) {
+        names += node.name;
+    }
+    return names;
+}
+
+TEST(NodeStates, UsualAndUnusualOnesKeepTheirOrder) {
+    base::Bytes bytes = encoded(PushNodeState{"a", kAt, 7946, {}, 1, 0, kPlain});
+    // {"Name": "b", "Meta": [1, 2]}
+    const base::Bytes unusual{0x82, 0xa4, 'N', 'a', 'm', 'e',  0xa1, 'b',
+                              0xa4, 'M',  'e', 't', 'a', 0x92, 1,    2};
+    bytes.insert(bytes.end(), unusual.begin(), unusual.end());
+    encode(PushNodeState{"c", kAt, 7946, {}, 70000, 2, kPlain}, bytes);
+    bytes.push_back(0x07);
+    base::BytesView rest(bytes);
+    Scratch scratch;
+    const auto nodes = NodeStates::take(3, rest, scratch);
+    ASSERT_TRUE(nodes);
+    EXPECT_EQ(namesOf(nodes->all()), "abc");
+    EXPECT_EQ(base::toHex((*nodes)[1].meta), "0102");
+    EXPECT_EQ((*nodes)[1].port, 0) << "nothing stays of the one before";
+    EXPECT_EQ((*nodes)[2].incarnation, 70000u);
+    EXPECT_EQ(rest.size(), 1u);
+}
+
+TEST(NodeStates, ACountIsNotBelievedAndDamageIsAnError) {
+    const base::Bytes bytes = encoded(PushNodeState{"a", kAt, 7946, {}, 1, 0, kPlain});
+    Scratch scratch;
+    base::BytesView whole(bytes);
+    EXPECT_EQ(NodeStates::take(~std::size_t{0}, whole, scratch)->size(), 1u);
+    base::BytesView cut = base::BytesView(bytes).first(bytes.size() - 1);
+    EXPECT_FALSE(NodeStates::take(1, cut, scratch));
+}
+
+TEST(NodeStates, SamplesAreTheFirstOfEachStateAndVersions) {
+    base::Bytes bytes;
+    encode(PushNodeState{"a", kAt, 1, {}, 1, 2, kPlain}, bytes);
+    encode(PushNodeState{"b", kAt, 2, {}, 2, 2, kPlain}, bytes);
+    encode(PushNodeState{"c", kAt, 1, {}, 1, 0, kPlain}, bytes);
+    encode(PushNodeState{"d", kAt, 1, {}, 1, 0, kOfSerf}, bytes);
+    encode(PushNodeState{"e", kAt, 1, {}, 1, 0, kPlain}, bytes);
+    encode(PushNodeState{"f", kAt, 1, {}, 1, 0, {}}, bytes);
+    base::BytesView rest(bytes);
+    Scratch scratch;
+    EXPECT_EQ(namesOf(NodeStates::take(6, rest, scratch)->samples()), "acdf");
+}
+
+TEST(NodeStates, NoKindIsMissedHoweverManyThereAre) {
+    base::Bytes bytes;
+    for (std::uint8_t kind = 0; kind < 200; ++kind) {
+        const std::array<std::uint8_t, 6> versions{1, 5, 2, 0, kind, 0};
+        encode(PushNodeState{"a", kAt, 1, {}, 1, 0, versions}, bytes);
+    }
+    base::BytesView rest(bytes);
+    Scratch scratch;
+    EXPECT_EQ(NodeStates::take(200, rest, scratch)->samples().size(), 200u);
+}
+
+}  // namespace
+}  // namespace swimscope::wire
