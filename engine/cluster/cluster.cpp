@@ -66,9 +66,9 @@ struct Cluster::Impl {
                                                            : handlers.onUpdate;
         if (handler) {
             // The handler may dispatch in its turn.
-            Member told = std::move(spare);
-            describe(*change.identity, change.state, told);
-            handler(told);
+            auto told = spare ? std::move(spare) : std::make_unique<Member>();
+            describe(*change.identity, change.state, *told);
+            handler(*told);
             spare = std::move(told);
         }
     }
@@ -85,7 +85,7 @@ struct Cluster::Impl {
 
     Config handlers;
     /// What a handler was told last, for its storage.
-    Member spare;
+    std::unique_ptr<Member> spare;
     cluster::Inbox inbox;
     std::unique_ptr<cluster::MemberThread> member;
     std::atomic<bool> stopped = false;

@@ -10,7 +10,6 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-#include "engine/base/memory.h"
 #include "engine/base/reuse.h"
 #include "engine/cluster/limits.h"
 
@@ -27,6 +26,10 @@ std::optional<Change::Kind> together(Change::Kind first, Change::Kind last) {
         return wasThere ? std::optional(Kind::Leave) : std::nullopt;
     }
     return wasThere ? Kind::Update : Kind::Join;
+}
+
+Change joinOf(swim::Member member) {
+    return {std::move(member.identity), member.state, Change::Kind::Join};
 }
 
 }  // namespace
@@ -57,15 +60,24 @@ void Inbox::put(std::vector<Item>& items) {
 
 void Inbox::put(swim::Arrived arrived) {
     const std::lock_guard lock(m_mutex);
-    const bool first = empty();
-    if (m_changes.empty()) {
-        base::reserveToFill(m_changes, arrived.members.size());
+    if (empty()) {
+        m_crowd = std::move(arrived.members);
+        std::reverse(m_crowd.begin(), m_crowd.end());
+        return wake();
     }
     for (swim::Member& member : arrived.members) {
-        m_changes.push_back(
-            {{std::move(member.identity), member.state, Change::Kind::Join}, ++m_lastNumber});
+        m_changes.push_back({joinOf(std::move(member)), ++m_lastNumber});
     }
-    added(first);
+    added(/*first=*/false);
+}
+
+Change Inbox::nextOfCrowd() {
+    Change change = joinOf(std::move(m_crowd.back()));
+    m_crowd.pop_back();
+    if (m_crowd.empty()) {
+        base::clearForReuse(m_crowd);
+    }
+    return change;
 }
 
 void Inbox::add(Item item) {
@@ -102,6 +114,9 @@ std::optional<Inbox::Item> Inbox::next() {
     if (empty()) {
         return std::nullopt;
     }
+    if (!m_crowd.empty()) {
+        return nextOfCrowd();
+    }
     std::optional<Item> item;
     if (m_others.empty() ||
         (!m_changes.empty() && m_changes[m_taken].number < m_others.front().number)) {
@@ -119,7 +134,7 @@ std::optional<Inbox::Item> Inbox::next() {
 
 std::size_t Inbox::size() const {
     const std::lock_guard lock(m_mutex);
-    return m_changes.size() - m_taken + m_others.size();
+    return m_crowd.size() + m_changes.size() - m_taken + m_others.size();
 }
 
 void Inbox::wait(base::Duration longest) const {

@@ -73,12 +73,16 @@ private:
     void added(bool first);
     bool hasRoomFor(const Item& item) const;
     void count(const Item& item, bool added);
-    bool empty() const { return m_changes.empty() && m_others.empty(); }
+    bool empty() const { return m_crowd.empty() && m_changes.empty() && m_others.empty(); }
+    Change nextOfCrowd();
     void dropTaken();
     void mergeChanges();
 
     const int m_fd;
     mutable std::mutex m_mutex;
+    /// Who arrived when nothing waited, as the node told it: they come before all else, from the
+    /// back.
+    std::vector<swim::Member> m_crowd;
     // Apart, because of changes a hundred thousand may wait, and they are small.
     std::vector<Waiting<Change>> m_changes;
     /// So many at the front of m_changes were taken; never all of them.

@@ -85,22 +85,30 @@ TEST(Inbox, MessagesThatDoNotFitAreCounted) {
 }
 
 TEST(Inbox, ManyWhoArriveAreToldOneByOneInTheirPlace) {
-    swim::Arrived arrived;
-    std::vector<std::string> expected;
-    for (int i = 0; i < 1000; ++i) {
-        arrived.members.push_back(
-            {swim::Identity::of({std::to_string(i)}), 1, swim::State::Alive, {}});
-        expected.push_back("join " + std::to_string(i));
+    for (const bool somethingWaits : {false, true}) {
+        Inbox inbox;
+        std::vector<std::string> expected;
+        if (somethingWaits) {
+            inbox.put(change(Kind::Join, "before"));
+            expected.emplace_back("join before");
+        }
+        for (const int first : {0, 1000}) {
+            swim::Arrived arrived;
+            for (int i = first; i < first + 1000; ++i) {
+                arrived.members.push_back(
+                    {swim::Identity::of({std::to_string(i)}), 1, swim::State::Alive, {}});
+                expected.push_back("join " + std::to_string(i));
+            }
+            inbox.put(std::move(arrived));
+            ASSERT_TRUE(inbox.next());
+            expected.erase(expected.begin());
+            inbox.put(Notice{"then"});
+            inbox.put(change(Kind::Leave, "7"));
+            expected.insert(expected.end(), {"then", "leave 7"});
+        }
+        EXPECT_EQ(inbox.size(), expected.size());
+        EXPECT_EQ(heard(inbox), expected);
     }
-    Inbox inbox;
-    inbox.put(change(Kind::Join, "taken"));
-    inbox.put(std::move(arrived));
-    ASSERT_TRUE(inbox.next());
-    inbox.put(Notice{"then"});
-    inbox.put(change(Kind::Leave, "7"));
-    expected.insert(expected.end(), {"then", "leave 7"});
-    EXPECT_EQ(inbox.size(), expected.size());
-    EXPECT_EQ(heard(inbox), expected);
 }
 
 }  // namespace
