@@ -124,12 +124,15 @@ void Accusations::reopen(std::string_view victim, Case& entry, std::uint32_t inc
     entry.incarnation = std::max(entry.incarnation, incarnation);
 }
 
-void Accusations::refute(std::string_view victim, std::uint32_t incarnation) {
+bool Accusations::refute(std::string_view victim, std::uint32_t incarnation) {
     const auto known = m_cases.find(victim);
-    if (known != m_cases.end() && incarnation > known->second.incarnation) {
-        closeAsWrong(known->first, known->second);
-        known->second.incarnation = incarnation;
+    if (known == m_cases.end() || incarnation <= known->second.incarnation) {
+        return false;
     }
+    const bool stood = known->second.open;
+    closeAsWrong(known->first, known->second);
+    known->second.incarnation = incarnation;
+    return stood;
 }
 
 void Accusations::close(const std::string& victim, Case& entry) {

@@ -36,6 +36,9 @@ base::Sentence evidenceOf(const Accusation& accusation, const std::string& self)
 class Accusations {
 public:
     void heard(base::Instant now, const watch::Heard& heard);
+    /// Somebody says that the member is alive at this incarnation. True when that ends what stood
+    /// against it.
+    bool refute(std::string_view victim, std::uint32_t incarnation);
     /// After the matrix took the view.
     void answered(const OpinionTable& opinions, const watch::View& view);
     /// Our own node is gone, and what it held against others with it.
@@ -92,7 +95,6 @@ private:
     void close(const std::string& victim, Case& entry);
     /// It lived all the time.
     void closeAsWrong(const std::string& victim, Case& entry);
-    void refute(std::string_view victim, std::uint32_t incarnation);
     /// What `accuser` has said before `until` does not stand any more.
     void withdraw(const OpinionTable& opinions, const std::string& victim, Case& entry,
                   std::string_view accuser, base::Instant until);

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <optional>
 #include <set>
+#include <span>
 #include <tuple>
 #include <utility>
 
@@ -108,6 +109,7 @@ struct ClusterRecord::Impl {
         contacts.pinged(now, event);
         comparisons.hear(event);
     }
+    void arrived(std::span<const swim::Member> members);
     void probed(base::Instant now, const swim::ProbeAnswered& answered);
     void lostProbe(base::Instant now, const std::string& node, bool othersReachIt);
     void hear(base::Instant now, const watch::LinkProbed& event) {
@@ -173,6 +175,14 @@ void ClusterRecord::Impl::hear(base::Instant, const watch::Answered& event) {
         states.erase(view.observer);
     } else {
         states[view.observer] = std::move(facts);
+    }
+}
+
+/// Whoever is back has refuted what stood against it. Those who are new wait for the node's table,
+/// so that thousands are judged once and not with every packet.
+void ClusterRecord::Impl::arrived(std::span<const swim::Member> members) {
+    for (const swim::Member& member : members) {
+        heardSince = accusations.refute(member.name(), member.incarnation) || heardSince;
     }
 }
 
@@ -481,7 +491,11 @@ bool ClusterRecord::hear(base::Instant now, const swim::Event& event) {
         m_impl->accusations.heard(now, heard);
         m_impl->heardSince = true;
     };
-    if (const auto* suspected = std::get_if<swim::Suspected>(&event)) {
+    if (const auto* arrived = std::get_if<swim::Arrived>(&event)) {
+        m_impl->arrived(arrived->members);
+    } else if (const auto* joined = std::get_if<swim::Joined>(&event)) {
+        m_impl->arrived({&joined->member, 1});
+    } else if (const auto* suspected = std::get_if<swim::Suspected>(&event)) {
         accuse(suspected->member, suspected->from, watch::GossipKind::Suspect);
     } else if (const auto* confirmed = std::get_if<swim::SuspicionConfirmed>(&event)) {
         accuse(confirmed->member, confirmed->from, watch::GossipKind::Suspect);

@@ -513,14 +513,14 @@ void LiveEngine::onNode(base::Instant now, dialect::DialectNode::AnyEvent event)
     if (isAboutMembers(said)) {
         m_watch->wake();
     }
+    if (isIn()) {
+        m_watch->record().hear(now, said);
+    }
     if (auto* joined = std::get_if<swim::Joined>(&said)) {
         return keepArrivals({std::move(joined->member)});
     }
     if (auto* arrived = std::get_if<swim::Arrived>(&said)) {
         return keepArrivals(std::move(arrived->members));
-    }
-    if (isIn()) {
-        m_watch->record().hear(now, said);
     }
     if (const auto* outcome = std::get_if<swim::Outcome>(&said)) {
         const swim::Outcome copy = *outcome;

@@ -92,6 +92,33 @@ TEST(Accusations, WhatStandsIsToldWhenItChangesFirstHandFirst) {
     EXPECT_EQ(standingText(accused[0]), "a-04:");
 }
 
+TEST(Accusations, OfManyWhoArriveInOneEventThoseWhoAreBackAreAccusedNoMore) {
+    Story story;
+    story.sweep(memberNames("a", 4)).wait(1s);
+    for (const char* victim : {"a-02", "a-03", "a-04"}) {
+        story.hear(death("a-01", victim, "a-01"));
+    }
+    const auto alive = [](const std::string& name, std::uint32_t incarnation) {
+        return swim::Member{swim::Identity::of({name}), incarnation, swim::State::Alive, {}};
+    };
+    const auto isNews = [&](swim::Event event) {
+        story.status();
+        return story.record().hear(story.now(), event);
+    };
+    swim::Arrived crowd;
+    for (const std::string& name : memberNames("new", 1000)) {
+        crowd.members.push_back(alive(name, 1));
+    }
+    crowd.members.push_back(alive("a-02", 1));
+    EXPECT_FALSE(isNews(crowd));
+    crowd.members.push_back(alive("a-03", 2));
+    EXPECT_TRUE(isNews(crowd));
+    EXPECT_TRUE(isNews(swim::Joined{alive("a-04", 2)}));
+    EXPECT_EQ(statusOf(story, "a-02").accusers(), std::vector<std::string>{"a-01"});
+    EXPECT_TRUE(statusOf(story, "a-03").accusers().empty());
+    EXPECT_TRUE(statusOf(story, "a-04").accusers().empty());
+}
+
 TEST(Accusations, ARefutedOneIsOver) {
     Story story;
     story.sweep(memberNames("a", 4)).wait(1s);
