@@ -77,6 +77,7 @@ public:
     json await(const std::string& event) {
         while (const auto line = nextLine()) {
             const json object = json::parse(*line, nullptr, /*allow_exceptions=*/false);
+            EXPECT_TRUE(!object.is_object() || object.contains("at")) << *line;
             if (object.is_object() && object["event"] == event) {
                 return object;
             }

@@ -76,6 +76,22 @@ TEST(MemberSession, ReadsLessOftenOnlyWhileNothingIsWrong) {
     EXPECT_TRUE(pair.a.awaitEvent<watch::SweepProgress>(rests));
 }
 
+TEST(MemberSession, RoundsThatWereStoppedAtRestDoNotBeginAgainWithNews) {
+    using namespace std::chrono_literals;
+    LiveSettings settings = member("one");
+    settings.every = 100ms;
+    settings.restsWhenQuiet = true;
+    Pair pair(settings);
+    ASSERT_TRUE(pair.a.awaitEvent<watch::SweepProgress>(
+        [](const watch::SweepProgress& round) { return round.every == 600ms; }));
+    ASSERT_TRUE(pair.a.ask(watch::Command(watch::Stop{})).ok);
+    pair.a.forget();
+    pair.b.submit(SetMeta{base::toBytes("news")});
+    ASSERT_TRUE(pair.a.awaitNode<swim::Updated>("two"));
+    ASSERT_TRUE(pair.a.ask(Ping{"two"}).ok);
+    EXPECT_TRUE(std::ranges::none_of(pair.a.reports, Watched::find<watch::SweepProgress>));
+}
+
 TEST(MemberSession, AtRestItTellsEveryProbeAndAllInOrder) {
     LiveSettings settings = member("one");
     settings.every = std::chrono::milliseconds(500);

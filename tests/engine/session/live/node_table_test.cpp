@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/session/limits.h"
 #include "engine/wire/message_codec.h"
 
 namespace swimscope::session {
@@ -40,6 +41,32 @@ TEST(NodeTable, ManyWhoJoinAreOneEventAndStandInTheOrderOfTheirNames) {
             view->rows.begin(), view->rows.end(), names.begin(), names.end(),
             [](const watch::Row& row, const std::string& name) { return row.name() == name; }));
     }
+}
+
+TEST(NodeTable, ALargeOneIsJudgedAsSoonAsItIsHandedOn) {
+    LiveSettings settings;
+    settings.contact = ContactLevel::Join;
+    settings.bind = "127.0.0.1:0";
+    net::Loop loop;
+    ClusterWatch watch(loop, *checkSettings(settings), [](const observe::Event&) {});
+    ASSERT_TRUE(watch.bind());
+    swim::Options options;
+    options.name = "us";
+    options.advertise = {base::IpAddress::v4(127, 0, 0, 1), 1};
+    watch.joinedAs(options.name, options.advertise, options.advertise, {}, {});
+    dialect::DialectNode node(options, {}, dialect::makePlain({}), /*seed=*/1);
+    node.start({});
+    for (std::size_t i = 0; i < kSmallCluster; ++i) {
+        node.node().datagram({}, options.advertise,
+                             wire::encoded(wire::Alive{1,
+                                                       std::to_string(i),
+                                                       options.advertise.ip.bytes(),
+                                                       2,
+                                                       {},
+                                                       options.versions.bytes()}));
+    }
+    NodeTable().look(base::Instant(kOwnTableInterval), node, watch);
+    EXPECT_EQ(watch.record().status().members.size(), kSmallCluster + 1);
 }
 
 TEST(NodeTable, ATableThatIsToldAgainSharesItsRowsUntilItOrTheNodeIsAnother) {
