@@ -114,6 +114,10 @@ bool MemberContact::losesPings() const {
            2 + usual + 4 * std::sqrt(usual);
 }
 
+bool MemberContact::answersPings() const {
+    return acked && lostInARow < kSilentPings && (!failing() || acksThough());
+}
+
 bool MemberContact::takesStreamsOnly() const {
     return !failing() && readUnpinged && lostThoughRead > 1;
 }
@@ -191,15 +195,17 @@ void MemberContacts::heardFrom(base::Instant now, const std::string& member,
 }
 
 void MemberContacts::reopenUdp(base::Instant now) {
+    std::size_t answering = 0;
     std::size_t read = 0;
-    for (const auto& [name, one] : m_members) {
-        if (one.acked && one.lostInARow < kSilentPings && !one.failing()) {
-            return;
-        }
-        read += one.takesStreamsOnly() ? 1 : 0;
+    for (auto one = m_members.begin(); one != m_members.end() && answering == 0; ++one) {
+        answering += one->second.answersPings() ? 1 : 0;
+        read += one->second.takesStreamsOnly() ? 1 : 0;
+    }
+    if (!isClosedAtOurEnd(answering, read)) {
+        return;
     }
     for (auto& [name, one] : m_members) {
-        if (read > 1 && !one.failing()) {
+        if (!one.failing()) {
             one.forgetLost(now);
             one.readUnpinged.reset();
         }

@@ -78,6 +78,8 @@ struct MemberContact {
     bool reachesHost() const;
     /// Answered by datagram after its table could not be read.
     bool acksThough() const { return failing() && acked && *acked >= *failedSince; }
+    /// Its host is there and says that nothing listens, after the last proof of life.
+    bool refuses() const { return failing() && how == watch::NoAnswer::Refused && !acksThough(); }
     /// Answered a ping by stream after its table could not be read.
     bool takesStreamPings() const {
         return failing() && ackedByStream && *ackedByStream >= *failedSince;
@@ -90,6 +92,8 @@ struct MemberContact {
     bool misplaced() const { return saidElsewhere || takesTurns; }
     /// More of its pings are lost than an ordinary network loses, and it is there.
     bool losesPings() const;
+    /// It has answered one of its last pings, and has not gone since.
+    bool answersPings() const;
     /// Its tables come, and its pings are lost before and after.
     bool takesStreamsOnly() const;
     /// What its pings showed is past: nobody pings it any more.
@@ -102,6 +106,12 @@ struct MemberContact {
     /// It was this computer that was away, and is back.
     void forgetLost(base::Instant now);
 };
+
+/// Of the members that we ping, so many answer, and so many take streams only: it is at our end
+/// that UDP is closed.
+inline bool isClosedAtOurEnd(std::size_t answerPings, std::size_t takeStreamsOnly) {
+    return answerPings == 0 && takeStreamsOnly > 1;
+}
 
 /// A time in which nobody beyond this computer was heard, though several were asked: what they did
 /// not answer then says nothing of them.
@@ -139,7 +149,7 @@ private:
     MemberContact* contactOf(const std::string& member);
     /// Ends an outage of ours, if there was one.
     void heardFrom(base::Instant now, const std::string& member, const MemberContact& contact);
-    /// An ack has come. If nobody's did before, though several were read, what was closed was ours.
+    /// An ack has come. What was lost while UDP was closed at our end is held against nobody.
     void reopenUdp(base::Instant now);
 
     std::map<std::string, MemberContact, std::less<>> m_members;

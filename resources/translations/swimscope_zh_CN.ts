@@ -3054,6 +3054,10 @@
             <translation>{0}无法读取：{1}</translation>
         </message>
         <message>
+            <source>Where {0} of them answered before, the port refuses now: look whether their processes still run, or a firewall rejects us. The others need a while to notice a death.</source>
+            <translation>其中 {0} 个此前有应答，现在端口拒绝连接：请检查它们的进程是否仍在运行，或是否有防火墙拒绝了我们。其他成员需要一段时间才能发现死亡。</translation>
+        </message>
+        <message>
             <source>What they say is not known, so nothing here speaks for them. If their addresses cannot be reached from here, ask from a host of the cluster or through a port-forward to each.</source>
             <translation>它们的说法未知，因此这里的内容不代表它们。若从本机无法到达它们的地址，请从集群内的主机查询，或为每个成员设置端口转发。</translation>
         </message>

@@ -17,10 +17,8 @@ bool forbidden(const MemberContact* contact) {
     return contact && contact->failing() && contact->how == watch::NoAnswer::Forbidden;
 }
 
-/// Its host is there and says that nothing listens, after the last proof of life.
 bool refuses(const MemberContact* contact) {
-    return contact && contact->failing() && contact->how == watch::NoAnswer::Refused &&
-           !contact->acksThough();
+    return contact && contact->refuses();
 }
 
 /// Its host goes on accepting connections for it: the process is there, and hangs.

@@ -128,18 +128,14 @@ void ownUdp(const Evidence& evidence, Hypotheses& out) {
 }  // namespace
 
 bool isOwnUdpClosed(const Evidence& evidence) {
-    constexpr std::uint32_t kLostInARow = 3;
     const Situation& situation = evidence.situation;
     std::size_t acking = 0;
     for (const std::size_t member : situation.notable()) {
         const MemberStatus& status = situation.status(member);
         const MemberContact* contact = situation.contacts().find(status.name());
-        acking += contact && status.verdict() != Verdict::Left && contact->acked &&
-                          contact->lostInARow < kLostInARow
-                      ? 1
-                      : 0;
+        acking += contact && status.verdict() != Verdict::Left && contact->answersPings() ? 1 : 0;
     }
-    return evidence.unreached || (acking == 0 && takeStreamsOnly(evidence).size() > 1);
+    return evidence.unreached || isClosedAtOurEnd(acking, takeStreamsOnly(evidence).size());
 }
 
 void proposeOurselves(const Evidence& evidence, Hypotheses& out) {

@@ -9,13 +9,37 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// It was read at the very place where nothing listens now.
+bool hasEnded(const MemberContact& contact) {
+    return contact.refuses() && contact.read && contact.readFrom == contact.address;
+}
+
+Sentence adviceForUnread(const Situation& situation, const std::vector<Symptom>& symptoms) {
+    std::size_t keys = 0;
+    std::size_t ended = 0;
+    for (const Symptom& symptom : symptoms) {
+        if (const MemberContact* contact = situation.contacts().find(symptom.about)) {
+            keys += contact->how == watch::NoAnswer::KeyDiffers ? 1 : 0;
+            ended += hasEnded(*contact) ? 1 : 0;
+        }
+    }
+    if (keys == symptoms.size()) {
+        return sentence("They answer with a key that we do not have: add the one that they use.");
+    }
+    if (2 * ended > symptoms.size()) {
+        return sentence(
+            "Where {0} of them answered before, the port refuses now: look whether their processes "
+            "still run, or a firewall rejects us. The others need a while to notice a death.",
+            ended);
+    }
+    return sentence(
+        "What they say is not known, so nothing here speaks for them. If their addresses cannot be "
+        "reached from here, ask from a host of the cluster or through a port-forward to each.");
+}
+
 /// One finding for all whose tables are missing: with a port-forward it is nearly everybody.
 Finding tellUnread(const Situation& situation, const std::vector<Symptom>& symptoms) {
     std::vector<std::string> names;
-    const bool keys = std::all_of(symptoms.begin(), symptoms.end(), [&](const Symptom& symptom) {
-        const MemberContact* contact = situation.contacts().find(symptom.about);
-        return contact && contact->how == watch::NoAnswer::KeyDiffers;
-    });
     for (const Symptom& symptom : symptoms) {
         names.push_back(symptom.about);
     }
@@ -25,11 +49,7 @@ Finding tellUnread(const Situation& situation, const std::vector<Symptom>& sympt
     for (const Symptom& symptom : symptoms) {
         finding.culprit(symptom.about).evidence(symptom.text).began(symptom.since);
     }
-    finding.advice(
-        keys ? sentence("They answer with a key that we do not have: add the one that they use.")
-             : sentence("What they say is not known, so nothing here speaks for them. If their "
-                        "addresses cannot be reached from here, ask from a host of the cluster or "
-                        "through a port-forward to each."));
+    finding.advice(adviceForUnread(situation, symptoms));
     return finding.build();
 }
 

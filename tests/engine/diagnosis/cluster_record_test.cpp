@@ -577,6 +577,25 @@ TEST(ClusterRecord, WhenOurOwnUdpOpensAgainThoseNotYetPingedAreNotBlamed) {
     }
 }
 
+TEST(ClusterRecord, OfThoseWhoAnsweredAndNowRefuseTheProcessesAreToBeLookedAt) {
+    const auto advice = [](bool readBefore, watch::NoAnswer how) {
+        Story story;
+        const auto others = [](ViewBuilder& view) { view.alive("c").alive("d"); };
+        readBefore ? story.round({"a", "b", "c", "d"}) : story.round({"a", "b"}, others);
+        story.status();
+        for (int i = 0; i < 4; ++i) {
+            story.wait(5s).silent("c", how).silent("d", how);
+            story.round({"a", "b"}, others);
+        }
+        const Finding* unread = story.find(CauseCode::Unread);
+        return unread ? unread->advice.english() : story.all();
+    };
+    using watch::NoAnswer;
+    EXPECT_TRUE(advice(true, NoAnswer::Refused).starts_with("Where 2 of them answered before"));
+    EXPECT_TRUE(advice(false, NoAnswer::Refused).starts_with("What they say is not known"));
+    EXPECT_TRUE(advice(true, NoAnswer::TimedOut).starts_with("What they say is not known"));
+}
+
 TEST(ClusterRecord, WhoseHostRefusesIsNotCalledSilentWhileSomeStillListIt) {
     Story story;
     for (int i = 0; i < 30; ++i) {
