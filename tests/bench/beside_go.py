@@ -30,6 +30,8 @@ KNOWN_ROWS = 500000
 #: So many times as much is Go's program to cost beside swimscope-node, which tells everything. The
 #: goals of the library, which is silent, stand in ROWS.
 NODE_GOAL = 4
+#: Rows that get so many times the rounds: of 20 ms in all one count may be a third off.
+BRIEF = {"new member by push/pull, 10,000": 5}
 
 
 def pack(value):
@@ -270,7 +272,8 @@ def main():
         for title, unit, scale, measure, goal in ROWS:
             if options.only not in title:
                 continue
-            rounds = [side_by_side(measure, programs.values()) for _ in range(options.rounds)]
+            rounds = [side_by_side(measure, programs.values())
+                      for _ in range(options.rounds * BRIEF.get(title, 1))]
             found = [None if None in column else sorted(column)[len(column) // 2] * scale
                      for column in zip(*rounds)]
             ratios = [f"{found[0] / ours:.2f}" if found[0] and ours else "-" for ours in found[1:]]
