@@ -1,12 +1,88 @@
 #include "engine/net/own_address.h"
 
+#include <algorithm>
+
 #include <asio/ip/udp.hpp>
+#include <ifaddrs.h>
+#include <net/if.h>
+#include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include "engine/net/asio_address.h"
 
 namespace swimscope::net {
+
+namespace {
+
+std::optional<base::IpAddress> addressOf(const sockaddr* address) {
+    if (address && address->sa_family == AF_INET) {
+        const auto& in = reinterpret_cast<const sockaddr_in*>(address)->sin_addr;
+        return base::IpAddress::fromBytes({reinterpret_cast<const std::uint8_t*>(&in), 4});
+    }
+    if (address && address->sa_family == AF_INET6) {
+        const auto& in6 = *reinterpret_cast<const sockaddr_in6*>(address);
+        return base::IpAddress::fromBytes({in6.sin6_addr.s6_addr, 16})->on(in6.sin6_scope_id);
+    }
+    return std::nullopt;
+}
+
+int rank(const base::IpAddress& ip) {
+    if (ip.isLoopback()) {
+        return 2;
+    }
+    return ip.isV4() ? 0 : 1;
+}
+
+}  // namespace
+
+bool isPrivate(const base::IpAddress& given) {
+    const base::IpAddress ip = given.unmapped();
+    const base::BytesView b = ip.bytes();
+    if (ip.isV4()) {
+        return b[0] == 10 || (b[0] == 172 && (b[1] & 0xf0) == 16) || (b[0] == 192 && b[1] == 168) ||
+               (b[0] == 100 && (b[1] & 0xc0) == 64) || ip.isLinkLocal();
+    }
+    return ip.isLinkLocal() || (ip.isV6() && (b[0] & 0xfe) == 0xfc);
+}
+
+std::vector<InterfaceAddress> namedAddresses() {
+    std::vector<InterfaceAddress> found;
+    ifaddrs* list = nullptr;
+    if (getifaddrs(&list) != 0) {
+        return found;
+    }
+    for (const ifaddrs* entry = list; entry; entry = entry->ifa_next) {
+        const auto ip = addressOf(entry->ifa_addr);
+        if (ip && (entry->ifa_flags & IFF_UP) != 0) {
+            found.push_back({*ip, entry->ifa_name});
+        }
+    }
+    freeifaddrs(list);
+    std::stable_sort(found.begin(), found.end(),
+                     [](const auto& a, const auto& b) { return rank(a.ip) < rank(b.ip); });
+    return found;
+}
+
+base::IpAddress pickInterface(const std::vector<base::IpAddress>& interfaces, bool onlyV4,
+                              const std::optional<base::IpAddress>& towards) {
+    const bool onlyV6 = towards && !towards->isV4();
+    const base::IpAddress* open = nullptr;
+    for (const base::IpAddress& ip : interfaces) {
+        // A link-local address means nothing to a peer that does not know the interface.
+        if (ip.isLoopback() || ip.isLinkLocal() || (onlyV4 && !ip.isV4()) ||
+            (onlyV6 && ip.isV4())) {
+            continue;
+        }
+        if (isPrivate(ip)) {
+            return ip;
+        }
+        open = open ? open : &ip;
+    }
+    return open     ? *open
+           : onlyV6 ? *base::IpAddress::parse("::1")
+                    : base::IpAddress::v4(127, 0, 0, 1);
+}
 
 std::optional<base::IpAddress> sourceTowards(const base::IpAddress& peer) {
     constexpr std::uint16_t kAnyPort = 9;
@@ -39,7 +115,11 @@ base::IpAddress reachableAddress(const base::IpAddress& bound,
             return *source;
         }
     }
-    return *base::IpAddress::parse(four ? "127.0.0.1" : "::1");
+    std::vector<base::IpAddress> interfaces;
+    for (const InterfaceAddress& own : namedAddresses()) {
+        interfaces.push_back(own.ip);
+    }
+    return pickInterface(interfaces, four, four ? std::nullopt : peer);
 }
 
 }  // namespace swimscope::net

@@ -1,35 +1,17 @@
 #include "engine/session/live/address_choice.h"
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <utility>
 
-#include <ifaddrs.h>
 #include <linux/netlink.h>
 #include <linux/rtnetlink.h>
-#include <net/if.h>
-#include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
-
-#include "engine/net/own_address.h"
 
 namespace swimscope::session {
 
 namespace {
-
-std::optional<base::IpAddress> addressOf(const sockaddr* address) {
-    if (address && address->sa_family == AF_INET) {
-        const auto& in = reinterpret_cast<const sockaddr_in*>(address)->sin_addr;
-        return base::IpAddress::fromBytes({reinterpret_cast<const std::uint8_t*>(&in), 4});
-    }
-    if (address && address->sa_family == AF_INET6) {
-        const auto& in6 = *reinterpret_cast<const sockaddr_in6*>(address);
-        return base::IpAddress::fromBytes({in6.sin6_addr.s6_addr, 16})->on(in6.sin6_scope_id);
-    }
-    return std::nullopt;
-}
 
 /// What the kernel tells whenever an interface or an address of this computer comes, goes or
 /// changes.
@@ -62,34 +44,6 @@ private:
     bool m_first = true;
 };
 
-int rank(const base::IpAddress& ip) {
-    if (ip.isLoopback()) {
-        return 2;
-    }
-    return ip.isV4() ? 0 : 1;
-}
-
-/// A cluster of one family is not reached from an address of the other.
-base::IpAddress pickInterface(const std::vector<base::IpAddress>& interfaces, bool onlyV4,
-                              const std::optional<base::IpAddress>& towards) {
-    const bool onlyV6 = towards && !towards->isV4();
-    const base::IpAddress* open = nullptr;
-    for (const base::IpAddress& ip : interfaces) {
-        // A link-local address means nothing to a peer that does not know the interface.
-        if (ip.isLoopback() || ip.isLinkLocal() || (onlyV4 && !ip.isV4()) ||
-            (onlyV6 && ip.isV4())) {
-            continue;
-        }
-        if (isPrivate(ip)) {
-            return ip;
-        }
-        open = open ? open : &ip;
-    }
-    return open     ? *open
-           : onlyV6 ? *base::IpAddress::parse("::1")
-                    : base::IpAddress::v4(127, 0, 0, 1);
-}
-
 std::optional<base::Sentence> noteFor(const base::Endpoint& chosen,
                                       const std::vector<base::IpAddress>& interfaces, bool onlyV4) {
     std::string others;
@@ -121,7 +75,7 @@ std::optional<base::Sentence> warningFor(const base::IpAddress& ip, bool chosen,
             "This computer has no network address, so only programs on it can reach us at {0}.",
             ip.toString());
     }
-    if (!ip.isLoopback() && !isPrivate(ip) && !encrypted) {
+    if (!ip.isLoopback() && !net::isPrivate(ip) && !encrypted) {
         return base::sentence(
             "{0} is a public address and no gossip key is set: anybody can read along and join.",
             ip.toString());
@@ -130,16 +84,6 @@ std::optional<base::Sentence> warningFor(const base::IpAddress& ip, bool chosen,
 }
 
 }  // namespace
-
-bool isPrivate(const base::IpAddress& given) {
-    const base::IpAddress ip = given.unmapped();
-    const base::BytesView b = ip.bytes();
-    if (ip.isV4()) {
-        return b[0] == 10 || (b[0] == 172 && (b[1] & 0xf0) == 16) || (b[0] == 192 && b[1] == 168) ||
-               (b[0] == 100 && (b[1] & 0xc0) == 64) || ip.isLinkLocal();
-    }
-    return ip.isLinkLocal() || (ip.isV6() && (b[0] & 0xfe) == 0xfc);
-}
 
 AddressChoice chooseAddress(const base::Endpoint& bound,
                             const std::optional<base::Endpoint>& configured,
@@ -156,7 +100,8 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
         // A way on this link alone is none to who is beyond it: the address for that comes later.
         const bool reaches =
             source && !source->isLoopback() && (!source->isLinkLocal() || towards->isLinkLocal());
-        choice.address.ip = reaches ? *source : pickInterface(interfaces, bound.ip.isV4(), towards);
+        choice.address.ip =
+            reaches ? *source : net::pickInterface(interfaces, bound.ip.isV4(), towards);
         chosen = true;
     }
     choice.address.ip = choice.address.ip.unmapped();
@@ -165,24 +110,6 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
         choice.note = noteFor(choice.address, interfaces, bound.ip.isV4());
     }
     return choice;
-}
-
-std::vector<InterfaceAddress> namedAddresses() {
-    std::vector<InterfaceAddress> found;
-    ifaddrs* list = nullptr;
-    if (getifaddrs(&list) != 0) {
-        return found;
-    }
-    for (const ifaddrs* entry = list; entry; entry = entry->ifa_next) {
-        const auto ip = addressOf(entry->ifa_addr);
-        if (ip && (entry->ifa_flags & IFF_UP) != 0) {
-            found.push_back({*ip, entry->ifa_name});
-        }
-    }
-    freeifaddrs(list);
-    std::stable_sort(found.begin(), found.end(),
-                     [](const auto& a, const auto& b) { return rank(a.ip) < rank(b.ip); });
-    return found;
 }
 
 std::vector<base::IpAddress> interfaceAddresses() {

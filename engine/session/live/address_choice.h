@@ -1,11 +1,11 @@
 #pragma once
 
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "engine/base/address.h"
 #include "engine/base/sentence.h"
+#include "engine/net/own_address.h"
 
 /// Which address peers are told to dial.
 namespace swimscope::session {
@@ -28,16 +28,8 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
                             const std::vector<base::IpAddress>& interfaces, bool encrypted,
                             const std::optional<base::IpAddress>& towards = std::nullopt);
 
-/// True for the ranges that are not routed on the internet (RFC 1918, 4193, 6598, link-local).
-bool isPrivate(const base::IpAddress& ip);
-
-struct InterfaceAddress {
-    base::IpAddress ip;
-    /// "eth0".
-    std::string interface;
-};
-/// Of this computer's interfaces that are up, IPv4 first, loopback last.
-std::vector<InterfaceAddress> namedAddresses();
+using net::InterfaceAddress;
+using net::namedAddresses;
 /// The same without the names. Several follow the addresses of this computer, each of them every
 /// second, so they are only read again when the kernel has told of a change.
 std::vector<base::IpAddress> interfaceAddresses();

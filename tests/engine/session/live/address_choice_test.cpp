@@ -90,10 +90,10 @@ TEST(AddressChoice, KnowsThePrivateRanges) {
     for (const char* text :
          {"10.0.0.1", "172.16.0.1", "172.31.255.255", "192.168.0.1", "100.64.0.1", "169.254.1.1",
           "fd00::1", "fe80::1", "::ffff:10.0.0.1"}) {
-        EXPECT_TRUE(isPrivate(ip(text))) << text;
+        EXPECT_TRUE(net::isPrivate(ip(text))) << text;
     }
     for (const char* text : {"8.8.8.8", "172.32.0.1", "100.128.0.1", "2001:db8::1"}) {
-        EXPECT_FALSE(isPrivate(ip(text))) << text;
+        EXPECT_FALSE(net::isPrivate(ip(text))) << text;
     }
 }
 

@@ -1,0 +1,22 @@
+"""A program on the installed library in a network of its own."""
+# runs: hosts
+# needs: example_programs
+
+import os
+
+from harness import Case, Process
+from peers import PORT, GoPeer
+
+
+class LibraryHostsTest(Case):
+    def test_without_a_default_route_it_tells_an_address_that_others_reach(self):
+        address = self.network.address()
+        self.network.on(address, "ip", "-batch", "-",
+                        text="route del default\nroute add 10.99.0.0/24 via 169.254.1.1\n")
+        hello = os.path.join(os.environ["SWIMSCOPE_EXAMPLES"], "hello", "hello")
+        ours = Process("hello ours", [hello, "ours", f"0.0.0.0:{PORT}"], address)
+        ours.wait(lambda line: line == "ours is here", "our own start")
+        peer = GoPeer("go", self.network.address(), timing="lan")
+        peer.do(f"join {address}:{PORT}")
+        peer.do("send-reliable ours " + b"good morning".hex())
+        ours.wait(lambda line: line == "heard: good morning", "the message")
