@@ -76,24 +76,24 @@ bool wasDenied(const Situation& situation, std::string_view name, base::Instant 
 }  // namespace
 
 Sentence evidenceOf(const Accusation& accusation, const std::string& self) {
-    Sentence said = accusation.dead ? sentence("{0} declared it dead at incarnation {1}",
-                                               accusation.accuser, accusation.incarnation)
-                                    : sentence("{0} suspects it at incarnation {1}",
-                                               accusation.accuser, accusation.incarnation);
+    const Sentence said = accusation.dead ? sentence("{0} declared it dead at incarnation {1}",
+                                                     accusation.accuser, accusation.incarnation)
+                                          : sentence("{0} suspects it at incarnation {1}",
+                                                     accusation.accuser, accusation.incarnation);
     if (!self.empty() && accusation.accuser == self) {
-        return sentence("{0}: that is our own node", std::move(said));
+        return sentence("{0}: that is our own node", said);
     }
     switch (accusation.hand) {
         case Hand::First:
-            return sentence("{0}, first hand: it told us itself", std::move(said));
+            return sentence("{0}, first hand: it told us itself", said);
         case Hand::Retold:
             return accusation.teller == self
-                       ? sentence("{0}, as our own node has heard", std::move(said))
-                       : sentence("{0}, heard from {1}", std::move(said), accusation.teller);
+                       ? sentence("{0}, as our own node has heard", said)
+                       : sentence("{0}, heard from {1}", said, accusation.teller);
         case Hand::Second:
             break;
     }
-    return sentence("{0}, passed on: it has this from another's table", std::move(said));
+    return sentence("{0}, passed on: it has this from another's table", said);
 }
 
 Accusations::Case* Accusations::caseOf(std::string_view victim) {

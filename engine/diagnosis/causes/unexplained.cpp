@@ -40,6 +40,7 @@ Sentence adviceForUnread(const Situation& situation, const std::vector<Symptom>&
 /// One finding for all whose tables are missing: with a port-forward it is nearly everybody.
 Finding tellUnread(const Situation& situation, const std::vector<Symptom>& symptoms) {
     std::vector<std::string> names;
+    names.reserve(symptoms.size());
     for (const Symptom& symptom : symptoms) {
         names.push_back(symptom.about);
     }

@@ -112,7 +112,7 @@ base::Status LiveEngine::makeMember() {
             [this](const base::Endpoint& address) {
                 return m_unheardNodes.endedAt(m_settings.given.name, address);
             }});
-    const base::Status status = m_member->bind();
+    base::Status status = m_member->bind();
     if (!status) {
         m_member.reset();
     }
