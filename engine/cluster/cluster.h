@@ -60,7 +60,8 @@ struct Config {
     /// What others are told to dial, when that is not where we listen: "IP:PORT" or "IP".
     std::string advertise;
     /// Members to begin with: "HOST" or "HOST:PORT". Whenever nobody else is alive they are asked,
-    /// every few seconds, until one answers; so they may start later than we do.
+    /// every few seconds, until one answers; so they may start later than we do. They are asked in
+    /// their order, and one that is silent takes ten seconds.
     std::vector<std::string> seeds;
     /// What we say about ourselves: at most 512 bytes of any kind.
     std::string meta;
@@ -71,8 +72,9 @@ struct Config {
     std::vector<std::string> keys;
     Timing timing = Timing::Lan;
     /// What the program speaks on top of memberlist, where its kind numbers that: nobody is let in
-    /// whose number one of the others does not understand. Agents of Serf, Consul and Nomad want 4;
-    /// who leaves them is listed as failed, because Serf has a goodbye of its own.
+    /// whose number one of the others does not understand. Agents of Serf, Consul and Nomad take 4;
+    /// Serf's own speak 5, and take that too. Who leaves them is listed as failed, because Serf has
+    /// a goodbye of its own.
     std::uint8_t delegateVersion = 0;
 
     // Handlers. Each runs inside Cluster::run() or dispatch(), on the thread that called it, in the
@@ -103,20 +105,22 @@ struct Config {
 ///
 /// A thread of its own answers the others, so a handler that takes long makes nobody think that we
 /// are dead. Handlers never run on it: what there is to tell waits until run() or dispatch() is
-/// called. Up to 64 MiB of messages wait, and what does not fit is counted and told to onNotice; of
-/// the changes of a member that nobody asked for in time, the last one is told.
+/// called. Up to 100,000 messages of 64 MiB in all wait, and what does not fit is counted and told
+/// to onNotice; of the changes of a member that nobody asked for in time, the last one is told.
 ///
 /// Every function may be called from any thread and from handlers, except that a cluster is
-/// destroyed by nobody who is inside one of its functions. Nothing throws but handlers, whose
-/// exceptions come out of run() or dispatch().
+/// destroyed by nobody who is inside one of its functions, and that only one thread at a time is in
+/// run() or dispatch(). Child processes inherit none of its descriptors. Nothing throws but
+/// handlers, whose exceptions come out of run() or dispatch().
 class Cluster {
 public:
     using Then = std::function<void(const Outcome&)>;
 
     /// Binds its sockets and announces itself. Nothing, with one English sentence in `error`, when
-    /// a setting is wrong or the address is taken.
+    /// a setting is wrong or the address is taken, or the system has no descriptor to spare.
     static std::unique_ptr<Cluster> create(Config config, std::string& error);
     /// Ends without a word, so that the others find out by their pings; leave() tells them.
+    /// Of requests that are not done by then nobody hears.
     ~Cluster();
 
     std::string name() const;
@@ -131,7 +135,7 @@ public:
     /// Gossips the bytes: they go to a few members at random, and nobody passes them on but
     /// programs that choose to, as the example message_channel does. About 1,390 bytes fit, fewer
     /// with a label or keys. Done when they were sent as often as memberlist sends them, a second
-    /// or so.
+    /// or so. While we know nobody else they wait; of more than 64 MiB the oldest fail.
     void broadcast(std::string_view bytes, Then then = {});
     /// Up to 20 MiB to one member by a stream of its own. Done when the member has read them.
     /// An empty message is told to nobody there, as in memberlist.

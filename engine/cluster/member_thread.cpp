@@ -4,7 +4,7 @@
 #include <csignal>
 #include <optional>
 #include <random>
-#include <system_error>
+#include <stdexcept>
 #include <variant>
 
 #include "engine/base/reuse.h"
@@ -67,13 +67,17 @@ base::Result<std::unique_ptr<MemberThread>> MemberThread::start(Config config, I
     if (!settings) {
         return base::Error{settings.error()};
     }
-    std::unique_ptr<MemberThread> member(new MemberThread(std::move(config), inbox));
-    base::Status status = member->bind(*std::move(settings));
-    status = status ? member->run() : status;
-    if (!status) {
-        return base::Error{status.error()};
+    try {
+        std::unique_ptr<MemberThread> member(new MemberThread(std::move(config), inbox));
+        if (const base::Status status = member->bind(*std::move(settings)); !status) {
+            return base::Error{status.error()};
+        }
+        member->run();
+        return member;
+    } catch (const std::runtime_error& error) {
+        // The system has no descriptor, no thread or no chance to spare.
+        return base::Error{base::verbatim(error.what())};
     }
-    return member;
 }
 
 MemberThread::MemberThread(Config config, Inbox& inbox)
@@ -117,19 +121,14 @@ base::Status MemberThread::bind(Settings settings) {
     return {};
 }
 
-base::Status MemberThread::run() {
+void MemberThread::run() {
     m_loop.post([this] {
         m_node->start(m_loop.now());
         m_driver->start();
         askSeeds();
     });
     const SignalsBlocked blocked;
-    try {
-        m_thread = std::thread([this] { m_loop.run(); });
-    } catch (const std::system_error& error) {
-        return base::Error{base::verbatim(error.what())};
-    }
-    return {};
+    m_thread = std::thread([this] { m_loop.run(); });
 }
 
 std::vector<swim::Member> MemberThread::living() {
@@ -273,7 +272,8 @@ void MemberThread::seedsAnswered(const swim::Outcome& outcome) {
     // Whoever is its own and only seed begins a cluster, and that is no trouble.
     if (!outcome.ok && m_trouble != outcome.text.text()) {
         m_trouble = outcome.text;
-        notice(m_trouble);
+        const bool ofVersions = m_trouble.find("delegate protocol version") != std::string::npos;
+        notice(m_trouble + (ofVersions ? "; see Config::delegateVersion" : ""));
     }
     m_loop.after(m_backoff, [this] {
         m_asking = false;

@@ -48,7 +48,7 @@ private:
 
     MemberThread(Config config, Inbox& inbox);
     base::Status bind(Settings settings);
-    base::Status run();
+    void run();
     /// On the member's thread, while the caller waits for the answer.
     template <typename Question>
     auto ask(Question question) {

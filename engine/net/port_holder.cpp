@@ -3,6 +3,7 @@
 #include <asio/ip/tcp.hpp>
 
 #include "engine/net/asio_address.h"
+#include "engine/net/open_socket.h"
 
 namespace swimscope::net {
 
@@ -19,8 +20,7 @@ PortHolder::PortHolder(Loop& loop, const base::Endpoint& at)
         return;
     }
     const tcp::endpoint where(*address, at.port);
-    asio::error_code ignored;
-    m_socket->held.open(where.protocol(), ignored);
+    asio::error_code ignored = openSocket(m_socket->held, where.protocol());
     // Connections of the closed sockets may still be remembered, and must not hinder the binding.
     // Afterwards the address is not shared: whoever wants to listen there is refused.
     m_socket->held.set_option(tcp::socket::reuse_address(true), ignored);

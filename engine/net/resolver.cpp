@@ -16,6 +16,7 @@
 #include "engine/net/asio_address.h"
 #include "engine/net/dns_message.h"
 #include "engine/net/limits.h"
+#include "engine/net/open_socket.h"
 
 namespace swimscope::net {
 
@@ -118,6 +119,11 @@ void Resolver::Question::askDns(const base::Endpoint& server) {
         fallBack();
         return;
     }
+    const asio::ip::tcp::endpoint to(*address, server.port);
+    if (openSocket(socket, to.protocol())) {
+        fallBack();
+        return;
+    }
     query = {static_cast<std::uint8_t>(message->size() >> 8),
              static_cast<std::uint8_t>(message->size())};
     query.insert(query.end(), message->begin(), message->end());
@@ -127,10 +133,9 @@ void Resolver::Question::askDns(const base::Endpoint& server) {
             self->fallBack();
         }
     });
-    socket.async_connect({*address, server.port},
-                         [self = shared_from_this()](const asio::error_code& error) {
-                             error ? self->fallBack() : self->sendQuery();
-                         });
+    socket.async_connect(to, [self = shared_from_this()](const asio::error_code& error) {
+        error ? self->fallBack() : self->sendQuery();
+    });
 }
 
 void Resolver::Question::sendQuery() {

@@ -8,6 +8,7 @@
 #include "engine/net/asio_address.h"
 #include "engine/net/bound_socket.h"
 #include "engine/net/limits.h"
+#include "engine/net/open_socket.h"
 #include "engine/net/system_words.h"
 
 namespace swimscope::net {
@@ -18,10 +19,9 @@ using asio::ip::udp;
 namespace {
 
 asio::error_code bindTcp(tcp::acceptor& acceptor, const tcp::endpoint& at) {
-    asio::error_code error;
     asio::error_code ignored;
     acceptor.close(ignored);
-    acceptor.open(at.protocol(), error);
+    asio::error_code error = openSocket(acceptor, at.protocol());
     if (error) {
         return error;
     }
@@ -38,10 +38,9 @@ asio::error_code bindTcp(tcp::acceptor& acceptor, const tcp::endpoint& at) {
 }
 
 asio::error_code bindUdp(udp::socket& socket, const udp::endpoint& at) {
-    asio::error_code error;
     asio::error_code ignored;
     socket.close(ignored);
-    socket.open(at.protocol(), error);
+    asio::error_code error = openSocket(socket, at.protocol());
     if (error) {
         return error;
     }

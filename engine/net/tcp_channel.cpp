@@ -10,6 +10,7 @@
 
 #include "engine/net/asio_address.h"
 #include "engine/net/limits.h"
+#include "engine/net/open_socket.h"
 #include "engine/net/tcp_stream.h"
 
 namespace swimscope::net {
@@ -96,7 +97,8 @@ void TcpChannel::State::accept(std::size_t listener) {
                 self->retryAccept(listener);
                 return;
             }
-            tcp::socket socket = ready.acceptor.accept(error);
+            tcp::socket socket(self->loop.context());
+            error = acceptSocket(ready.acceptor, socket);
             if (error && error != asio::error::would_block) {
                 self->retryAccept(listener);
                 return;

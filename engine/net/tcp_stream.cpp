@@ -5,6 +5,7 @@
 #include <asio/post.hpp>
 
 #include "engine/net/limits.h"
+#include "engine/net/open_socket.h"
 #include "engine/net/system_words.h"
 
 namespace swimscope::net {
@@ -25,6 +26,9 @@ bool TcpStream::quiet() const {
 }
 
 void TcpStream::dial(const tcp::endpoint& to, base::Duration timeout) {
+    if (const asio::error_code error = openSocket(m_socket, to.protocol())) {
+        return failLater(networkError(error));
+    }
     expireAfter(timeout, {machine::Failure::TimedOut,
                           base::sentence("the connection was not answered in time")});
     m_socket.async_connect(to, [self = shared_from_this()](const asio::error_code& error) {

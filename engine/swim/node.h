@@ -14,14 +14,13 @@
 #include "engine/swim/event.h"
 #include "engine/swim/options.h"
 #include "engine/swim/payload_limits.h"
+#include "engine/wire/message.h"
 #include "engine/wire/security.h"
-
-namespace swimscope::wire {
-enum class MessageType : std::uint8_t;
-}
 
 namespace swimscope::swim {
 
+/// These two are not installed: what takes or gives them serves Swimscope's own simulator and
+/// watcher.
 class MemberTable;
 struct SharedPools;
 

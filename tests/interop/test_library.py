@@ -50,3 +50,7 @@ class LibraryTest(Case):
         ours.signal(signal.SIGTERM)
         # Without the goodbye of Serf's own, which a plain member does not know.
         agent.wait_status("ours", "failed")
+
+    def test_whom_a_serf_agent_refuses_is_told_the_setting(self):
+        agent = SerfAgent("serf", self.network.address())
+        Example("hello", "ours", self.network.address(), agent.address).hear("delegateVersion")

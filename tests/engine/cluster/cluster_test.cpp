@@ -9,9 +9,13 @@
 #include <thread>
 #include <vector>
 
+#include <fcntl.h>
 #include <gtest/gtest.h>
+#include <netinet/in.h>
 #include <poll.h>
 #include <sys/resource.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 namespace swimscope {
 namespace {
@@ -307,6 +311,56 @@ TEST(Cluster, OnlyTheSameKeyAndLabelAreACluster) {
         return b.joined.size() == 2 && !stranger.notices.empty() && !a.notices.empty();
     }));
     EXPECT_EQ(stranger.joined.size(), 1u);
+}
+
+/// Every open descriptor of this process that a child would inherit.
+std::vector<int> inheritable() {
+    std::vector<int> found;
+    for (int fd = 0; fd < 1024; ++fd) {
+        if (const int flags = ::fcntl(fd, F_GETFD); flags >= 0 && (flags & FD_CLOEXEC) == 0) {
+            found.push_back(fd);
+        }
+    }
+    return found;
+}
+
+TEST(Cluster, AChildProcessInheritsNothingOfIt) {
+    const std::vector<int> before = inheritable();
+    // A seed that says nothing keeps a dialled stream open, and its own dialling an accepted one.
+    const int seed = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    sockaddr_in at{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
+    auto* address = reinterpret_cast<sockaddr*>(&at);
+    socklen_t size = sizeof at;
+    ASSERT_EQ(::bind(seed, address, size) | ::listen(seed, 1) | ::getsockname(seed, address, &size),
+              0);
+    Party a("a", {"127.0.0.1:" + std::to_string(ntohs(at.sin_port))});
+    const int dialled = ::accept4(seed, nullptr, nullptr, SOCK_CLOEXEC);
+    const int accepted = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    at.sin_port = htons(static_cast<std::uint16_t>(std::stoi(a->address().substr(10))));
+    ASSERT_EQ(::connect(accepted, address, size), 0);
+    // Streams are accepted in their order.
+    Party b("b", {a->address()});
+    ASSERT_TRUE(handleUntil({&a, &b}, [&] { return b.joined.size() == 2; }));
+    EXPECT_EQ(inheritable(), before);
+    for (const int fd : {seed, dialled, accepted}) {
+        ::close(fd);
+    }
+}
+
+TEST(Cluster, WithoutDescriptorsToSpareItSaysSoAndThrowsNothing) {
+    rlimit usual{};
+    ASSERT_EQ(::getrlimit(RLIMIT_NOFILE, &usual), 0);
+    Config config = Party::named("a");
+    config.bind = "127.0.0.1:0";
+    std::unique_ptr<Cluster> cluster;
+    for (rlimit few{0, usual.rlim_max}; !cluster && few.rlim_cur < usual.rlim_cur; ++few.rlim_cur) {
+        std::string error;
+        ::setrlimit(RLIMIT_NOFILE, &few);
+        EXPECT_NO_THROW(cluster = Cluster::create(config, error));
+        ::setrlimit(RLIMIT_NOFILE, &usual);
+        EXPECT_TRUE(cluster || error.find("files") != std::string::npos) << error;
+    }
+    EXPECT_TRUE(cluster);
 }
 
 TEST(Cluster, AWrongSettingIsNamed) {
