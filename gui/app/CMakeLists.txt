@@ -5,6 +5,17 @@ add_executable(swimscope main.cpp)
 swimscope_optimise_lightly(swimscope)
 target_link_libraries(swimscope PRIVATE swimscope_app)
 target_compile_definitions(swimscope PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
+# The table of relocations is read at every start and stays in memory. Packing it takes a linker and a
+# C library of 2022.
+if(NOT CMAKE_CROSSCOMPILING)
+  include(CheckSourceRuns)
+  set(CMAKE_REQUIRED_LINK_OPTIONS LINKER:-z,pack-relative-relocs)
+  check_source_runs(CXX "int main() {}" SWIMSCOPE_PACKED_RELOCATIONS)
+  if(SWIMSCOPE_PACKED_RELOCATIONS)
+    target_link_options(swimscope PRIVATE ${CMAKE_REQUIRED_LINK_OPTIONS})
+  endif()
+  unset(CMAKE_REQUIRED_LINK_OPTIONS)
+endif()
 
 # The texts live in every room of the window and in the engine; English holds plural forms alone.
 set(translations ${CMAKE_SOURCE_DIR}/resources/translations)

@@ -11,6 +11,9 @@
 namespace swimscope::gui {
 namespace {
 
+/// Larger ones are asked for once, by the desktop, and would stay in memory for nothing.
+constexpr int kLargestCached = 48;
+
 QByteArray iconBytes(const QString& name) {
     QFile file(QStringLiteral(":/swimscope/icons/%1.svg").arg(name));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -22,6 +25,11 @@ public:
     ThemedIconEngine(QString name, IconTone tone) : m_name(std::move(name)), m_tone(tone) {}
 
     QIconEngine* clone() const override { return new ThemedIconEngine(m_name, m_tone); }
+
+    /// Any size is drawn; these are what the desktop is given.
+    QList<QSize> availableSizes(QIcon::Mode, QIcon::State) override {
+        return {{16, 16}, {24, 24}, {32, 32}, {48, 48}, {64, 64}, {128, 128}, {256, 256}};
+    }
 
     void paint(QPainter* painter, const QRect& rect, QIcon::Mode mode, QIcon::State) override {
         const int size = qMin(rect.width(), rect.height());
@@ -98,16 +106,14 @@ QPixmap iconPixmap(const QString& name, const QColor& colour, int size, qreal de
         renderer.render(&painter, QRectF(0, 0, pixels, pixels));
     }
     pixmap.setDevicePixelRatio(devicePixelRatio);
-    QPixmapCache::insert(key, pixmap);
+    if (size <= kLargestCached) {
+        QPixmapCache::insert(key, pixmap);
+    }
     return pixmap;
 }
 
 QIcon applicationIcon() {
-    QIcon mark;
-    for (const int size : {16, 24, 32, 48, 64, 128, 256}) {
-        mark.addPixmap(iconPixmap(QStringLiteral("swimscope"), theme().text, size, 1.0));
-    }
-    return mark;
+    return icon(QStringLiteral("swimscope"));
 }
 
 }  // namespace swimscope::gui

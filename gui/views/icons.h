@@ -13,7 +13,8 @@ enum class IconTone { Text, Secondary, Hint, Accent, OnAccent, Strip };
 
 /// The single-colour icon `name` of the resources; blank when there is none.
 QIcon icon(const QString& name, IconTone tone = IconTone::Text);
-/// Rendered at `size` logical pixels, cached by name, colour, size and device pixel ratio.
+/// Rendered at `size` logical pixels; small ones are cached by name, colour, size and device pixel
+/// ratio.
 QPixmap iconPixmap(const QString& name, const QColor& colour, int size, qreal devicePixelRatio);
 /// The application's mark.
 QIcon applicationIcon();
