@@ -3,8 +3,8 @@ find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 # One test per rule, so that a broken rule is named in ctest's summary.
 set(rules floors gui_rooms full_paths libraries qt_free_engine no_threads_below_session
   no_clocks_below_session ordered_iteration class_sizes colours_in_theme followed_changes
-  kept_prefetches finished_work old_names no_skipped_tests no_sleeping_tests parity_table
-  citations names_in_readmes engine_in_chinese window_in_chinese
+  kept_prefetches uninherited_sockets finished_work old_names no_skipped_tests no_sleeping_tests
+  tests_on_own_hosts parity_table citations names_in_readmes engine_in_chinese window_in_chinese
   terms_in_chinese)
 foreach(rule ${rules})
   add_test(NAME house.${rule}

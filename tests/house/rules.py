@@ -92,12 +92,17 @@ COLOUR = re.compile(
 
 CHANGE_EVENT = re.compile(r"\bchangeEvent\b")
 PREFETCH = re.compile(r"\b__builtin_prefetch\b")
+OPENED_BY_ASIO = re.compile(r"\basync_accept\b|\.accept\(|\.open\([^,;]*\b(?:protocol|v4|v6)\(\)")
+CONNECTED_BY_ASIO = re.compile(r"\basync_connect\b")
 
 # Put together from halves so that this file keeps its own rule.
 UNFINISHED_MARKS = ["TO" + "DO", "FIX" + "ME", "XX" + "X", "HA" + "CK"]
 SKIP_CALLS = ["GTEST" + "_SKIP", "Q" + "SKIP", "DISABLED" + r"_\w+"]
 UNFINISHED = re.compile(r"\b(" + "|".join(UNFINISHED_MARKS) + r")\b")
 SKIPPED = re.compile(r"\b(" + "|".join(SKIP_CALLS) + r")\b")
+SHARED_HOST = re.compile(r'"127\.0\.0\.\d+:0\b')
+# There it is a text that is checked, and nobody listens.
+SHARED_HOST_EXCEPTIONS = re.compile(r"tests/engine/session/settings_test\.cpp$")
 # A foreign program can only be asked again, and a soak's blows are paced; both under a ceiling.
 SLEEP_EXCEPTIONS = re.compile(
     r"tests/(interop/(harness|soak)|bench/beside_go)\.py$|tests/house/")
@@ -207,6 +212,18 @@ def kept_prefetches(tree):
                 yield Violation(source.path, line, "use prefetch() of engine/base/memory.h")
 
 
+def uninherited_sockets(tree):
+    """A socket that Asio opens is inherited by child processes, which then hold our port."""
+    for source in tree.engine():
+        if source.floor == "examples":
+            continue
+        found = list(source.matches(OPENED_BY_ASIO, source.code))
+        if "openSocket(" not in source.code:
+            found += source.matches(CONNECTED_BY_ASIO, source.code)
+        for line, _ in found:
+            yield Violation(source.path, line, "open it with engine/net/open_socket.h")
+
+
 def finished_work(tree):
     """What is on main is finished; what is not is an issue, not a mark in a source."""
     for source in tree.sources:
@@ -238,6 +255,14 @@ def no_sleeping_tests(tree):
             continue
         for line, match in source.matches(SLEEP, source.code):
             yield Violation(source.path, line, f"sleep in a test: {match[0].strip()}")
+
+
+def tests_on_own_hosts(tree):
+    """On an address that all tests share, the port that one has closed is soon another's."""
+    for source in tree.tests():
+        if source.is_cpp and not SHARED_HOST_EXCEPTIONS.match(source.path):
+            for line, _ in source.matches(SHARED_HOST, source.without_comments):
+                yield Violation(source.path, line, "use anyPort() of tests/support/own_host.h")
 
 
 def parity_table(tree):
@@ -350,6 +375,6 @@ def _walked_names(source):
 
 RULES = [floors, gui_rooms, full_paths, libraries, qt_free_engine, no_threads_below_session,
          no_clocks_below_session, ordered_iteration, class_sizes, colours_in_theme,
-         followed_changes, kept_prefetches, finished_work, old_names, no_skipped_tests,
-         no_sleeping_tests, parity_table, citations, names_in_readmes, engine_in_chinese,
-         window_in_chinese, terms_in_chinese]
+         followed_changes, kept_prefetches, uninherited_sockets, finished_work, old_names,
+         no_skipped_tests, no_sleeping_tests, tests_on_own_hosts, parity_table, citations,
+         names_in_readmes, engine_in_chinese, window_in_chinese, terms_in_chinese]

@@ -196,6 +196,13 @@ class FileRules(RuleTest):
         self.assertTrips(rules.kept_prefetches, "engine/swim/a.h", "__builtin_prefetch(row);")
         self.assertPasses(rules.kept_prefetches, "engine/swim/a.h", "base::prefetch(row);")
 
+    def test_no_socket_is_opened_by_asio(self):
+        for text in ["socket.open(to.protocol());", "socket.open(tcp::v4(), error);",
+                     "acceptor.async_accept(then);", "socket.async_connect(to, then);"]:
+            self.assertTrips(rules.uninherited_sockets, "engine/net/a.cpp", text)
+        self.assertPasses(rules.uninherited_sockets, "engine/net/a.cpp",
+                          "openSocket(socket, to.protocol()); socket.async_connect(to, then);")
+
     def test_marks_of_unfinished_work(self):
         for mark in ["TO" + "DO", "FIX" + "ME"]:
             self.assertTrips(rules.finished_work, "engine/swim/a.cpp", f"// {mark}: later")
@@ -220,6 +227,10 @@ class FileRules(RuleTest):
         self.assertPasses(rules.no_sleeping_tests, "tests/interop/harness.py", "time.sleep(1)\n")
         self.assertPasses(rules.no_sleeping_tests, "tests/gui/views/a_test.cpp",
                           "QTRY_VERIFY(done); QTest::qWaitFor(ready);")
+
+    def test_a_test_listens_on_a_host_of_its_own(self):
+        self.assertTrips(rules.tests_on_own_hosts, "tests/engine/a_test.cpp", 'bind = "127.0.0.1:0";')
+        self.assertPasses(rules.tests_on_own_hosts, "tests/engine/a_test.cpp", "bind = anyPort();")
 
 
 class ParityRule(RuleTest):

@@ -1,4 +1,5 @@
 #include "running.h"
+#include "tests/support/own_host.h"
 
 namespace swimscope::examples {
 namespace {
@@ -8,8 +9,8 @@ std::string program(const std::string& name) {
 }
 
 TEST(Hello, JoinsASeedThatComesLaterAndGreetsIt) {
-    const std::string seed = freeAddress("127.0.0.41");
-    Running late(program("hello"), {"late", "127.0.0.42:0", seed});
+    const std::string seed = test::closedAddress(1);
+    Running late(program("hello"), {"late", test::anyPort(2), seed});
     ASSERT_TRUE(late.says("late is here"));
     Running first(program("hello"), {"first", seed});
     ASSERT_TRUE(late.says("first is here"));
@@ -27,9 +28,9 @@ TEST(Hello, SaysWhyItCannotStart) {
 
 /// Two channels that know each other.
 struct Channels {
-    std::string seed = freeAddress("127.0.0.43");
+    std::string seed = test::closedAddress(1);
     Running a{program("message_channel"), {"a", seed}};
-    Running b{program("message_channel"), {"b", "127.0.0.44:0", seed}};
+    Running b{program("message_channel"), {"b", test::anyPort(2), seed}};
     Channels() {
         EXPECT_TRUE(a.says("member b"));
         EXPECT_TRUE(b.says("member a"));
@@ -78,14 +79,14 @@ std::string askAt(int port) {
 }
 
 TEST(OwnLoop, ServesItsClientsAndIsAMember) {
-    const std::string seed = freeAddress("127.0.0.45");
+    const std::string seed = test::closedAddress(1);
     Running server(program("own_loop"), {"server", seed});
     ASSERT_TRUE(server.says("ask at port "));
     const int port = std::stoi(server.line.substr(server.line.rfind(' ')));
-    Running other(program("hello"), {"other", "127.0.0.46:0", seed});
+    Running other(program("hello"), {"other", test::anyPort(2), seed});
     ASSERT_TRUE(server.says("other is here"));
     const std::string members = askAt(port);
-    EXPECT_NE(members.find("other 127.0.0.46:"), std::string::npos) << members;
+    EXPECT_NE(members.find("other " + test::ownHost(2) + ":"), std::string::npos) << members;
     EXPECT_NE(members.find("server " + seed), std::string::npos) << members;
     EXPECT_EQ(server.end(), 0);
     EXPECT_TRUE(other.says("server has gone"));

@@ -119,17 +119,4 @@ private:
     std::string m_text;
 };
 
-/// An address of this computer with a port that is free for streams just now.
-inline std::string freeAddress(const std::string& ip) {
-    const int fd = ::socket(AF_INET, SOCK_STREAM, 0);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    ::inet_pton(AF_INET, ip.c_str(), &address.sin_addr);
-    socklen_t size = sizeof address;
-    EXPECT_EQ(::bind(fd, reinterpret_cast<sockaddr*>(&address), size), 0);
-    EXPECT_EQ(::getsockname(fd, reinterpret_cast<sockaddr*>(&address), &size), 0);
-    ::close(fd);
-    return ip + ":" + std::to_string(ntohs(address.sin_port));
-}
-
 }  // namespace swimscope::examples

@@ -6,9 +6,11 @@
 #include <memory>
 #include <stdexcept>
 #include <string>
+#include <system_error>
 #include <thread>
 #include <vector>
 
+#include <arpa/inet.h>
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <netinet/in.h>
@@ -16,6 +18,8 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
+
+#include "tests/support/own_host.h"
 
 namespace swimscope {
 namespace {
@@ -26,7 +30,7 @@ using namespace std::chrono_literals;
 class Party {
 public:
     explicit Party(Config config) {
-        config.bind = config.bind == Config().bind ? "127.0.0.1:0" : config.bind;
+        config.bind = config.bind == Config().bind ? test::anyPort() : config.bind;
         config.timing = Timing::Local;
         config.onJoin = [this](const Member& member) { joined.push_back(member); };
         config.onLeave = [this](const Member& member) { gone.push_back(member); };
@@ -197,11 +201,7 @@ TEST(Cluster, WhoLeavesHasLeftAndWhoVanishesIsDead) {
 }
 
 TEST(Cluster, SeedsMayStartLater) {
-    std::string seed;
-    {
-        Party first("first");
-        seed = first->address();
-    }
+    const std::string seed = test::closedAddress(2);
     Party early("early", {seed});
     ASSERT_TRUE(handleUntil({&early}, [&] { return !early.notices.empty(); }));
     EXPECT_NE(early.notices[0].find(seed), std::string::npos) << early.notices[0];
@@ -231,7 +231,7 @@ TEST(Cluster, HandlersMayCallBack) {
     std::vector<Member> seen;
     std::unique_ptr<Cluster> b;
     Config config = Party::named("b", {a->address()});
-    config.bind = "127.0.0.1:0";
+    config.bind = test::anyPort();
     config.onJoin = [&](const Member& member) {
         seen = b->members();
         if (member.name == "a") {
@@ -336,7 +336,10 @@ TEST(Cluster, AChildProcessInheritsNothingOfIt) {
     Party a("a", {"127.0.0.1:" + std::to_string(ntohs(at.sin_port))});
     const int dialled = ::accept4(seed, nullptr, nullptr, SOCK_CLOEXEC);
     const int accepted = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    at.sin_port = htons(static_cast<std::uint16_t>(std::stoi(a->address().substr(10))));
+    const std::string host = test::ownHost();
+    at.sin_addr.s_addr = ::inet_addr(host.c_str());
+    at.sin_port =
+        htons(static_cast<std::uint16_t>(std::stoi(a->address().substr(host.size() + 1))));
     ASSERT_EQ(::connect(accepted, address, size), 0);
     // Streams are accepted in their order.
     Party b("b", {a->address()});
@@ -347,11 +350,24 @@ TEST(Cluster, AChildProcessInheritsNothingOfIt) {
     }
 }
 
+/// The sanitizer needs descriptors itself to check an object of a type that it has not met before.
+void meetTheTypesOfAFailedStart() {
+    Party first("first");
+    Config second = Party::named("second");
+    second.bind = first->address();
+    std::string error;
+    EXPECT_FALSE(Cluster::create(second, error));
+    const std::system_error thrown(std::make_error_code(std::errc::too_many_files_open));
+    const std::runtime_error& caught = thrown;
+    error = caught.what();
+}
+
 TEST(Cluster, WithoutDescriptorsToSpareItSaysSoAndThrowsNothing) {
+    meetTheTypesOfAFailedStart();
     rlimit usual{};
     ASSERT_EQ(::getrlimit(RLIMIT_NOFILE, &usual), 0);
     Config config = Party::named("a");
-    config.bind = "127.0.0.1:0";
+    config.bind = test::anyPort();
     std::unique_ptr<Cluster> cluster;
     for (rlimit few{0, usual.rlim_max}; !cluster && few.rlim_cur < usual.rlim_cur; ++few.rlim_cur) {
         std::string error;
@@ -366,7 +382,7 @@ TEST(Cluster, WithoutDescriptorsToSpareItSaysSoAndThrowsNothing) {
 TEST(Cluster, AWrongSettingIsNamed) {
     const auto refusal = [](const std::function<void(Config&)>& change) {
         Config config = Party::named("a");
-        config.bind = "127.0.0.1:0";
+        config.bind = test::anyPort();
         change(config);
         std::string error;
         EXPECT_FALSE(Cluster::create(config, error));

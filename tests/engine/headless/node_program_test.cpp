@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "engine/headless/line_reader.h"
+#include "tests/support/own_host.h"
 
 namespace swimscope::headless {
 namespace {
@@ -48,7 +49,7 @@ struct Pipe {
 /// The program on a thread of the test, with pipes for its surface.
 class Program {
 public:
-    explicit Program(const std::string& bind = "127.0.0.1:0") {
+    explicit Program(const std::string& bind = test::anyPort()) {
         options.json = true;
         options.settings.contact = session::ContactLevel::Join;
         options.settings.name = "solo";

@@ -14,6 +14,7 @@
 
 #include "engine/headless/wake_up.h"
 #include "engine/session/session.h"
+#include "tests/support/own_host.h"
 
 namespace swimscope::headless {
 namespace {
@@ -28,7 +29,7 @@ public:
         session::LiveSettings settings;
         settings.contact = session::ContactLevel::Join;
         settings.name = "alone";
-        settings.bind = "127.0.0.1:0";
+        settings.bind = test::anyPort();
         settings.timing = swim::Timing::Local;
         settings.label = label;
         settings.keys = std::move(keys);
@@ -84,7 +85,7 @@ WatchOptions watching(WatchVerb verb, const std::string& address) {
     options.verb = verb;
     options.json = true;
     options.settings.seeds = {address};
-    options.settings.bind = "127.0.0.1:0";
+    options.settings.bind = test::anyPort();
     options.settings.begins = false;
     return options;
 }
@@ -125,11 +126,7 @@ TEST(WatchProgram, GoesOnWithTheKeyThatOpensTheDoor) {
 }
 
 TEST(WatchProgram, SaysWhyNobodyAnswers) {
-    std::string address;
-    {
-        Alone member;
-        address = member.address;
-    }
+    const std::string address = test::closedAddress(2);
     for (const WatchVerb verb :
          {WatchVerb::Peek, WatchVerb::Sweep, WatchVerb::Links, WatchVerb::Tap, WatchVerb::Doctor}) {
         WatchOptions options = watching(verb, address);

@@ -6,6 +6,7 @@
 
 #include "engine/base/address.h"
 #include "engine/net/loop.h"
+#include "tests/support/own_host.h"
 
 namespace swimscope::net {
 
@@ -22,6 +23,6 @@ bool runUntil(Loop& loop, Predicate done) {
     return true;
 }
 
-inline const base::Endpoint kAnyLoopbackPort{base::IpAddress::v4(127, 0, 0, 1), 0};
+inline const base::Endpoint kAnyLoopbackPort{*base::IpAddress::parse(test::ownHost()), 0};
 
 }  // namespace swimscope::net

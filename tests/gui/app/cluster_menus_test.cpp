@@ -26,7 +26,7 @@ class ClusterMenusTest : public QObject {
         profile.production = production;
         profile.settings.contact = contact;
         profile.settings.timing = "local";
-        profile.settings.bind = ownHost(41) + ":0";
+        profile.settings.bind = anyPort(41);
         profile.settings.seeds = QStringList{closedAddress(42)};
         QCOMPARE(m_it->profiles->save(profile), QString());
     }

@@ -54,15 +54,15 @@ private Q_SLOTS:
 
     void joinsWithEverythingSaid() {
         const StartOptions start = parse(
-            {"--join",      "a:1",     "--join", "b:2",       "--name", "scope",    "--bind",
-             "127.0.0.1:0", "--label", "blue",   "--dialect", "serf",   "--timing", "wan",
-             "--tag",       "role=x",  "--tag",  "dc=y",      "--key",  key(16),    "--merge"});
+            {"--join",     "a:1",     "--join", "b:2",       "--name", "scope",    "--bind",
+             "10.0.0.7:0", "--label", "blue",   "--dialect", "serf",   "--timing", "wan",
+             "--tag",      "role=x",  "--tag",  "dc=y",      "--key",  key(16),    "--merge"});
         QCOMPARE(start.error, QString());
         const ConnectionSettings& settings = *start.connection;
         QCOMPARE(settings.seeds, (QStringList{"a:1", "b:2"}));
         QVERIFY(settings.merges);
         QCOMPARE(settings.name, QStringLiteral("scope"));
-        QCOMPARE(settings.bind, QStringLiteral("127.0.0.1:0"));
+        QCOMPARE(settings.bind, QStringLiteral("10.0.0.7:0"));
         QCOMPARE(settings.label, QStringLiteral("blue"));
         QCOMPARE(settings.dialect, QStringLiteral("serf"));
         QCOMPARE(settings.timing, QStringLiteral("wan"));

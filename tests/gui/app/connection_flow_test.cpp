@@ -140,7 +140,7 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.contact = ContactLevel::Join;
         settings.name = "scope";
-        settings.bind = ownHost(12) + ":0";
+        settings.bind = anyPort(12);
         settings.timing = "local";
         settings.seeds = QStringList{closedAddress(13)};
         QCOMPARE(m_it->window->startSession(settings), QString());

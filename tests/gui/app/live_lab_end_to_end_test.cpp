@@ -53,10 +53,8 @@ class LiveLabEndToEndTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(3), kCeiling);
         QTRY_COMPARE_WITH_TIMEOUT(lab().node(3)->belief, swim::State::Alive, kCeiling);
     }
-    /// On a loopback address of this process, so that two runs do not meet.
     void startAgent(const QString& seed) {
-        const qint64 id = QCoreApplication::applicationPid();
-        const QString host = QStringLiteral("127.%1.%2.9").arg(130 + id % 80).arg(id / 80 % 250);
+        const QString host = ownHost(9);
         m_agent.setProcessChannelMode(QProcess::MergedChannels);
         m_agent.start(QStringLiteral("serf"),
                       {QStringLiteral("agent"), QStringLiteral("-node=pupil"),
@@ -105,3 +103,4 @@ private Q_SLOTS:
 
 SWIMSCOPE_GUI_TEST(LiveLabEndToEndTest)
 #include "live_lab_end_to_end_test.moc"
+#include "tests/gui/support/addresses.h"

@@ -46,7 +46,7 @@ class MainWindowContactTest : public QObject {
         profile.production = production;
         profile.settings.contact = ContactLevel::Join;
         profile.settings.name = "scope";
-        profile.settings.bind = ownHost(21) + ":0";
+        profile.settings.bind = anyPort(21);
         profile.settings.timing = "local";
         m_it->profiles->save(profile);
         return profile;
@@ -63,7 +63,7 @@ class MainWindowContactTest : public QObject {
     void runSomebody(const QStringList& seeds) {
         ConnectionSettings theirs;
         theirs.name = "somebody";
-        theirs.bind = ownHost(24) + ":0";
+        theirs.bind = anyPort(24);
         theirs.timing = "local";
         theirs.seeds = seeds;
         m_somebody = std::make_unique<SessionBridge>();
@@ -163,7 +163,7 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.contact = ContactLevel::Peek;
         settings.name = "scope";
-        settings.bind = ownHost(23) + ":0";
+        settings.bind = anyPort(23);
         settings.timing = "local";
         settings.seeds = QStringList{closedAddress(22)};
         QCOMPARE(m_it->window->startSession(settings), QString());
@@ -182,7 +182,7 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.contact = ContactLevel::Join;
         settings.name = "scope";
-        settings.bind = ownHost(23) + ":0";
+        settings.bind = anyPort(23);
         settings.advertise = closedAddress(25);
         settings.timing = "local";
         settings.seeds = QStringList{m_somebody->status().address()};

@@ -208,6 +208,8 @@ class NothingCutOffTest : public QObject {
     /// A window manager leaves a dialog what the screen has.
     void lookAtDialog(const QString& place, QDialog& dialog) {
         constexpr int kTitleBar = 32;
+        // Until then the display may still tell of sizes that it had before it was laid out.
+        QVERIFY(QTest::qWaitForWindowExposed(&dialog, kCeiling));
         dialog.resize(dialog.size().boundedTo(m_screen - QSize(0, kTitleBar)));
         look(place, dialog);
         lookAtLists(place, dialog);

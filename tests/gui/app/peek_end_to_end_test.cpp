@@ -31,21 +31,15 @@ class PeekEndToEndTest : public QObject {
     std::unique_ptr<WindowFixture> m_fixture;
     std::vector<std::unique_ptr<QProcess>> m_agents;
 
-    /// A loopback network of this process, so that two runs do not meet.
-    static QString host(int number) {
-        const qint64 id = QCoreApplication::applicationPid();
-        return QStringLiteral("127.%1.%2.%3").arg(40 + id % 80).arg(id / 80 % 250).arg(number);
-    }
-
     void startAgent(int number) {
         auto agent = std::make_unique<QProcess>();
         agent->setProcessChannelMode(QProcess::MergedChannels);
         QStringList arguments{QStringLiteral("agent"), QStringLiteral("-node=s%1").arg(number),
-                              QStringLiteral("-bind=%1:7946").arg(host(number)),
-                              QStringLiteral("-rpc-addr=%1:7373").arg(host(number)),
+                              QStringLiteral("-bind=%1:7946").arg(ownHost(number)),
+                              QStringLiteral("-rpc-addr=%1:7373").arg(ownHost(number)),
                               QStringLiteral("-profile=local")};
         if (number > 1) {
-            arguments << QStringLiteral("-join=%1:7946").arg(host(1));
+            arguments << QStringLiteral("-join=%1:7946").arg(ownHost(1));
         }
         agent->start(QStringLiteral("serf"), arguments);
         QVERIFY2(agent->waitForStarted(), "the package serf is not installed");
@@ -61,7 +55,7 @@ class PeekEndToEndTest : public QObject {
             if (dialog == nullptr) {
                 return;
             }
-            QTest::keyClicks(dialog->findChild<QLineEdit*>("seedsEdit"), host(1));
+            QTest::keyClicks(dialog->findChild<QLineEdit*>("seedsEdit"), ownHost(1));
             QTest::mouseClick(dialog->findChild<QPushButton*>("connectButton"), Qt::LeftButton);
         });
         m_fixture->window->openConnectionDialog([] {
@@ -150,3 +144,4 @@ private Q_SLOTS:
 
 SWIMSCOPE_GUI_TEST(PeekEndToEndTest)
 #include "peek_end_to_end_test.moc"
+#include "tests/gui/support/addresses.h"

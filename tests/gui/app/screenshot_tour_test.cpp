@@ -57,7 +57,7 @@ private Q_SLOTS:
         SessionBridge somebody;
         ConnectionSettings theirs;
         theirs.name = QStringLiteral("somebody");
-        theirs.bind = QStringLiteral("127.0.0.1:0");
+        theirs.bind = anyPort();
         theirs.timing = QStringLiteral("local");
         QCOMPARE(somebody.start(theirs), QString());
         QTRY_VERIFY_WITH_TIMEOUT(!somebody.status().address().isEmpty(), kCeiling);
@@ -82,7 +82,7 @@ private Q_SLOTS:
         QCOMPARE(it.startDemo(1), QString());
         QTRY_COMPARE_WITH_TIMEOUT(it.alive(), 2, kCeiling);
         const QString summary = ScreenshotTour::summary(*it.bridge);
-        QVERIFY(summary.contains("scope at 127.0.0.1:"));
+        QVERIFY(summary.contains("scope at " + ownHost(1) + ":"));
         QVERIFY(summary.contains("2 alive, 0 suspect, 0 dead, 0 left"));
         QVERIFY(summary.contains(it.peer()));
     }
@@ -90,3 +90,4 @@ private Q_SLOTS:
 
 SWIMSCOPE_GUI_TEST(ScreenshotTourTest)
 #include "screenshot_tour_test.moc"
+#include "tests/gui/support/addresses.h"

@@ -45,7 +45,7 @@ private Q_SLOTS:
     void findsAMemberHealthyAndKeepsTheOrderOfSeeds() {
         SessionBridge somebody;
         ConnectionSettings theirs;
-        theirs.bind = ownHost(2) + ":0";
+        theirs.bind = anyPort(2);
         theirs.timing = "local";
         QCOMPARE(somebody.start(theirs), QString());
         QTRY_VERIFY_WITH_TIMEOUT(!somebody.status().address().isEmpty(), kPatience);

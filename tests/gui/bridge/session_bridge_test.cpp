@@ -21,7 +21,7 @@ class SessionBridgeTest : public QObject {
     static ConnectionSettings demo(int nodes) {
         ConnectionSettings settings;
         settings.name = "scope";
-        settings.bind = "127.0.0.1:0";
+        settings.bind = test::anyPort();
         settings.timing = "local";
         settings.demoNodes = nodes;
         return settings;
@@ -269,3 +269,4 @@ private Q_SLOTS:
 
 SWIMSCOPE_GUI_TEST(SessionBridgeTest)
 #include "session_bridge_test.moc"
+#include "tests/gui/support/addresses.h"

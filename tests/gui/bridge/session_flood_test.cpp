@@ -73,7 +73,7 @@ private Q_SLOTS:
             });
         ConnectionSettings settings;
         settings.name = "scope";
-        settings.bind = "127.0.0.1:0";
+        settings.bind = test::anyPort();
         settings.contact = ContactLevel::Join;
         settings.seeds = QStringList{"127.0.0.1:7946"};
         QCOMPARE(m_bridge->start(settings), QString());
@@ -128,7 +128,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(updated.count() > 0, kCeiling);
         ConnectionSettings next;
         next.name = "second";
-        next.bind = "127.0.0.1:0";
+        next.bind = test::anyPort();
         next.seeds = QStringList{"127.0.0.1:7946"};
         QCOMPARE(m_bridge->start(next), QString());
         QTRY_COMPARE_WITH_TIMEOUT(started.count(), 1, kCeiling);
@@ -140,3 +140,4 @@ private Q_SLOTS:
 
 SWIMSCOPE_GUI_TEST(SessionFloodTest)
 #include "session_flood_test.moc"
+#include "tests/gui/support/addresses.h"

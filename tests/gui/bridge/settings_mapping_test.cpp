@@ -16,7 +16,7 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.seeds = {" 10.0.0.5:7946 ", "", "node/host:1"};
         settings.name = " scope ";
-        settings.bind = "127.0.0.1:0";
+        settings.bind = "10.0.0.7:0";
         settings.advertise = "10.0.9.9";
         settings.label = "eu";
         settings.keys = {QByteArray(16, '\0'), QByteArray(32, 'k')};
@@ -29,7 +29,7 @@ private Q_SLOTS:
         QVERIFY(bool(mapped));
         QCOMPARE(mapped->seeds, (std::vector<std::string>{"10.0.0.5:7946", "node/host:1"}));
         QCOMPARE(mapped->name, std::string("scope"));
-        QCOMPARE(mapped->bind, std::string("127.0.0.1:0"));
+        QCOMPARE(mapped->bind, std::string("10.0.0.7:0"));
         QCOMPARE(mapped->advertise, std::string("10.0.9.9"));
         QCOMPARE(mapped->label, std::string("eu"));
         QCOMPARE(mapped->keys.size(), std::size_t(2));

@@ -33,7 +33,7 @@ class ProfileStoreTest : public QObject {
         s.contact = ContactLevel::Tap;
         s.seeds = QStringList{"10.0.0.5:7946", "b"};
         s.name = "scope";
-        s.bind = "127.0.0.1:0";
+        s.bind = "10.0.0.7:0";
         s.advertise = "10.0.9.9";
         s.label = "eu";
         s.keys = {QByteArray(32, 'k')};

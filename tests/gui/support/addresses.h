@@ -1,19 +1,22 @@
 #pragma once
 
-#include <QCoreApplication>
 #include <QString>
 
+#include "tests/support/own_host.h"
+
+/// The addresses of tests/support/own_host.h as the window takes them.
 namespace swimscope::gui::test {
 
-/// A loopback host of this process, so that two runs do not meet.
 inline QString ownHost(int number) {
-    const qint64 id = QCoreApplication::applicationPid();
-    return QStringLiteral("127.%1.%2.%3").arg(130 + id % 90).arg(id / 90 % 250).arg(number);
+    return QString::fromStdString(swimscope::test::ownHost(number));
 }
 
-/// A place where nothing listens unless a test puts something there.
+inline QString anyPort(int number = 1) {
+    return QString::fromStdString(swimscope::test::anyPort(number));
+}
+
 inline QString closedAddress(int number) {
-    return ownHost(number) + QStringLiteral(":7946");
+    return QString::fromStdString(swimscope::test::closedAddress(number));
 }
 
 }  // namespace swimscope::gui::test

@@ -10,6 +10,7 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/key_vault.h"
 #include "gui/models/profile_store.h"
+#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/fake_keyring.h"
 
 namespace swimscope::gui::test {
@@ -51,7 +52,7 @@ public:
     QString startDemo(int nodes) {
         ConnectionSettings settings;
         settings.name = QStringLiteral("scope");
-        settings.bind = QStringLiteral("127.0.0.1:0");
+        settings.bind = anyPort();
         settings.timing = QStringLiteral("local");
         settings.demoNodes = nodes;
         return window->startSession(settings);

@@ -95,7 +95,7 @@ private Q_SLOTS:
         edit("nameEdit").setText("scope");
         edit("keysEdit").setText(key(32));
         edit("labelEdit").setText("blue");
-        edit("bindEdit").setText("127.0.0.1:0");
+        edit("bindEdit").setText("10.0.0.7:0");
         edit("tagsEdit").setText("role=scope");
         auto& dialect = *m_dialog->findChild<QComboBox*>("dialectChoice");
         dialect.setCurrentIndex(dialect.findData("serf"));
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QCOMPARE(settings.name, QStringLiteral("scope"));
         QCOMPARE(settings.keys, QVector<QByteArray>{QByteArray(32, 'k')});
         QCOMPARE(settings.label, QStringLiteral("blue"));
-        QCOMPARE(settings.bind, QStringLiteral("127.0.0.1:0"));
+        QCOMPARE(settings.bind, QStringLiteral("10.0.0.7:0"));
         QCOMPARE(settings.tags.value("role"), QStringLiteral("scope"));
         QCOMPARE(settings.dialect, QStringLiteral("serf"));
         QCOMPARE(settings.timing, QStringLiteral("local"));
@@ -172,7 +172,7 @@ private Q_SLOTS:
         profile.settings.contact = ContactLevel::Peek;
         m_dialog->edit(profile);
         QVERIFY(!edit("bindEdit").isVisible());
-        profile.settings.bind = "127.0.0.1:0";
+        profile.settings.bind = "10.0.0.7:0";
         m_dialog->edit(profile);
         QVERIFY(edit("bindEdit").isVisible());
     }

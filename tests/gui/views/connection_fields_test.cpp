@@ -31,7 +31,7 @@ private Q_SLOTS:
     }
 
     void takesOneAddressToBind() {
-        for (const char* right : {"", "127.0.0.1:0", ":7946", "0.0.0.0", "[::]:7946"}) {
+        for (const char* right : {"", "10.0.0.7:0", ":7946", "0.0.0.0", "[::]:7946"}) {
             QCOMPARE(bindError(right), QString());
         }
         QCOMPARE(bindError("127.0.0.1:1, [fe80::1%lo]:2"), QString());

@@ -2,22 +2,18 @@
 
 #include <string>
 
-#include <unistd.h>
-
 #include "tests/engine/session/lab/lab_watched.h"
+#include "tests/support/own_host.h"
 
 namespace swimscope::session {
 
 /// Four real nodes on loopback, with the quickest timing. News is retold so often that none misses
-/// it, and what gossip misses all the same a push/pull soon makes up for. Each process has an
-/// address of its own, so that no other test takes the port of a node that is killed.
+/// it, and what gossip misses all the same a push/pull soon makes up for.
 inline LabSettings liveLab(std::size_t nodes = 4) {
     LabSettings settings;
     settings.live = true;
     settings.nodes = nodes;
-    const int process = getpid();
-    settings.bind = "127." + std::to_string(100 + process / 62500 % 100) + "." +
-                    std::to_string(process / 250 % 250) + "." + std::to_string(1 + process % 250);
+    settings.bind = test::ownHost();
     settings.timing = swim::Timing::Local;
     settings.options["pushPullInterval"] = "500ms";
     settings.options["retransmitMult"] = "16";

@@ -4,6 +4,7 @@
 
 #include "engine/dialect/dialect.h"
 #include "tests/engine/session/live/watching.h"
+#include "tests/support/own_host.h"
 
 namespace swimscope::session {
 namespace {
@@ -145,13 +146,13 @@ TEST(MemberSession, ListensOnSeveralAddresses) {
 
 TEST(MemberSession, KeepsOutWhoeverIsNotAllowed) {
     LiveSettings one = member("one");
-    one.allow = {"127.0.0.1/32"};
+    one.allow = {test::ownHost(1) + "/32"};
     Watched a(one);
     LiveSettings two = joining(member("two"), a);
-    two.bind = "127.0.0.2:0";
+    two.bind = test::anyPort(2);
     Watched b(two);
     ASSERT_TRUE(a.awaitEvent<swim::Rejected>([](const swim::Rejected& r) {
-        return r.reason.find("127.0.0.2 is not an allowed address") != std::string::npos;
+        return r.reason.find(test::ownHost(2) + " is not an allowed address") != std::string::npos;
     }));
     EXPECT_EQ(a.ask(Members{}).text, "1 member: 1 alive");
     one = member("three");
@@ -269,11 +270,7 @@ TEST(MemberSession, JoinsWithTheKeyThatIsReadAndSaysSo) {
 }
 
 TEST(MemberSession, RetriesASeedVisiblyUntilItAnswers) {
-    std::string address;
-    {
-        Watched placeholder(member("nobody"));
-        address = addressOf(placeholder);
-    }
+    const std::string address = test::closedAddress(2);
     LiveSettings settings = member("late");
     settings.seeds = {address};
     Watched late(settings);

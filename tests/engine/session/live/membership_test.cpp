@@ -6,6 +6,7 @@
 
 #include "engine/dialect/serf_state_codec.h"
 #include "tests/engine/session/live/watching.h"
+#include "tests/support/own_host.h"
 #include "tests/support/view_builder.h"
 
 namespace swimscope::session {
@@ -17,10 +18,10 @@ public:
     SharedPort() {
         m_socket.open(asio::ip::tcp::v4());
         m_socket.set_option(asio::socket_base::reuse_address(true));
-        m_socket.bind({asio::ip::make_address("127.0.0.2"), 0});
+        m_socket.bind({asio::ip::make_address(test::ownHost(2)), 0});
     }
     std::string address() const {
-        return "127.0.0.2:" + std::to_string(m_socket.local_endpoint().port());
+        return test::ownHost(2) + ":" + std::to_string(m_socket.local_endpoint().port());
     }
     /// Whoever listens goes on; nobody can listen anew.
     void take() { m_socket.set_option(asio::socket_base::reuse_address(false)); }
@@ -84,7 +85,7 @@ struct MembershipTest : testing::Test {
 };
 
 TEST_F(MembershipTest, StartsAnewUnderItsPortWhenTheClusterSpeaksSerf) {
-    node = make("127.0.0.1:0");
+    node = make(test::anyPort());
     const base::Endpoint before = node->bound();
     readSerf();
     loop.run();
@@ -94,7 +95,7 @@ TEST_F(MembershipTest, StartsAnewUnderItsPortWhenTheClusterSpeaksSerf) {
 }
 
 TEST_F(MembershipTest, DoesNotAskWhoAdmitsOnlyServersBeforeAPersonWantsIt) {
-    node = make("127.0.0.1:0");
+    node = make(test::anyPort());
     const dialect::Tags server{{"role", "nomad"}, {"region", "global"}};
     const auto view = test::ViewBuilder("n1.global").alive("n1.global").tags(server).build();
     node->read(*view);
@@ -108,7 +109,7 @@ TEST_F(MembershipTest, DoesNotAskWhoAdmitsOnlyServersBeforeAPersonWantsIt) {
 
 TEST_F(MembershipTest, SaysThatItsNodeIsGoneWhenItsPortWasTakenMeanwhile) {
     SharedPort second;
-    node = make("127.0.0.1:0," + second.address());
+    node = make(test::anyPort() + "," + second.address());
     second.take();
     readSerf();
     loop.run();
@@ -120,12 +121,12 @@ TEST_F(MembershipTest, SaysThatItsNodeIsGoneWhenItsPortWasTakenMeanwhile) {
 TEST_F(MembershipTest, SaysNothingOfASilentSeedOnceOthersHaveFoundIt) {
     diagnosis::ContactFinding silent;
     silent.cause = diagnosis::CauseCode::StuckCallback;
-    node = make("127.0.0.1:0");
+    node = make(test::anyPort());
     std::unique_ptr<Membership> other;
     onExamine = [&] {
         loop.post([&] {
             if (!other) {
-                other = make("127.0.0.1:0", "other", node->bound().toString());
+                other = make(test::anyPort(), "other", node->bound().toString());
                 other->joinNow();
             }
         });

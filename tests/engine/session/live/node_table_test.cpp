@@ -6,6 +6,7 @@
 
 #include "engine/session/limits.h"
 #include "engine/wire/message_codec.h"
+#include "tests/support/own_host.h"
 
 namespace swimscope::session {
 namespace {
@@ -46,7 +47,7 @@ TEST(NodeTable, ManyWhoJoinAreOneEventAndStandInTheOrderOfTheirNames) {
 TEST(NodeTable, ALargeOneIsJudgedAsSoonAsItIsHandedOn) {
     LiveSettings settings;
     settings.contact = ContactLevel::Join;
-    settings.bind = "127.0.0.1:0";
+    settings.bind = test::anyPort();
     net::Loop loop;
     ClusterWatch watch(loop, *checkSettings(settings), [](const observe::Event&) {});
     ASSERT_TRUE(watch.bind());

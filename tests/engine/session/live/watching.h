@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "engine/session/session.h"
+#include "tests/support/own_host.h"
 
 namespace swimscope::session {
 
@@ -154,7 +155,7 @@ inline LiveSettings member(const std::string& name) {
     LiveSettings settings;
     settings.contact = ContactLevel::Join;
     settings.name = name;
-    settings.bind = "127.0.0.1:0";
+    settings.bind = test::anyPort();
     settings.timing = swim::Timing::Local;
     return settings;
 }
@@ -168,7 +169,7 @@ inline std::string addressOf(Watched& session) {
 inline LiveSettings watcher(const std::string& seed) {
     LiveSettings settings;
     settings.seeds = {seed};
-    settings.bind = "127.0.0.1:0";
+    settings.bind = test::anyPort();
     settings.every = std::chrono::milliseconds(100);
     settings.tuneWatch = [](watch::Options& options) {
         options.minInterval = std::chrono::milliseconds(50);
