@@ -8,6 +8,8 @@
 #include <utility>
 #include <variant>
 
+#include <unistd.h>
+
 #include "engine/cluster/inbox.h"
 #include "engine/cluster/member_thread.h"
 #include "engine/swim/limits.h"
@@ -45,7 +47,8 @@ void describe(const swim::Identity& identity, swim::State state, Member& member)
 }
 
 Outcome outcomeOf(const swim::Outcome& outcome) {
-    return {outcome.ok, outcome.text, outcome.took.value_or(std::chrono::nanoseconds{})};
+    return {outcome.ok, base::printable(outcome.text.text()),
+            outcome.took.value_or(std::chrono::nanoseconds{})};
 }
 
 }  // namespace
@@ -78,11 +81,12 @@ struct Cluster::Impl {
     }
     void handle(const cluster::Notice& notice) const {
         if (handlers.onNotice) {
-            handlers.onNotice(notice.text);
+            handlers.onNotice(base::printable(notice.text));
         }
     }
     void handle(const cluster::Inbox::Work& work) const { work(); }
 
+    const pid_t process = ::getpid();
     Config handlers;
     /// What a handler was told last, for its storage.
     std::unique_ptr<Member> spare;
@@ -94,7 +98,13 @@ struct Cluster::Impl {
 
 Cluster::Cluster(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 
-Cluster::~Cluster() = default;
+Cluster::~Cluster() {
+    // A forked child shares the sockets and their epoll with its parent, which closing them in
+    // order would leave deaf.
+    if (m_impl->process != ::getpid()) {
+        [[maybe_unused]] const Impl* parents = m_impl.release();
+    }
+}
 
 std::unique_ptr<Cluster> Cluster::create(Config config, std::string& error) {
     auto impl = std::make_unique<Impl>();

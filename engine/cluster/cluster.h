@@ -29,9 +29,11 @@ struct Member {
     MemberState state = MemberState::Alive;
 };
 
-/// What another program sent. memberlist carries the bytes alone, so the sender is known by
-/// address; a program that wants more puts its name into them.
+/// What another program sent. memberlist carries the bytes alone, so a program that wants
+/// to know the sender's name puts it into them.
 struct Message {
+    /// "IP:PORT" of the sender's socket. A stream comes from a port of its own, which is not that
+    /// of Member::address.
     std::string from;
     std::string bytes;
     /// It came by a stream, and not by gossip or as a datagram.
@@ -41,7 +43,7 @@ struct Message {
 /// How a request ended.
 struct Outcome {
     bool ok = false;
-    /// One English sentence for a log.
+    /// One English sentence for a log; control characters of a peer's are written as `\x1b`.
     std::string text;
     /// Of a ping, the time until its answer; of others, until they were done, where that is known.
     std::chrono::nanoseconds took{};
@@ -59,9 +61,9 @@ struct Config {
     std::string bind = "0.0.0.0:7946";
     /// What others are told to dial, when that is not where we listen: "IP:PORT" or "IP".
     std::string advertise;
-    /// Members to begin with: "HOST" or "HOST:PORT". Whenever nobody else is alive they are asked,
-    /// every few seconds, until one answers; so they may start later than we do. They are asked in
-    /// their order, and one that is silent takes ten seconds.
+    /// Members to begin with: "HOST:PORT", or "HOST" at the port that we listen on. Whenever nobody
+    /// else is alive they are asked, every few seconds, until one answers; so they may start later
+    /// than we do. They are asked in their order, and one that is silent takes ten seconds.
     std::vector<std::string> seeds;
     /// What we say about ourselves: at most 512 bytes of any kind.
     std::string meta;
@@ -88,7 +90,7 @@ struct Config {
     std::function<void(const Member&)> onUpdate;
     std::function<void(const Message&)> onMessage;
     /// What an operator should know, in one English sentence: no seed answers, somebody uses our
-    /// name, peers have another key.
+    /// name, peers have another key. Fit for a log, as Outcome::text.
     std::function<void(const std::string&)> onNotice;
 };
 
@@ -110,8 +112,11 @@ struct Config {
 ///
 /// Every function may be called from any thread and from handlers, except that a cluster is
 /// destroyed by nobody who is inside one of its functions, and that only one thread at a time is in
-/// run() or dispatch(). Child processes inherit none of its descriptors. Nothing throws but
-/// handlers, whose exceptions come out of run() or dispatch().
+/// run() or dispatch(). Nothing throws but handlers, whose exceptions come out of run() or
+/// dispatch().
+///
+/// It belongs to the process that created it, so a daemon creates it after its fork(). A child may
+/// only destroy it, which does nothing there, and holds our port until it ends or calls exec().
 class Cluster {
 public:
     using Then = std::function<void(const Outcome&)>;
@@ -146,8 +151,9 @@ public:
     void ping(std::string_view member, Then then);
     /// Says something else about ourselves: at most 512 bytes.
     void setMeta(std::string_view meta, Then then = {});
-    /// Tells the others that we go, and waits until they know or `timeout` is over. False when it
-    /// is. A member that has left comes back only by another create().
+    /// Tells the others that we go, and waits until that was gossiped as often as memberlist does,
+    /// which nobody confirms. False when `timeout` is over first. A member that has left comes back
+    /// only by another create().
     bool leave(std::chrono::nanoseconds timeout = std::chrono::seconds(5));
 
     /// Runs handlers until stop().

@@ -60,8 +60,8 @@ struct MemoryNetwork::Impl {
     Impl(MemoryNetwork& theNetwork, std::uint64_t seed) : network(theNetwork), random(seed) {}
 
     void later(base::Duration wait, std::function<void()> what) {
-        pending.push(Pending{now + wait, ++order,
-                             std::make_shared<std::function<void()>>(std::move(what))});
+        pending.push(
+            Pending{now + wait, ++order, std::make_shared<std::function<void()>>(std::move(what))});
     }
     Host* at(const base::Endpoint& address) const {
         const auto found = places.find(placeOf(address));
@@ -120,7 +120,9 @@ void MemoryNetwork::Impl::settle(Host& host) {
         for (Action& action : actions) {
             std::visit([&](auto& what) { perform(host, what); }, action);
         }
-        host.onDrained(now);
+        if (host.onDrained) {
+            host.onDrained(now);
+        }
     }
     host.draining = false;
 }
@@ -363,7 +365,8 @@ void MemoryNetwork::run(base::Duration duration) {
 }
 
 bool MemoryNetwork::runUntil(const std::function<bool()>& done, base::Duration ceiling) {
-    const base::Instant end = m_impl->now + ceiling;
+    const base::Duration longest = (base::Instant::max() - m_impl->now) / 2;
+    const base::Instant end = m_impl->now + std::clamp(ceiling, base::Duration{}, longest);
     while (!done()) {
         const base::Instant next = m_impl->nextInstant();
         if (next > end) {

@@ -142,7 +142,9 @@ void Driver::Impl::drain(base::Instant now) {
         for (machine::Action& action : actions) {
             perform(now, action);
         }
-        onDrained(now);
+        if (onDrained) {
+            onDrained(now);
+        }
         if (round + 1 == kMaxRounds) {
             interventionSoon();
         }

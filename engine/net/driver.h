@@ -16,7 +16,8 @@ inline constexpr const char* kResolvConf = "/etc/resolv.conf";
 /// Carries bytes between sockets and a machine: performs its actions, arms its one timer. After
 /// every input, with all actions done, `onDrained` is called so that the owner can take the events.
 /// `resolvConf` is the file that names the DNS server for seeds. Lives on the loop's thread.
-/// Destroying it closes every socket at once, without a word to peers.
+/// Destroying it closes every socket at once, without a word to peers; a forked child that
+/// does so leaves its parent deaf, and ends with _exit() instead.
 class Driver {
 public:
     Driver(Loop& loop, std::unique_ptr<Sockets> sockets, machine::Machine& machine,

@@ -12,6 +12,14 @@ using std::chrono::seconds;
 
 namespace {
 
+/// Multicast, or IPv4's broadcast: no stream can be dialled there.
+bool isOfMany(const base::IpAddress& ip) {
+    const base::IpAddress plain = ip.unmapped();
+    const std::uint8_t first = plain.bytes().front();
+    return ip.isV4() ? first >> 4 == 0xe || plain == base::IpAddress::v4(255, 255, 255, 255)
+                     : first == 0xff;
+}
+
 void setWan(Options& options) {
     options.tcpTimeout = seconds(30);
     options.suspicionMult = 6;
@@ -113,7 +121,7 @@ base::Status Options::validate() const {
         return base::Error{
             base::sentence("the advertised address must be an IPv4 or IPv6 address")};
     }
-    if (advertise.ip.isUnspecified()) {
+    if (advertise.ip.isUnspecified() || isOfMany(advertise.ip)) {
         return base::Error{
             base::sentence("the advertised address must be one that others can reach")};
     }

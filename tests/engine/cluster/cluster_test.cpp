@@ -17,6 +17,7 @@
 #include <poll.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "tests/support/own_host.h"
@@ -350,6 +351,33 @@ TEST(Cluster, AChildProcessInheritsNothingOfIt) {
     }
 }
 
+TEST(Cluster, AForkedChildThatDestroysItLeavesTheParentAMember) {
+    Party a("a");
+    ASSERT_TRUE(handleUntil({&a}, [&] { return a.joined.size() == 1; }));
+    const pid_t child = ::fork();
+    if (child == 0) {
+        a.cluster.reset();
+        ::_exit(0);
+    }
+    int status = -1;
+    ASSERT_EQ(::waitpid(child, &status, 0), child);
+    EXPECT_EQ(status, 0);
+    Party b("b", {a->address()});
+    EXPECT_TRUE(handleUntil({&a, &b}, [&] { return a.joined.size() == 2; }));
+}
+
+TEST(Cluster, ANoticeHoldsNoControlCharacterOfAPeer) {
+    const std::string name = "e\nvil\x1b[2J";
+    Party a("a");
+    Party first(name, {a->address()});
+    ASSERT_TRUE(handleUntil({&a, &first}, [&] { return a.joined.size() == 2; }));
+    EXPECT_EQ(a.joined[1].name, name);
+    Party second(name, {a->address()});
+    ASSERT_TRUE(handleUntil({&a, &second}, [&] { return !a.notices.empty(); }));
+    EXPECT_NE(a.notices[0].find("vil"), std::string::npos) << a.notices[0];
+    EXPECT_EQ(a.notices[0].find_first_of("\n\x1b"), std::string::npos) << a.notices[0];
+}
+
 /// The sanitizer needs descriptors itself to check an object of a type that it has not met before.
 void meetTheTypesOfAFailedStart() {
     Party first("first");
@@ -392,6 +420,10 @@ TEST(Cluster, AWrongSettingIsNamed) {
     EXPECT_NE(refusal([](Config& c) { c.seeds = {"a:b:c"}; }).find("a:b:c"), std::string::npos);
     EXPECT_NE(refusal([](Config& c) { c.advertise = "0.0.0.0"; }).find("0.0.0.0"),
               std::string::npos);
+    for (const char* ofMany : {"224.0.0.1", "255.255.255.255", "[ff02::1]:7946"}) {
+        EXPECT_NE(refusal([&](Config& c) { c.advertise = ofMany; }).find("others can reach"),
+                  std::string::npos);
+    }
     EXPECT_NE(refusal([](Config& c) { c.name.assign(256, 'n'); }).find("255"), std::string::npos);
     EXPECT_NE(refusal([](Config& c) { c.label.assign(256, 'l'); }).find("256"), std::string::npos);
     EXPECT_NE(refusal([](Config& c) { c.meta.assign(513, 'm'); }).find("513"), std::string::npos);

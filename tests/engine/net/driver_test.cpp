@@ -102,6 +102,16 @@ TEST_F(Driving, CarriesADatagramThereAndBack) {
     EXPECT_GT(b.drained, 0);
 }
 
+TEST_F(Driving, TheOwnerNeedNotListen) {
+    Host a(loop);
+    EchoMachine machine;
+    Driver driver(loop, *Sockets::bind(loop, kAnyLoopbackPort), machine, {});
+    driver.start();
+    machine.actions.push_back(machine::SendDatagram{a.address, base::toBytes("ping")});
+    driver.flush();
+    EXPECT_TRUE(runUntil(loop, [&] { return a.machine.lastDatagram == "ping"; }));
+}
+
 TEST_F(Driving, CarriesAStreamThereAndBackAndIsIdleAfterIt) {
     Host a(loop);
     Host b(loop);
