@@ -381,6 +381,8 @@ TEST(Cluster, ANoticeHoldsNoControlCharacterOfAPeer) {
 /// The sanitizer needs descriptors itself to check an object of a type that it has not met before.
 void meetTheTypesOfAFailedStart() {
     Party first("first");
+    // By the second answer its thread has been once through its loop.
+    EXPECT_EQ(first->members().size() + first->members().size(), 2u);
     Config second = Party::named("second");
     second.bind = first->address();
     std::string error;
