@@ -312,6 +312,13 @@ def built(variable, what):
     return path
 
 
+def unavailable(reason):
+    """Skips the test because a peer is missing, or fails it if SWIMSCOPE_ALL_PEERS is set."""
+    if os.environ.get("SWIMSCOPE_ALL_PEERS"):
+        raise AssertionError(reason)
+    raise NotHere(reason)
+
+
 def built_if_possible(variable, what):
     """A program that only some machines can build. Where all peers are demanded it must be there;
     elsewhere its cases are not run, for the reason that the build noted beside it."""
@@ -322,9 +329,7 @@ def built_if_possible(variable, what):
     if os.path.exists(path + ".reason"):
         with open(path + ".reason", encoding="utf-8") as file:
             reason += ": " + file.read().strip()
-    if os.environ.get("SWIMSCOPE_ALL_PEERS"):
-        raise AssertionError(reason)
-    raise NotHere(reason)
+    return unavailable(reason)
 
 
 if __name__ == "__main__":

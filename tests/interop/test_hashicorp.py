@@ -1,0 +1,25 @@
+"""Polling real Consul and Nomad clusters."""
+# runs: loopback
+
+from harness import Case
+from hashicorp import ConsulAgent, NomadAgent
+from watching import Once
+
+
+class HashicorpTest(Case):
+    def check_member_list(self, first, names):
+        for name in names:
+            first.wait_status(name, "alive")
+        result = Once("peek", first.address)
+        self.assertEqual(result.status, 0, result.errors)
+        self.assertEqual(result.table(), {names[0]: dict.fromkeys(names, "alive")})
+
+    def test_reads_the_consul_member_list(self):
+        server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
+        ConsulAgent("n2", self.network.address(), self.scratch, join=[server.address])
+        self.check_member_list(server, ["n1", "n2"])
+
+    def test_reads_the_nomad_member_list(self):
+        first = NomadAgent("n1", self.network.address(), self.scratch, expect=2)
+        NomadAgent("n2", self.network.address(), self.scratch, join=[first.address], expect=2)
+        self.check_member_list(first, ["n1.global", "n2.global"])
