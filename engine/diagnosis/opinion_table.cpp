@@ -1,12 +1,13 @@
 #include "engine/diagnosis/opinion_table.h"
 
 #include <algorithm>
-#include <limits>
 #include <utility>
 
 #include "engine/base/check.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/dialect/tags.h"
+#include "engine/swim/limits.h"
+#include "engine/watch/limits.h"
 
 namespace swimscope::diagnosis {
 
@@ -136,7 +137,8 @@ std::size_t OpinionTable::columnOf(const std::string& observer, base::Instant fi
 }
 
 void OpinionTable::fill(Column& column, const std::string& observer, const watch::View& view) {
-    const std::uint32_t now = toStamp(view.answeredAt);
+    static_assert(std::max(watch::kMaxRows, swim::kMaxMembers) < std::size_t{1} << kRowBits);
+    const std::uint64_t now = toStamp(view.answeredAt);
     const watch::ViewRef before = column.view;
     const std::shared_ptr<const std::vector<Id>> oldIds = column.ids;
     std::vector<Slot> slots = column.slots ? *column.slots : std::vector<Slot>();
@@ -350,11 +352,11 @@ void OpinionTable::sortNames() {
     names.sorted = names.order.size();
 }
 
-std::uint32_t OpinionTable::toStamp(base::Instant instant) const {
+std::uint64_t OpinionTable::toStamp(base::Instant instant) const {
     using std::chrono::milliseconds;
     const auto elapsed = std::chrono::duration_cast<milliseconds>(instant - *m_epoch).count();
-    constexpr std::int64_t kMost = std::numeric_limits<std::uint32_t>::max();
-    return static_cast<std::uint32_t>(std::clamp<std::int64_t>(elapsed, 0, kMost));
+    constexpr std::int64_t kMost = (std::int64_t{1} << kStampBits) - 1;
+    return static_cast<std::uint64_t>(std::clamp<std::int64_t>(elapsed, 0, kMost));
 }
 
 std::optional<std::size_t> OpinionTable::findMember(std::string_view name) const {

@@ -96,14 +96,17 @@ private:
     /// A column, or a number of columns.
     using Small = std::uint16_t;
     static constexpr Small kNoColumn = 0xffff;
+    static constexpr int kRowBits = 19;
+    static constexpr int kStampBits = 41;
     struct Slot {
         /// Index in the view's rows and one; 0 is not listed.
-        std::uint32_t row : 28 = 0;
-        std::uint32_t belief : 3 = 0;
-        std::uint32_t changed : 1 = 0;
-        /// Milliseconds since m_epoch.
-        std::uint32_t since = 0;
+        std::uint64_t row : kRowBits = 0;
+        std::uint64_t belief : 3 = 0;
+        std::uint64_t changed : 1 = 0;
+        /// Milliseconds since m_epoch. The range is 69 years.
+        std::uint64_t since : kStampBits = 0;
     };
+    static_assert(sizeof(Slot) == 8);
 
 public:
     /// What one observer says, for whoever goes through all members. Valid until the table changes.
@@ -122,7 +125,7 @@ public:
             const Slot slot = id < m_slots.size() ? m_slots[id] : Slot{};
             return slot.row == 0 && slot.since == 0
                        ? m_first
-                       : m_epoch + std::chrono::milliseconds(slot.since);
+                       : m_epoch + std::chrono::milliseconds(static_cast<std::int64_t>(slot.since));
         }
 
     private:
@@ -258,7 +261,7 @@ private:
     void fill(Column& column, const std::string& observer, const watch::View& view);
     /// `whole`: the table that lists it is no partial one; `by` is 1 or -1.
     void count(const std::string& observer, Id id, const watch::Row& row, bool whole, int by);
-    std::uint32_t toStamp(base::Instant instant) const;
+    std::uint64_t toStamp(base::Instant instant) const;
     const watch::Row* rowById(Id id, const Column& column) const;
     const Summary& summary(std::size_t member) const {
         const Id id = m_names->order[member];

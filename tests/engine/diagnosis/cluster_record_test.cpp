@@ -1528,5 +1528,29 @@ TEST(ClusterRecord, ManyWhoComeAtOnceAreOneChangeAndShareOnlyWhatIsTheSame) {
     EXPECT_NE(story.all().find("399 members came at once"), std::string::npos) << story.all();
 }
 
+TEST(ClusterRecord, ReportsTheSameFindingOnDay400AsOnTheFirstDay) {
+    const auto all = memberNames("a", 4);
+    const auto suspicionAfter = [&all](base::Duration uptime) {
+        Story story;
+        story.round(all).status();
+        story.wait(uptime).round(all).status();
+        const base::Instant began = story.wait(5s).now();
+        for (int i = 0; i < 3; ++i) {
+            story.round(all, [](ViewBuilder& view) {
+                if (view.build()->observer != "a-04") {
+                    view.suspect("a-04");
+                }
+            });
+            story.wait(5s).status();
+        }
+        EXPECT_FALSE(story.findings().empty());
+        for (const Finding& finding : story.findings()) {
+            EXPECT_GE(finding.since, began) << story.all();
+        }
+        return story.all();
+    };
+    EXPECT_EQ(suspicionAfter(400 * 24h), suspicionAfter(1h));
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

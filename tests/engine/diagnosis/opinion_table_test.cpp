@@ -54,5 +54,16 @@ TEST(OpinionTable, ItAndItsCopiesStayRightWhileObserversAndMembersComeAndGo) {
     }
 }
 
+TEST(OpinionTable, KeepsMillisecondStampsOnDay400) {
+    const base::Duration uptime = std::chrono::days(400) + std::chrono::milliseconds(7);
+    OpinionTable table;
+    table.put(test::ViewBuilder("a").at({}).alive("a").alive("b").alive("c"));
+    const watch::ViewRef later = test::ViewBuilder("a").at(uptime).alive("a").suspect("b");
+    table.put(later);
+    EXPECT_TRUE(table.opinion(*table.findMember("a"), 0).sinceBefore);
+    EXPECT_EQ(table.since(*table.findMember("b"), 0), later->answeredAt);
+    EXPECT_EQ(table.since(*table.findMember("c"), 0), later->answeredAt);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
