@@ -6,6 +6,7 @@
 
 #include "gui/models/engine_text.h"
 #include "gui/models/node_store.h"
+#include "gui/models/saturating.h"
 #include "gui/models/text_format.h"
 
 namespace swimscope::gui {
@@ -204,7 +205,7 @@ void MessageLogModel::apply(const std::vector<observe::Report>& reports) {
         m_wall = wallTime(report);
         m_instant = report.instant;
         if (const auto* turned = std::get_if<observe::ViewpointChanged>(&report.event)) {
-            m_unread += static_cast<int>(incoming.size());
+            m_unread = addSaturating(m_unread, incoming.size());
             m_log.append(std::exchange(incoming, {}));
             turn(*turned);
         }
@@ -221,7 +222,7 @@ void MessageLogModel::apply(const std::vector<observe::Report>& reports) {
     if (incoming.empty()) {
         return;
     }
-    m_unread += static_cast<int>(incoming.size());
+    m_unread = addSaturating(m_unread, incoming.size());
     m_log.append(std::move(incoming));
     Q_EMIT unreadChanged();
 }

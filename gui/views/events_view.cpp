@@ -11,6 +11,7 @@
 #include <QVBoxLayout>
 
 #include "gui/models/event_log_model.h"
+#include "gui/models/saturating.h"
 #include "gui/views/cell_paint.h"
 #include "gui/views/filter_bar.h"
 #include "gui/views/selection_keeper.h"
@@ -170,7 +171,7 @@ void EventsView::onRowsInserted(int count) {
     if (m_following) {
         m_table->scrollToBottom();
     } else {
-        m_unseen += count;
+        m_unseen = addSaturating(m_unseen, static_cast<std::size_t>(count));
     }
     refresh();
 }
