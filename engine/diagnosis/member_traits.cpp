@@ -27,8 +27,7 @@ bool isPlainName(std::string_view name) {
 MemberTraits TraitsReader::read(const MemberStatus& status) {
     const base::Endpoint address = status.address();
     MemberTraits traits;
-    traits.place =
-        static_cast<std::uint32_t>(base::EndpointHash()({address.ip.unmapped(), address.port}));
+    traits.place = static_cast<std::uint32_t>(base::EndpointHash()(address));
     traits.judgement = status.judgement();
     traits.recorded = status.recorded();
     traits.swimscope = status.swimscope();

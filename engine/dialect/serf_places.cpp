@@ -57,7 +57,7 @@ std::optional<SerfPlace> readPlace(base::BytesView message) {
     if (!ok || place.name.empty() || !known || !(known->isV4() || known->isV6())) {
         return std::nullopt;
     }
-    place.address.ip = *known;
+    place.address.ip = known->unmapped();
     return place;
 }
 

@@ -133,7 +133,7 @@ bool Claims::allowedIn(AliveVerdict verdict, const AliveClaim& claim,
     const Slot row =
         verdict == AliveVerdict::Insert ? MemberTable::kNone : m_core.table.find(claim.node);
     if (row != MemberTable::kNone &&
-        m_core.table.identity(row).address() == base::Endpoint{claim.addr, claim.port}) {
+        m_core.table.identity(row).address().reaches({claim.addr, claim.port})) {
         return true;
     }
     m_core.reject(source, base::sentence("'{0}' was refused: {1} is not an allowed address",

@@ -237,8 +237,8 @@ bool PacketHandler::isOldNews(const wire::Alive& alive, Slot row) const {
         alive.incarnation > m_core.table.incarnation(row)) {
         return false;
     }
-    const base::Endpoint known = m_core.table.identity(row).address();
-    return m_core.portOf(alive.port) == known.port && known.ip.consistsOf(alive.addr);
+    const Identity& known = m_core.table.identity(row);
+    return m_core.portOf(alive.port) == known.port() && base::equal(known.ipBytes(), alive.addr);
 }
 
 }  // namespace swimscope::swim

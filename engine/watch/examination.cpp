@@ -368,7 +368,7 @@ void Examination::readTable(const wire::PushPull& table) {
     while (rows.size() < std::min(table.nodes.size(), kMaxRows)) {
         const wire::PushNodeState node = table.nodes[rows.size()];
         const auto ip = base::IpAddress::fromBytes(node.addr);
-        const base::Endpoint at{ip.value_or(base::IpAddress{}),
+        const base::Endpoint at{ip.value_or(base::IpAddress{}).unmapped(),
                                 node.port == 0 ? m_context.options.defaultPort : node.port};
         const bool alive = node.state == static_cast<std::int64_t>(wire::NodeState::Alive);
         if (alive) {

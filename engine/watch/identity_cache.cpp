@@ -41,8 +41,9 @@ base::Endpoint placeOf(const wire::PushNodeState& node, std::uint16_t port) {
 
 bool says(const wire::Identity& known, const wire::PushNodeState& node,
           const base::Endpoint& place) {
-    return known.name() == node.name && known.address() == place &&
-           base::equal(known.meta(), node.meta) && base::equal(known.versionBytes(), node.vsn);
+    return known.name() == node.name && known.port() == place.port &&
+           place.ip.consistsOf(known.ipBytes()) && base::equal(known.meta(), node.meta) &&
+           base::equal(known.versionBytes(), node.vsn);
 }
 
 }  // namespace

@@ -100,8 +100,9 @@ bool PulseActivity::ping(base::Instant now, const base::Endpoint& from, const wi
     PulseTaken& pulse = asked->pulse;
     pulse.node = asked->name;
     pulse.claimedName = ping.sourceNode;
-    pulse.claimedAddress = {base::IpAddress::fromBytes(ping.sourceAddr).value_or(base::IpAddress{}),
-                            ping.sourcePort};
+    pulse.claimedAddress = {
+        base::IpAddress::fromBytes(ping.sourceAddr).value_or(base::IpAddress{}).unmapped(),
+        ping.sourcePort};
     pulse.source = from;
     pulse.seqNo = ping.seqNo;
     compare(now, number, *asked);

@@ -26,7 +26,7 @@ Heard announcement(const wire::Alive& alive) {
     heard.kind = GossipKind::Alive;
     heard.node = alive.node;
     heard.incarnation = alive.incarnation;
-    heard.address = {base::IpAddress::fromBytes(alive.addr).value_or(base::IpAddress{}),
+    heard.address = {base::IpAddress::fromBytes(alive.addr).value_or(base::IpAddress{}).unmapped(),
                      alive.port};
     heard.bytes = base::toBytes(alive.meta);
     return heard;

@@ -51,6 +51,18 @@ class DskitTest(Case):
                      e["how"] == "refused", "its port refuses")
         self.assertFalse(watcher.events("ping"))
 
+    def test_a_ring_given_by_all_addresses_counts_each_node_once(self):
+        """dskit sends a configured IPv4 advertise address in 16 bytes."""
+        peers = self.ingesters()
+        for peer in peers:
+            self.read("peek", peer, lambda r: len(r.of("member")) == 3)
+        watcher = Watcher("sweep", *(peer.address for peer in peers))
+        for _ in range(5):
+            watcher.wait_event("sweep", since=watcher.mark())
+        for sweep in watcher.events("sweep"):
+            self.assertEqual((sweep["known"], sweep["answered"]), (3, 3))
+        self.assertFalse(watcher.events("finding"))
+
     def test_a_label_is_read(self):
         peers = self.ingesters("-memberlist.cluster-label=loki")
         read = Once("peek", peers[0].address, more=["--label", "loki"])

@@ -221,7 +221,7 @@ void atOnePlace(const Evidence& evidence, const std::set<base::Endpoint>& shared
         const base::Endpoint address = status.address();
         const bool placed = address.ip.isV4() || address.ip.isV6();
         if (placed && !status.swimscope() && status.verdict() != Verdict::Left) {
-            places.push_back({{address.ip.unmapped(), address.port}, &status});
+            places.push_back({address, &status});
         }
     }
     const auto byPlace = [](const auto& a, const auto& b) { return a.first < b.first; };
@@ -281,18 +281,14 @@ struct Arrivals {
             }
             (status.came() ? newcomers : formers).push_back(&status);
             if (status.past()->away || status.verdict() == Verdict::Left) {
-                gone[placeOf(status)].push_back(&status);
+                gone[status.address()].push_back(&status);
             }
         }
     }
 
-    static base::Endpoint placeOf(const MemberStatus& status) {
-        return {status.address().ip.unmapped(), status.address().port};
-    }
-
     /// Those who have gone from where the newcomer is now.
     std::vector<const MemberStatus*> before(const MemberStatus& newcomer) const {
-        const auto place = gone.find(placeOf(newcomer));
+        const auto place = gone.find(newcomer.address());
         std::vector<const MemberStatus*> found;
         if (place != gone.end()) {
             std::copy_if(place->second.begin(), place->second.end(), std::back_inserter(found),

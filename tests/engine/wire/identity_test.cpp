@@ -30,5 +30,12 @@ TEST(Identity, ALinkLocalAddressKeepsItsLink) {
     EXPECT_EQ(Identity::of({"a", at, base::asBytes("odd")})->address().ip.link(), 7u);
 }
 
+TEST(Identity, NormalizesAMappedAddressAndKeepsItsWireBytes) {
+    const base::Endpoint mapped = *base::Endpoint::parse("[::ffff:10.0.0.1]:7946");
+    const IdentityRef identity = Identity::of({"a", mapped});
+    EXPECT_EQ(identity->address(), *base::Endpoint::parse("10.0.0.1:7946"));
+    EXPECT_TRUE(base::equal(identity->ipBytes(), mapped.ip.bytes()));
+}
+
 }  // namespace
 }  // namespace swimscope::wire
