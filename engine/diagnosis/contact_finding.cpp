@@ -58,6 +58,9 @@ ContactFinding examine(const watch::Chart& chart) {
     finding.answers = !(signs & ContactSigns{ContactSign::Table, ContactSign::Acks,
                                              ContactSign::StreamAcks, ContactSign::BrokenOff})
                            .none();
+    if (const watch::Reaction* dskit = chart.find(watch::Opening::Dskit)) {
+        finding.answers = finding.answers || dskit->reply == watch::Reply::Table;
+    }
     finding.address = chart.address;
     finding.node = watch::namingOf(chart).who;
     finding.text = words.text;

@@ -424,7 +424,13 @@ int WatchProgram::exitCode() const {
         }
         const bool anybody = std::any_of(m_contacts.begin(), m_contacts.end(),
                                          [](const auto& contact) { return contact.answers; });
-        return diagnosis::worstOf(m_contacts).healthy() ? 0 : anybody ? kFindings : kUnreachable;
+        // A dskit node cannot be joined, but that is not a fault.
+        const bool healthy =
+            std::all_of(m_contacts.begin(), m_contacts.end(), [](const auto& contact) {
+                return contact.healthy() ||
+                       (contact.answers && contact.cause == diagnosis::CauseCode::OtherTransport);
+            });
+        return healthy ? 0 : anybody ? kFindings : kUnreachable;
     }
     if (!m_answered && !m_answeredNow) {
         return kUnreachable;

@@ -63,6 +63,10 @@ class DskitTest(Case):
             self.assertEqual((sweep["known"], sweep["answered"]), (3, 3))
         self.assertFalse(watcher.events("finding"))
 
+    def test_doctor_exits_0_for_a_node_that_it_can_read(self):
+        read = Once("doctor", DskitPeer("ingester-0", self.network.address()).address)
+        self.assertEqual(read.status, 0, read.objects)
+
     def test_a_label_is_read(self):
         peers = self.ingesters("-memberlist.cluster-label=loki")
         read = Once("peek", peers[0].address, more=["--label", "loki"])

@@ -353,6 +353,7 @@ TEST(ContactFinding, DskitsTransport) {
     };
     const auto finding = findingAt(peer);
     expectWhole(finding, CauseCode::OtherTransport);
+    EXPECT_TRUE(finding->answers);
     EXPECT_TRUE(mentions(textOf(finding->evidence), "byte 02")) << textOf(finding->evidence);
 }
 
