@@ -2920,8 +2920,8 @@
             <translation>该 ID 为 {0}</translation>
         </message>
         <message>
-            <source>A copied image or data folder does this: remove the stored ID on all but one of them and restart those.</source>
-            <translation>复制镜像或数据目录会造成这种情况：请只保留其中一个，删除其余成员上保存的 ID 并将其重启。</translation>
+            <source>Check whether these are separate agents that were started from a copied image or data directory. A renamed agent also keeps its ID. Do not delete the ID of a server: it is the server's Raft identity.</source>
+            <translation>请检查它们是否为从复制的镜像或数据目录启动的不同 agent。改名后的 agent 也会保留其 ID。不要删除服务器的 ID：它是该服务器的 Raft 身份。</translation>
         </message>
         <message>
             <source>{0} lives and takes no streams: it has probably no file handles left</source>

@@ -535,15 +535,24 @@ void alike(const Situation& situation, Hypotheses& out) {
             .nodes(all);
         out.prove(finding.build());
     }
-    for (const auto& [id, all] : ids) {
+    for (const auto& [id, holders] : ids) {
+        // A Consul server is NAME in the LAN pool and NAME.DATACENTER in the WAN pool.
+        std::vector<std::string> all = holders;
+        for (const std::string& name : holders) {
+            const dialect::MemberRole& role = *statusOf(situation, name)->role();
+            if (role.product == "Consul" && role.role == "server") {
+                std::erase(all, name + "." + role.datacenter);
+            }
+        }
         if (all.size() < 2) {
             continue;
         }
         FindingBuilder finding(CauseCode::SameId, Severity::Warning, id);
         finding.text(sentence("{0} carry the same node ID", listed(all)))
             .evidence(sentence("the ID is {0}", base::clipped(id, 80)))
-            .advice(sentence("A copied image or data folder does this: remove the stored ID on all "
-                             "but one of them and restart those."))
+            .advice(sentence("Check whether these are separate agents that were started from a "
+                             "copied image or data directory. A renamed agent also keeps its ID. "
+                             "Do not delete the ID of a server: it is the server's Raft identity."))
             .nodes(all);
         for (const std::string& name : all) {
             finding.culprit(name);

@@ -1552,5 +1552,20 @@ TEST(ClusterRecord, ReportsTheSameFindingOnDay400AsOnTheFirstDay) {
     EXPECT_EQ(suspicionAfter(400 * 24h), suspicionAfter(1h));
 }
 
+TEST(ClusterRecord, TheLanAndWanNamesOfAConsulServerAreNoDuplicateId) {
+    const auto duplicates = [](const std::vector<std::string>& names) {
+        Story story;
+        story.sweep(names, [&names](ViewBuilder& view) {
+            for (const std::string& name : names) {
+                view.alive(name).tags({{"role", "consul"}, {"dc", "dc1"}, {"id", "1111-2222"}});
+            }
+        });
+        const Finding* finding = story.find(CauseCode::SameId);
+        return finding ? finding->nodes : std::vector<std::string>();
+    };
+    EXPECT_TRUE(duplicates({"n1", "n1.dc1"}).empty());
+    EXPECT_EQ(duplicates({"n1", "n1.dc1", "n2", "n2.dc1"}), (std::vector<std::string>{"n1", "n2"}));
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
