@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "engine/base/allow_list.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/opinion_table.h"
 #include "engine/diagnosis/wording.h"
@@ -161,6 +162,17 @@ bool MemberContacts::isNeighbour(const MemberContact& contact) const {
     return ip.isLoopback() || m_ours.contains(ip.unmapped());
 }
 
+bool MemberContacts::isInClusterNetwork(const base::IpAddress& ip) const {
+    // The netmask of the cluster is unknown. A prefix that is too long only withholds a conclusion.
+    const std::uint8_t bits = !ip.isV4() ? 64 : ip.isLoopback() ? 8 : 24;
+    const base::Cidr network{ip, bits};
+    return std::any_of(m_members.begin(), m_members.end(), [&network](const Named& entry) {
+        const MemberContact& contact = entry.second;
+        return contact.keepsItsWord && contact.readFrom != contact.saidElsewhere &&
+               network.contains(contact.readFrom.ip);
+    });
+}
+
 std::vector<const MemberContacts::Named*> MemberContacts::witnesses() const {
     std::vector<const Named*> beyond;
     std::vector<const Named*> all;
@@ -311,6 +323,15 @@ void MemberContacts::unanswered(base::Instant now, const watch::Unanswered& unan
     if (!stands) {
         contact->how = unanswered.how;
         contact->why = unanswered.why;
+    }
+    // Many hosts share addresses such as 172.17.0.1 (Docker's bridge). The connection then never
+    // left this host, and the refusal is no evidence about the node.
+    contact->refusedByThisHost = unanswered.how == watch::NoAnswer::Refused &&
+                                 !unanswered.name.empty() && isNeighbour(*contact) &&
+                                 !isInClusterNetwork(unanswered.asked.ip);
+    if (contact->refusedByThisHost) {
+        contact->how = watch::NoAnswer::Other;
+        contact->why = sentence("this host has the same IP address and refused the connection");
     }
 }
 

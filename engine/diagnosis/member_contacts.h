@@ -44,6 +44,9 @@ struct MemberContact {
     /// Diallings in a row to which nobody said anything.
     std::uint32_t timedOut = 0;
     watch::NoAnswer how = watch::NoAnswer::Other;
+    /// The last connection was refused by this host, which has the node's address but is not known
+    /// to be the node's host. `how` is Other then.
+    bool refusedByThisHost = false;
     base::Words why;
     /// Pings by datagram: the last answer, and those lost in a row since.
     std::optional<base::Instant> acked;
@@ -147,6 +150,8 @@ public:
 
 private:
     MemberContact* contactOf(const std::string& member);
+    /// Whether a node has answered at its advertised address in the same network as `ip`.
+    bool isInClusterNetwork(const base::IpAddress& ip) const;
     /// Ends an outage of ours, if there was one.
     void heardFrom(base::Instant now, const std::string& member, const MemberContact& contact);
     /// An ack has come. What was lost while UDP was closed at our end is held against nobody.

@@ -2916,6 +2916,10 @@
             <translation>{0} 的节点 ID 相同</translation>
         </message>
         <message>
+            <source>this host has the same IP address and refused the connection</source>
+            <translation>本机具有相同的 IP 地址，并拒绝了连接</translation>
+        </message>
+        <message>
             <source>the ID is {0}</source>
             <translation>该 ID 为 {0}</translation>
         </message>

@@ -132,7 +132,10 @@ void proposeDead(const Evidence& evidence, Hypotheses& out) {
             (status.verdict() != Verdict::Left && refuses(contact) && !blind &&
              tally.holding() == 0 &&
              (situation.once() || situation.now() > *contact->failedSince + kLeaveTold));
-        if (!dead || status.swimscope() || accepts(contact) || mayLiveBeyond(evidence, member) ||
+        // Its peers may reach their own hosts at that address too, and mark a running node as dead.
+        const bool ambiguous = contact && contact->failing() && contact->refusedByThisHost;
+        if (!dead || ambiguous || status.swimscope() || accepts(contact) ||
+            mayLiveBeyond(evidence, member) ||
             (forbidden(contact) && tally.suspect + tally.dead == 0)) {
             continue;
         }

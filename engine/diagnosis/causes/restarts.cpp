@@ -82,9 +82,10 @@ Restarts restartsOf(const Situation& situation) {
             status.forgottenSince() || situation.now() >= status.past()->away->from + patience) {
             continue;
         }
-        // A process that is there and hangs is no restart.
+        // A process that is there and hangs is no restart. Neither is a refusal by this host.
         const MemberContact* contact = situation.contacts().find(status.name());
-        if (!contact || !contact->failing() || contact->how != watch::NoAnswer::Unresponsive) {
+        if (!contact || !contact->failing() ||
+            (contact->how != watch::NoAnswer::Unresponsive && !contact->refusedByThisHost)) {
             restarts.away.emplace_back(status.name());
             restarts.slow =
                 restarts.slow || situation.now() >= status.past()->away->from + kRestart;

@@ -143,6 +143,7 @@ std::optional<base::Endpoint> ClusterWatch::otherSelf() const {
 
 void ClusterWatch::start() {
     m_record.start();
+    m_record.liveAt(interfaceAddresses());
     seekTheKnown();
     m_driver->start();
     m_started = true;

@@ -1567,5 +1567,38 @@ TEST(ClusterRecord, TheLanAndWanNamesOfAConsulServerAreNoDuplicateId) {
     EXPECT_EQ(duplicates({"n1", "n1.dc1", "n2", "n2.dc1"}), (std::vector<std::string>{"n1", "n2"}));
 }
 
+/// Polls n1 and n2, which list n3 as dead at `ip`. This host has that address and refuses.
+void refuseAtLocalAddress(Story& story, const std::string& ip) {
+    const base::Endpoint address = *base::Endpoint::parse(ip + ":4648");
+    story.record().liveAt({address.ip});
+    for (int i = 0; i < 6; ++i) {
+        story.wait(5s).round({"n1", "n2"}, [&](ViewBuilder& view) {
+            view.dead("n3").address(address.toString());
+            view.tags({{"role", "nomad"}, {"region", "global"}});
+        });
+        story.hear(
+            watch::Unanswered{address, "n3", base::verbatim("refused"), watch::NoAnswer::Refused});
+        story.status();
+    }
+}
+
+TEST(ClusterRecord, ARefusalByThisHostOutsideTheClusterNetworkIsNoProofOfDeath) {
+    Story story;
+    refuseAtLocalAddress(story, "172.17.0.1");
+    EXPECT_EQ(story.count(CauseCode::Dead), 0u) << story.all();
+    EXPECT_FALSE(story.findings().empty());
+    for (const Finding& finding : story.findings()) {
+        EXPECT_FALSE(finding.removes) << story.all();
+    }
+}
+
+TEST(ClusterRecord, ARefusalByThisHostInTheClusterNetworkIsProofOfDeath) {
+    Story story;
+    const std::string peer = test::addressOf("n1").ip.toString();
+    refuseAtLocalAddress(story, peer.substr(0, peer.rfind('.')) + ".0");
+    ASSERT_EQ(story.count(CauseCode::Dead), 1u) << story.all();
+    EXPECT_TRUE(story.find(CauseCode::Dead)->removes);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
