@@ -42,9 +42,9 @@ void findMergedProducts(const Situation& situation, std::vector<Finding>& out) {
                                 usual->second.size(), usual->first)))
             .evidence(ofWhom(base::verbatim(product), names))
             .evidence(ofWhom(base::verbatim(usual->first), usual->second))
-            .advice(sentence(
-                "Probably an address was reused: give each cluster a label or a key of its own, "
-                "and start the strangers anew with theirs."))
+            .advice(
+                sentence("Check whether an address was reused. If these nodes belong in separate "
+                         "clusters, set a separate label or gossip key for each cluster."))
             .nodes(names);
         out.push_back(finding.build());
     }

@@ -232,7 +232,9 @@ void SerfFindings::findGhost(const Situation& situation, const std::string& node
                          "failed: {0}, which goes on trying to reach it and would take it back",
                          "failed: {0}, which go on trying to reach it and would take it back",
                          listed(holders, 16)))
-        .advice(sentence("Force {0} to leave once more from {1}.", node, holders[0]))
+        .advice(
+            sentence("Check that {0} is permanently gone. If it is, run force-leave for it on {1}.",
+                     node, holders[0]))
         .node(node)
         .nodes(holders);
     out.push_back(finding.build());

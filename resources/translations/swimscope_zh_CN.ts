@@ -194,8 +194,8 @@
             <translation>{0}；{1}</translation>
         </message>
         <message>
-            <source>Find out why {0} does not hear the others, or restart it; removing {1} elsewhere does not last while somebody holds it.</source>
-            <translation>请查明 {0} 为何听不到其他成员，或将其重启；只要仍有成员保留 {1}，在别处移除它就不会长久。</translation>
+            <source>Check why {0} does not receive gossip. Removing {1} on other nodes has no lasting effect while any node lists it as alive.</source>
+            <translation>请检查 {0} 为何收不到 gossip。只要还有节点将 {1} 列为存活，在其他节点上移除它就不会持久生效。</translation>
         </message>
         <message>
             <source>a dead row is never believed by others, so nobody brings it back</source>
@@ -446,8 +446,8 @@
             <translation>无需处理：失效成员会在半分钟到一分钟后被遗忘。</translation>
         </message>
         <message>
-            <source>Force {0} to leave once more from {1}.</source>
-            <translation>请从 {1} 再次强制 {0} 离开。</translation>
+            <source>Check that {0} is permanently gone. If it is, run force-leave for it on {1}.</source>
+            <translation>请确认 {0} 已永久下线。如果是，请在 {1} 上对它运行 force-leave。</translation>
         </message>
         <message numerus="yes">
             <source>{0} was made to leave; {1} still have it in the table as dead</source>
@@ -2908,8 +2908,8 @@
             <translation>{0} 的名称仅在大小写、空格或不可见字符上有差别</translation>
         </message>
         <message>
-            <source>Rename all but one: DNS and Consul take them for one member.</source>
-            <translation>请只保留一个，其余改名：DNS 和 Consul 会把它们当作同一成员。</translation>
+            <source>Check whether these are separate nodes. If they are, set distinct names, because DNS and Consul ignore case.</source>
+            <translation>请检查它们是否为不同的节点。如果是，请设置可区分的名称，因为 DNS 和 Consul 不区分大小写。</translation>
         </message>
         <message>
             <source>{0} carry the same node ID</source>
@@ -2936,8 +2936,8 @@
             <translation>它会应答 ping，但对建立的连接不作任何回应</translation>
         </message>
         <message>
-            <source>Raise the limit of open files of {0} and restart it; look what holds them open.</source>
-            <translation>请提高 {0} 的打开文件数上限并将其重启；同时查明是什么占用了这些文件。</translation>
+            <source>Check the open files of {0} and their limit (ls /proc/PID/fd, /proc/PID/limits). If the limit is reached, look for a leak or raise the limit.</source>
+            <translation>请检查 {0} 打开的文件及其上限（ls /proc/PID/fd、/proc/PID/limits）。如果已达上限，请排查泄漏或提高上限。</translation>
         </message>
         <message>
             <source>{0} is pinged, but no table passes: TCP to {1} is blocked</source>
@@ -2964,8 +2964,8 @@
             <translation>它接受 TCP 连接，但始终没有数据</translation>
         </message>
         <message>
-            <source>Look at the process on the host of {0}: stopped, swapped out or stuck. It still runs; restart it rather than remove it.</source>
-            <translation>请检查 {0} 主机上的进程：是否被暂停、被换出内存或卡住。它仍在运行；应重启它，而不是移除它。</translation>
+            <source>Check whether the process of {0} is stopped, swapped out or blocked, or whether a proxy accepts its connections. Do not remove the node: it may still be running.</source>
+            <translation>请检查 {0} 的进程是否已暂停、被换出或阻塞，或者是否由代理接受了它的连接。不要移除该节点：它可能仍在运行。</translation>
         </message>
         <message>
             <source>{0} answers over TCP, but no ping reaches it: UDP is blocked</source>
@@ -3034,8 +3034,8 @@
             <translation>分裂为 {0} 组：{1}</translation>
         </message>
         <message>
-            <source>Find what cuts the network between them; when it is gone, let one member of each group join a member of another, because gossip does not try the long dead again.</source>
-            <translation>请找出切断它们之间网络的原因；排除之后，让每组各有一个成员加入另一组的成员，因为 Gossip 不会再尝试失效已久的成员。</translation>
+            <source>Check the network between the groups. If they belong in one cluster and stay apart after the repair, join one node of each group to another group. Do not join separate clusters or Consul's LAN and WAN pools.</source>
+            <translation>请检查各组之间的网络。如果它们属于同一个集群且修复后仍未合并，请让每组的一个节点加入另一组。不要让不同的集群或 Consul 的 LAN 池与 WAN 池互相加入。</translation>
         </message>
         <message>
             <source>{0} is cut off: it and the {1} do not hold each other alive, though all of them answer us</source>
@@ -3366,8 +3366,8 @@
             <translation>{0} 由 {1} 迁移到 {2}</translation>
         </message>
         <message>
-            <source>Probably an address was reused: give each cluster a label or a key of its own, and start the strangers anew with theirs.</source>
-            <translation>可能是地址被重复使用：请为每个集群设置各自的标签（label）或密钥，并让外来成员以其自身的设置重新启动。</translation>
+            <source>Check whether an address was reused. If these nodes belong in separate clusters, set a separate label or gossip key for each cluster.</source>
+            <translation>请检查是否有地址被重复使用。如果这些节点应属于不同的集群，请为每个集群设置各自的标签或 gossip 密钥。</translation>
         </message>
         <message>
             <source>dismiss wants one member that is gone: dismiss NODE</source>
@@ -3450,8 +3450,8 @@
             <translation>它们在 {0} 相遇：那里原是 {1}，现在是 {2}</translation>
         </message>
         <message>
-            <source>Give each cluster a label or a key of its own, and start the strangers anew with theirs.</source>
-            <translation>请为每个集群设置各自的标签（label）或密钥，并让外来成员以其自身的设置重新启动。</translation>
+            <source>Check whether all these nodes belong in one cluster. If they do not, set a separate label or gossip key for each cluster.</source>
+            <translation>请检查这些节点是否都应属于同一个集群。如果不是，请为每个集群设置各自的标签或 gossip 密钥。</translation>
         </message>
         <message>
             <source>{0} runs, but its gossip stands still: it never gives its table</source>
@@ -3462,8 +3462,8 @@
             <translation>它会应答 TCP ping，但对 TCP 上的其他请求一概不应答</translation>
         </message>
         <message>
-            <source>Something that {0} calls from its gossip does not return. Keep a dump of its threads, then restart it.</source>
-            <translation>{0} 在其 Gossip 中调用的某个函数没有返回。请保存其线程转储，然后将其重启。</translation>
+            <source>Check the log and a thread dump of {0} for a blocked event handler or delegate. A restart is needed only if the handler stays blocked.</source>
+            <translation>请检查 {0} 的日志和线程转储，确认是否有事件处理函数或委托被阻塞。只有在其持续阻塞时才需要重启。</translation>
         </message>
         <message>
             <source>its answer stands still: not a byte within {0}</source>

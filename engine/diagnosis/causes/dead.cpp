@@ -58,7 +58,8 @@ void advise(const Situation& situation, const MemberStatus& status, const Member
             const Tally& tally, FindingBuilder& finding) {
     const bool gone = refuses(contact) && tally.holding() == 0;
     const std::string command =
-        gone ? dialect::forceLeaveCommand(productOf(situation, status), status.name())
+        gone ? dialect::forceLeaveCommand(productOf(situation, status), status.name(),
+                                          status.role()->datacenter)
              : std::string();
     if (!gone && refuses(contact)) {
         finding.advice(

@@ -102,10 +102,9 @@ Finding living(const Ghost& ghost, const Sides& sides) {
         finding.evidence(heldAt(ghost.situation.name(holder), row));
     }
     finding.evidence(whoBringsItBack(ghost))
-        .advice(sentence(
-            "Find out why {0} does not hear the others, or restart it; removing {1} elsewhere "
-            "does not last while somebody holds it.",
-            ghost.situation.name(ghost.strongest()), ghost.name))
+        .advice(sentence("Check why {0} does not receive gossip. Removing {1} on other nodes has "
+                         "no lasting effect while any node lists it as alive.",
+                         ghost.situation.name(ghost.strongest()), ghost.name))
         .node(ghost.name)
         .nodes(ghost.situation.names(ghost.holders));
     return finding.build();

@@ -365,8 +365,8 @@ bool merged(const Situation& situation, Hypotheses& out) {
                                  listed(residents), listed(names)))
         .evidence(sentence("they met at {0}, where {1} was and {2} is now",
                            there->address().toString(), former->name(), there->name()))
-        .advice(sentence("Give each cluster a label or a key of its own, and start the strangers "
-                         "anew with theirs."))
+        .advice(sentence("Check whether all these nodes belong in one cluster. If they do not, set "
+                         "a separate label or gossip key for each cluster."))
         .since(*there->came())
         .nodes(residents)
         .node(former->name());
@@ -531,7 +531,8 @@ void alike(const Situation& situation, Hypotheses& out) {
         finding
             .text(sentence("the names of {0} differ in case, blanks or invisible characters only",
                            listed(all)))
-            .advice(sentence("Rename all but one: DNS and Consul take them for one member."))
+            .advice(sentence("Check whether these are separate nodes. If they are, set distinct "
+                             "names, because DNS and Consul ignore case."))
             .nodes(all);
         out.prove(finding.build());
     }

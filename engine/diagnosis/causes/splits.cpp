@@ -70,9 +70,10 @@ Sentence evidenceOf(const Evidence& evidence, std::size_t group) {
 
 FindingBuilder aboutSplit(CauseCode cause, std::string subject) {
     FindingBuilder finding(cause, Severity::Critical, std::move(subject));
-    finding.advice(sentence(
-        "Find what cuts the network between them; when it is gone, let one member of each "
-        "group join a member of another, because gossip does not try the long dead again."));
+    finding.advice(
+        sentence("Check the network between the groups. If they belong in one cluster and stay "
+                 "apart after the repair, join one node of each group to another group. Do not "
+                 "join separate clusters or Consul's LAN and WAN pools."));
     return finding;
 }
 

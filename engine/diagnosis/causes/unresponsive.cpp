@@ -25,9 +25,10 @@ void datagramsOnly(std::string_view name, const MemberContact& contact, Hypothes
             .text(sentence("{0} lives and takes no streams: it has probably no file handles left",
                            name))
             .evidence(sentence("it answers pings, and says nothing to whoever connects"))
-            .advice(sentence("Raise the limit of open files of {0} and restart it; look what holds "
-                             "them open.",
-                             name))
+            .advice(sentence(
+                "Check the open files of {0} and their limit (ls /proc/PID/fd, /proc/PID/limits). "
+                "If the limit is reached, look for a leak or raise the limit.",
+                name))
             .culprit(name);
         return out.propose(finding.build());
     }
@@ -68,9 +69,10 @@ void hung(const MemberStatus& status, const MemberContact& contact, Hypotheses& 
         .text(sentence("{0} hangs: its host accepts connections, and nothing in it answers", name))
         .evidence(contact.lostInARow > 0 ? sentence("neither a stream nor a ping is answered")
                                          : sentence("its streams are accepted and stay silent"))
-        .advice(sentence("Look at the process on the host of {0}: stopped, swapped out or stuck. "
-                         "It still runs; restart it rather than remove it.",
-                         name))
+        .advice(sentence(
+            "Check whether the process of {0} is stopped, swapped out or blocked, or whether a "
+            "proxy accepts its connections. Do not remove the node: it may still be running.",
+            name))
         .culprit(name);
     out.propose(finding.build());
 }
@@ -79,8 +81,8 @@ void stuck(std::string_view name, Hypotheses& out) {
     FindingBuilder finding(CauseCode::StuckCallback, Severity::Critical, name);
     finding.text(sentence("{0} runs, but its gossip stands still: it never gives its table", name))
         .evidence(sentence("it answers a ping by stream, and nothing else on a stream"))
-        .advice(sentence("Something that {0} calls from its gossip does not return. Keep a dump of "
-                         "its threads, then restart it.",
+        .advice(sentence("Check the log and a thread dump of {0} for a blocked event handler or "
+                         "delegate. A restart is needed only if the handler stays blocked.",
                          name))
         .culprit(name);
     out.propose(finding.build());

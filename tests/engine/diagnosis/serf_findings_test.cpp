@@ -133,7 +133,7 @@ TEST(SerfFindings, AForceLeftMemberThatOneAgentStillListsAsFailed) {
               "db-3 has left for 3 agents; s-03 still lists it as failed");
     EXPECT_EQ(story.find(CauseCode::Ghost)->nodes, (std::vector<std::string>{"db-3", "s-03"}));
     EXPECT_EQ(story.find(CauseCode::Ghost)->advice.english(),
-              "Force db-3 to leave once more from s-03.");
+              "Check that db-3 is permanently gone. If it is, run force-leave for it on s-03.");
 }
 
 TEST(SerfFindings, WhoWasMadeToLeaveIsHeldByTheTablesForAWhile) {
