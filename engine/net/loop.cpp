@@ -44,6 +44,12 @@ void Loop::run() {
     m_impl->context.run();
 }
 
+void Loop::runUntil(const std::function<bool()>& done, base::Duration timeout) {
+    const auto deadline = std::chrono::steady_clock::now() + timeout;
+    while (!done() && m_impl->context.run_one_until(deadline) > 0) {
+    }
+}
+
 void Loop::stop() {
     m_impl->context.stop();
 }

@@ -21,6 +21,10 @@ public:
 
     /// Runs until stop().
     void run();
+    /// Runs on the calling thread until `done` returns true or `timeout` has passed. Call it only
+    /// before
+    /// run().
+    void runUntil(const std::function<bool()>& done, base::Duration timeout);
     void stop();
     void post(std::function<void()> work);
     /// Runs `work`, which may block for long, on a thread of its own, and then posts what it

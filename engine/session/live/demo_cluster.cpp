@@ -7,6 +7,7 @@ namespace swimscope::session {
 
 namespace {
 
+constexpr base::Duration kFormTimeout = std::chrono::seconds(5);
 constexpr std::array kRoles{"web", "db", "cache", "queue"};
 constexpr std::array kZones{"north", "south", "west"};
 
@@ -30,19 +31,24 @@ LiveOptions optionsOf(const LiveSettings& settings) {
 }  // namespace
 
 DemoCluster::DemoCluster(net::Loop& loop, const LiveSettings& settings, OnChange onChange)
-    : m_cluster(loop, optionsOf(settings),
+    : m_loop(loop),
+      m_cluster(loop, optionsOf(settings),
                 [](sim::HostId, base::Instant, const dialect::DialectNode::AnyEvent&) {}),
       m_onChange(std::move(onChange)) {}
 
-base::Status DemoCluster::bind() {
-    const base::Status status = m_cluster.bind();
-    return status ? status
-                  : base::Error{
-                        base::sentence("the demo could not start: {0}", status.error().sentence())};
+base::Status DemoCluster::form() {
+    if (const base::Status status = m_cluster.bind(); !status) {
+        return base::Error{
+            base::sentence("the demo could not start: {0}", status.error().sentence())};
+    }
+    m_cluster.start();
+    // Nodes that join after the first poll would be reported as a merge of two clusters.
+    m_loop.runUntil([this] { return m_cluster.node(1)->livingCount() >= m_cluster.truth().size(); },
+                    kFormTimeout);
+    return {};
 }
 
-void DemoCluster::start() {
-    m_cluster.start();
+void DemoCluster::reportNodes() {
     for (sim::HostId id = 1; id <= m_cluster.truth().size(); ++id) {
         report(id);
     }

@@ -19,9 +19,12 @@ public:
     /// `settings` says how many and how they speak (timing, keys, label, dialect).
     DemoCluster(net::Loop& loop, const LiveSettings& settings, OnChange onChange);
 
-    /// Binds a port for every node; an error is one sentence.
-    base::Status bind();
-    void start();
+    /// Starts the nodes and runs the loop until the seed lists all of them. Call it before the
+    /// engine
+    /// thread starts. Fails if a port cannot be bound.
+    base::Status form();
+    /// Reports every node to the `onChange` callback.
+    void reportNodes();
     /// Where another node joins them.
     std::string seed() const { return m_cluster.addressOf(1).toString(); }
     /// Gone at once, without a word to the others. An error when there is no such running node.
@@ -33,6 +36,7 @@ private:
     base::Result<sim::HostId> find(const std::string& name) const;
     void report(sim::HostId id);
 
+    net::Loop& m_loop;
     LiveCluster m_cluster;
     OnChange m_onChange;
 };

@@ -79,7 +79,7 @@ base::Status LiveEngine::bind() {
 base::Status LiveEngine::makeDemo() {
     m_demo = std::make_unique<DemoCluster>(m_loop, m_settings.given,
                                            [this](const observe::DemoNode& node) { report(node); });
-    base::Status status = m_demo->bind();
+    base::Status status = m_demo->form();
     if (status) {
         m_settings.given.seeds.push_back(m_demo->seed());
     }
@@ -121,7 +121,7 @@ base::Status LiveEngine::makeMember() {
 
 void LiveEngine::start() {
     if (m_demo) {
-        m_demo->start();
+        m_demo->reportNodes();
     }
     if (m_member) {
         startMember();

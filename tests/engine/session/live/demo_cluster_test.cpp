@@ -59,5 +59,18 @@ TEST(DemoCluster, IsOpenToOutsiders) {
     EXPECT_TRUE(session.awaitNode<swim::Joined>("outsider"));
 }
 
+TEST(DemoCluster, DoesNotOpenWithAMergeFinding) {
+    Watched session(demoOf(12));
+    const auto* whole = session.awaitEvent<observe::Concluded>(
+        [](const observe::Concluded& event) { return event.status->counts.alive == 13; });
+    ASSERT_TRUE(whole);
+    for (const diagnosis::Finding& finding : whole->status->findings) {
+        EXPECT_NE(finding.cause, diagnosis::CauseCode::Merged) << finding.text.english();
+    }
+    for (const auto& node : whole->status->members) {
+        EXPECT_TRUE(node.swimscope() || !node.came()) << node.name();
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::session
