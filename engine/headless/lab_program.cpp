@@ -104,7 +104,7 @@ void LabProgram::wait() {
                                {backlogged() ? -1 : m_input, POLLIN, 0},
                                {m_surface.signals, POLLIN, 0},
                                {m_output.pending() > 0 ? m_output.fd() : -1, POLLOUT, 0}}};
-    if (::poll(fds.data(), fds.size(), kPictureMs) < 0) {
+    if (!pollOrThrow(fds, kPictureMs)) {
         return;
     }
     if (fds[0].revents != 0) {

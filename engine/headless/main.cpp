@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -21,6 +22,7 @@
 #include "engine/headless/study_options.h"
 #include "engine/headless/study_program.h"
 #include "engine/headless/verbs.h"
+#include "engine/headless/wake_up.h"
 #include "engine/headless/watch_options.h"
 #include "engine/headless/watch_program.h"
 
@@ -41,7 +43,7 @@ int signalDescriptor() {
     }
     pthread_sigmask(SIG_BLOCK, &set, nullptr);
     std::signal(SIGPIPE, SIG_IGN);
-    return signalfd(-1, &set, SFD_CLOEXEC);
+    return headless::checkCall(signalfd(-1, &set, SFD_CLOEXEC), "signalfd");
 }
 
 using Arguments = std::vector<std::string>;
@@ -75,6 +77,17 @@ headless::Surface surface() {
     return surface;
 }
 
+/// Runs `program`. If a system call fails, prints the reason and returns `failure`.
+template <typename Program>
+int runChecked(int failure, Program program) {
+    try {
+        return program();
+    } catch (const std::system_error& error) {
+        std::fprintf(stderr, "swimscope-node: Cannot run: %s\n", error.what());
+        return failure;
+    }
+}
+
 int simulate(Arguments arguments) {
     const auto parsed = headless::parseSimulateOptions(std::move(arguments));
     return parsed.options ? headless::runSimulation(*parsed.options, STDOUT_FILENO, STDERR_FILENO)
@@ -89,8 +102,10 @@ int study(Arguments arguments) {
 
 int lab(Arguments arguments) {
     auto parsed = headless::parseLabOptions(std::move(arguments), keysInEnvironment());
-    return parsed.options ? headless::runLab(*std::move(parsed.options), surface())
-                          : sayInstead(parsed);
+    return parsed.options
+               ? runChecked(EXIT_FAILURE,
+                            [&] { return headless::runLab(*std::move(parsed.options), surface()); })
+               : sayInstead(parsed);
 }
 
 template <headless::WatchVerb kVerb>
@@ -99,7 +114,12 @@ int watch(Arguments arguments) {
     if (parsed.options) {
         parsed.options->settings.unheardFolder = unheardFolder();
     }
-    return parsed.options ? headless::runWatch(*parsed.options, surface()) : sayInstead(parsed);
+    // Exit status 1 would mean that the cluster was read and has findings.
+    constexpr int kNotRead = 3;
+    return parsed.options
+               ? runChecked(kNotRead,
+                            [&] { return headless::runWatch(*parsed.options, surface()); })
+               : sayInstead(parsed);
 }
 
 /// In bytes.
@@ -119,7 +139,10 @@ int node(Arguments arguments) {
     if (parsed.options) {
         parsed.options->settings.unheardFolder = unheardFolder();
     }
-    return parsed.options ? headless::runNode(*parsed.options, surface()) : sayInstead(parsed);
+    return parsed.options
+               ? runChecked(EXIT_FAILURE,
+                            [&] { return headless::runNode(*parsed.options, surface()); })
+               : sayInstead(parsed);
 }
 
 /// In the order of headless::kVerbs.

@@ -152,7 +152,7 @@ void NodeProgram::wait() {
     if (m_interrupted && !behind) {
         timeout = 0;
     }
-    if (::poll(fds.data(), fds.size(), timeout) < 0) {
+    if (!pollOrThrow(fds, timeout)) {
         return;
     }
     if (fds[0].revents != 0) {

@@ -1,13 +1,32 @@
 #pragma once
 
+#include <cerrno>
+#include <span>
+#include <system_error>
+
+#include <poll.h>
 #include <sys/eventfd.h>
 #include <unistd.h>
 
 namespace swimscope::headless {
 
+/// Returns `result`, or throws std::system_error for errno if the system call `call` failed.
+inline int checkCall(int result, const char* call) {
+    if (result < 0) {
+        throw std::system_error(errno, std::generic_category(), call);
+    }
+    return result;
+}
+
+/// Calls poll(). Returns false if a signal interrupted it and throws on any other failure.
+inline bool pollOrThrow(std::span<pollfd> fds, int timeoutMs) {
+    const int ready = ::poll(fds.data(), fds.size(), timeoutMs);
+    return !(ready < 0 && errno == EINTR) && checkCall(ready, "poll") >= 0;
+}
+
 /// A descriptor that the engine thread makes readable, and that closes itself.
 struct WakeUp {
-    const int fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    const int fd = checkCall(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK), "eventfd");
     WakeUp() = default;
     WakeUp(const WakeUp&) = delete;
     WakeUp& operator=(const WakeUp&) = delete;

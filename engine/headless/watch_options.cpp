@@ -97,7 +97,7 @@ void declareWatch(CLI::App& app, WatchOptions& options, WatchWords& words) {
         help.more + ("\n" + std::string(kWhoSeesKeys)) +
         "Nothing is announced: no member ever lists us. --watch runs until SIGINT or SIGTERM.\n"
         "Exit status: 0 nothing is wrong and all that was asked for was measured, 1 findings or\n"
-        "members that could not be read, 2 unusable arguments, 3 unreachable.");
+        "members that could not be read, 2 unusable arguments, 3 unreachable or a system error.");
 }
 
 base::Status readTime(const char* option, const std::string& text,

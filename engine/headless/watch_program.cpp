@@ -212,7 +212,7 @@ void WatchProgram::wait() {
     std::array<pollfd, 3> fds{{{behind ? -1 : m_wakeUp.fd, POLLIN, 0},
                                {m_surface.signals, POLLIN, 0},
                                {more ? m_output.fd() : -1, POLLOUT, 0}}};
-    if (::poll(fds.data(), fds.size(), timeout()) < 0) {
+    if (!pollOrThrow(fds, timeout())) {
         return;
     }
     if (fds[0].revents != 0) {

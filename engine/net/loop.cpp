@@ -23,7 +23,12 @@ struct Door {
 }  // namespace
 
 struct Loop::Impl {
-    Impl() { door->context = &context; }
+    Impl() {
+        door->context = &context;
+        // Asio opens its descriptors for the first timer or socket and throws on failure. The
+        // creator of the loop can handle that exception; the engine thread cannot.
+        const asio::steady_timer first(context);
+    }
 
     // One thread runs it; others only post.
     asio::io_context context{1};

@@ -16,6 +16,7 @@ namespace swimscope::net {
 /// any thread; everything else on the engine thread.
 class Loop {
 public:
+    /// Throws std::system_error if no file descriptor is available.
     Loop();
     ~Loop();
 

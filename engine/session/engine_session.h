@@ -2,11 +2,14 @@
 
 #include <atomic>
 #include <functional>
+#include <memory>
+#include <stdexcept>
 #include <thread>
 #include <utility>
 
 #include "engine/net/loop.h"
 #include "engine/observe/mailbox.h"
+#include "engine/session/descriptors.h"
 #include "engine/session/limits.h"
 #include "engine/session/session.h"
 
@@ -38,30 +41,26 @@ public:
         m_thread.join();
     }
 
-    base::Status start() {
-        base::Status status = m_engine.bind();
-        if (status) {
-            m_thread = std::thread([this] {
-                m_engine.start();
-                m_loop.run();
-            });
-        }
-        return status;
-    }
-
     swim::CommandId submit(Command command) override { return post(std::move(command)); }
 
     bool take(observe::Batch& batch) override { return m_mailbox.take(batch); }
 
-    /// An engine that is bound and runs, or one sentence why it does not.
-    static base::Result<std::unique_ptr<Session>> run(Settings settings,
-                                                      std::function<void()> onWake) {
-        auto session = std::make_unique<EngineSession>(std::move(settings), std::move(onWake));
-        base::Status status = session->start();
-        if (!status) {
-            return base::Error{status.error()};
+    /// Creates a session of type `Self`, binds its sockets and starts its thread. Fails if an
+    /// address
+    /// cannot be bound or the system lacks file descriptors, threads or entropy.
+    template <typename Self = EngineSession>
+    static base::Result<std::unique_ptr<Facade>> run(Settings settings,
+                                                     std::function<void()> onWake) {
+        try {
+            auto session = std::make_unique<Self>(std::move(settings), std::move(onWake));
+            if (const base::Status status = session->start(); !status) {
+                return base::Error{status.error()};
+            }
+            return std::unique_ptr<Facade>(std::move(session));
+        } catch (const std::runtime_error& error) {
+            return base::Error{
+                base::sentence("Cannot start the session: {0}", std::string(error.what()))};
         }
-        return std::unique_ptr<Session>(std::move(session));
     }
 
 protected:
@@ -77,6 +76,23 @@ protected:
     const Engine& engine() const { return m_engine; }
 
 private:
+    /// Without descriptors for connections, a session would report healthy nodes as unreachable.
+    static constexpr std::size_t kSpareDescriptors = 12;
+
+    base::Status start() {
+        base::Status status = m_engine.bind();
+        if (status) {
+            status = checkSpareDescriptors(kSpareDescriptors);
+        }
+        if (status) {
+            m_thread = std::thread([this] {
+                m_engine.start();
+                m_loop.run();
+            });
+        }
+        return status;
+    }
+
     net::Loop m_loop;
     Engine m_engine;
     observe::Mailbox m_mailbox;

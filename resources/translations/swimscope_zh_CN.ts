@@ -2916,6 +2916,18 @@
             <translation>{0} 的节点 ID 相同</translation>
         </message>
         <message>
+            <source>Cannot start the thread that answers pings under load: {0}</source>
+            <translation>无法启动在高负载时应答 ping 的线程：{0}</translation>
+        </message>
+        <message>
+            <source>Cannot start the session: {0}</source>
+            <translation>无法启动会话：{0}</translation>
+        </message>
+        <message>
+            <source>Cannot open {0} more file descriptors: {1}. Check ulimit -n.</source>
+            <translation>无法再打开 {0} 个文件描述符：{1}。请检查 ulimit -n。</translation>
+        </message>
+        <message>
             <source>this host has the same IP address and refused the connection</source>
             <translation>本机具有相同的 IP 地址，并拒绝了连接</translation>
         </message>

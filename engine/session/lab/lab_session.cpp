@@ -23,11 +23,7 @@ base::Result<std::unique_ptr<Lab>> startLab(LabSettings settings, std::function<
     if (!checked) {
         return base::Error{checked.error()};
     }
-    auto lab = std::make_unique<LabSession>(*std::move(checked), std::move(onWake));
-    if (base::Status status = lab->start(); !status) {
-        return base::Error{status.error()};
-    }
-    return std::unique_ptr<Lab>(std::move(lab));
+    return LabSession::run<LabSession>(*std::move(checked), std::move(onWake));
 }
 
 }  // namespace swimscope::session

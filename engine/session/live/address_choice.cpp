@@ -115,10 +115,18 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
 std::vector<base::IpAddress> interfaceAddresses() {
     thread_local AddressNews news;
     thread_local std::vector<base::IpAddress> ips;
-    if (news.any()) {
-        ips.clear();
-        for (const InterfaceAddress& address : namedAddresses()) {
-            ips.push_back(address.ip);
+    thread_local bool stale = false;
+    if (news.any() || stale) {
+        errno = 0;
+        const std::vector<InterfaceAddress> found = namedAddresses();
+        // getifaddrs() needs a file descriptor. Its failure does not mean that the addresses are
+        // gone.
+        stale = found.empty() && (errno == EMFILE || errno == ENFILE || errno == ENOMEM);
+        if (!stale) {
+            ips.clear();
+            for (const InterfaceAddress& address : found) {
+                ips.push_back(address.ip);
+            }
         }
     }
     return ips;

@@ -1,6 +1,7 @@
 #include "engine/session/live/member_host.h"
 
 #include <algorithm>
+#include <stdexcept>
 #include <utility>
 #include <vector>
 
@@ -30,18 +31,28 @@ void MemberHost::start() {
     m_driver.start();
 }
 
-void MemberHost::answerWhileBusy() {
+base::Status MemberHost::answerWhileBusy() {
     const swim::Node& node = std::as_const(m_dialectNode).node();
     if (m_standIn) {
-        return m_standIn->learn(node.security());
+        m_standIn->learn(node.security());
+        return {};
     }
-    m_standIn = std::make_unique<PingStandIn>(
-        m_loop, m_udpSocket,
-        PingStandIn::Node{node.options().name, node.options().requireNodeNames}, node.security(),
-        [this](const base::Endpoint& from, base::BytesView bytes) {
-            m_dialectNode.datagram(m_loop.now(), from, bytes);
-            m_driver.flush();
-        });
+    try {
+        m_standIn = std::make_unique<PingStandIn>(
+            m_loop, m_udpSocket,
+            PingStandIn::Node{node.options().name, node.options().requireNodeNames},
+            node.security(), [this](const base::Endpoint& from, base::BytesView bytes) {
+                m_dialectNode.datagram(m_loop.now(), from, bytes);
+                m_driver.flush();
+            });
+    } catch (const std::runtime_error& error) {
+        if (!std::exchange(m_standInFailed, true)) {
+            return base::Error{
+                base::sentence("Cannot start the thread that answers pings under load: {0}",
+                               std::string(error.what()))};
+        }
+    }
+    return {};
 }
 
 base::Duration MemberHost::restUntilTick() {

@@ -34,8 +34,9 @@ public:
 
     void start();
     /// From now on others are answered while our loop is at heavy work. To be called again once
-    /// keys may have changed.
-    void answerWhileBusy();
+    /// keys may have changed. Returns an error the first time that the helper thread cannot start;
+    /// later calls retry.
+    base::Status answerWhileBusy();
     /// At the end of the session's tick: how long it is until the next one. That comes just before
     /// a probe, since waking up costs more than either. In a small cluster the stand-in sleeps
     /// until it is overdue, which is in time for whoever waits a whole probe interval for an ack.
@@ -68,6 +69,7 @@ private:
     const int m_udpSocket;
     net::Driver m_driver;
     std::unique_ptr<PingStandIn> m_standIn;
+    bool m_standInFailed = false;
     SeedRetry m_seeds{{}};
     /// One of the streams that we took was our own.
     bool m_metItself = false;

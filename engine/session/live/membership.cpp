@@ -707,7 +707,9 @@ JoinFacts Membership::factsOf(const diagnosis::ClusterStatus& status) const {
 }
 
 void Membership::look(const diagnosis::ClusterStatus& status) {
-    m_host->answerWhileBusy();
+    if (const base::Status started = m_host->answerWhileBusy(); !started) {
+        notice(Notice::Severity::Warning, started.error().sentence());
+    }
     const JoinFacts facts = factsOf(status);
     if (facts.othersAlive > 0) {
         rememberOthers();

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <mutex>
 #include <optional>
+#include <system_error>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -49,11 +50,19 @@ void setTimer(int timer, base::Duration time) {
     ::timerfd_settime(timer, 0, &once, nullptr);
 }
 
-int makeTimer() {
-    const int timer = ::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC);
-    setTimer(timer, base::Duration(1));
-    return timer;
-}
+/// Owns the file descriptor that the system call `call` returned. Throws if the call failed.
+struct OwnedDescriptor {
+    OwnedDescriptor(int result, const char* call) : fd(result) {
+        if (fd < 0) {
+            throw std::system_error(errno, std::generic_category(), call);
+        }
+    }
+    OwnedDescriptor(const OwnedDescriptor&) = delete;
+    OwnedDescriptor& operator=(const OwnedDescriptor&) = delete;
+    ~OwnedDescriptor() { ::close(fd); }
+
+    const int fd;
+};
 
 }  // namespace
 
@@ -76,8 +85,10 @@ struct PingStandIn::Impl final : wire::PacketSink {
           socket(theSocket),
           node(std::move(theNode)),
           handover(std::make_shared<Handover>(std::move(take))),
-          security(copyOf(theSecurity)),
-          thread([this] { run(); }) {}
+          security(copyOf(theSecurity)) {
+        setTimer(awake.fd, base::Duration(1));
+        thread = std::thread([this] { run(); });
+    }
 
     void run();
     /// False when the stand-in ends first.
@@ -91,9 +102,9 @@ struct PingStandIn::Impl final : wire::PacketSink {
 
     net::Loop& loop;
     const int socket;
-    const int ended = eventfd(0, EFD_CLOEXEC);
+    const OwnedDescriptor ended{eventfd(0, EFD_CLOEXEC), "eventfd"};
     /// Readable unless it rests.
-    const int awake = makeTimer();
+    const OwnedDescriptor awake{::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC), "timerfd_create"};
     const Node node;
     const std::shared_ptr<Handover> handover;
 
@@ -111,16 +122,15 @@ struct PingStandIn::Impl final : wire::PacketSink {
 };
 
 bool PingStandIn::Impl::await(int descriptor) const {
-    std::array<pollfd, 2> wanted{{{descriptor, POLLIN, 0}, {ended, POLLIN, 0}}};
-    // Where there was no descriptor to spare for its timer, it does not rest.
-    ::poll(wanted.data(), wanted.size(), descriptor < 0 ? 0 : -1);
+    std::array<pollfd, 2> wanted{{{descriptor, POLLIN, 0}, {ended.fd, POLLIN, 0}}};
+    ::poll(wanted.data(), wanted.size(), -1);
     return wanted[1].revents == 0;
 }
 
 void PingStandIn::Impl::run() {
-    while (await(awake) && await(socket) &&
-           !readable(ended, static_cast<int>(kEngineLate.count()))) {
-        while (!engineHangs() && !readable(ended, 0) && takeOne()) {
+    while (await(awake.fd) && await(socket) &&
+           !readable(ended.fd, static_cast<int>(kEngineLate.count()))) {
+        while (!engineHangs() && !readable(ended.fd, 0) && takeOne()) {
         }
     }
 }
@@ -201,14 +211,12 @@ PingStandIn::PingStandIn(net::Loop& loop, int udpSocket, Node node, const wire::
     : m_impl(std::make_unique<Impl>(loop, udpSocket, std::move(node), security, std::move(take))) {}
 
 PingStandIn::~PingStandIn() {
-    eventfd_write(m_impl->ended, 1);
+    eventfd_write(m_impl->ended.fd, 1);
     m_impl->thread.join();
-    ::close(m_impl->ended);
-    ::close(m_impl->awake);
 }
 
 void PingStandIn::rest(base::Duration time) {
-    setTimer(m_impl->awake, time);
+    setTimer(m_impl->awake.fd, time);
 }
 
 void PingStandIn::learn(const wire::Security& security) {

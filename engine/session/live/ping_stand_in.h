@@ -28,7 +28,8 @@ public:
     /// What the engine thread does with a datagram that was taken in its place.
     using Take = std::function<void(const base::Endpoint& from, base::BytesView bytes)>;
 
-    /// The socket has to outlive it.
+    /// The socket has to outlive it. Throws std::runtime_error if no file descriptor or thread is
+    /// available.
     PingStandIn(net::Loop& loop, int udpSocket, Node node, const wire::Security& security,
                 Take take);
     ~PingStandIn();

@@ -55,6 +55,11 @@ base::Result<std::vector<diagnosis::SavedMember>> RecordFile::read() {
         return std::vector<diagnosis::SavedMember>{};
     }
     std::ifstream file(m_path, std::ios::binary);
+    if (!file) {
+        m_foreign = true;
+        return base::Error{
+            base::sentence("{0} cannot be read: {1}", m_path, std::string(std::strerror(errno)))};
+    }
     std::string text(std::min<std::uintmax_t>(size, kMaxRecordFile), '\0');
     file.read(text.data(), static_cast<std::streamsize>(text.size()));
     text.resize(static_cast<std::size_t>(file.gcount()));

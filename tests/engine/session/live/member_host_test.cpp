@@ -69,7 +69,7 @@ TEST(MemberHost, IsAnsweredForWhenItsEngineMissesATick) {
     net::Loop loop;
     Host a(busy, "a");
     Host b(loop, "b");
-    a.host->answerWhileBusy();
+    ASSERT_TRUE(a.host->answerWhileBusy());
     EXPECT_LE(a.host->restUntilTick(), 1100ms);
     // Its loop never runs.
     int answered = 0;
