@@ -1,7 +1,9 @@
 #include "gui/app/end_signals.h"
 
 #include <QSocketNotifier>
+#include <cerrno>
 #include <csignal>
+#include <system_error>
 
 #include <sys/eventfd.h>
 #include <unistd.h>
@@ -36,6 +38,9 @@ bool isIgnored(int signal) {
 
 EndSignals::EndSignals() {
     wakeUp = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    if (wakeUp < 0) {
+        throw std::system_error(errno, std::generic_category(), "eventfd");
+    }
     auto* notifier = new QSocketNotifier(wakeUp, QSocketNotifier::Read, this);
     connect(notifier, &QSocketNotifier::activated, this, [this] {
         eventfd_t ignored = 0;

@@ -11,6 +11,7 @@ class EndSignals final : public QObject {
     Q_OBJECT
 
 public:
+    /// Throws std::system_error if no file descriptor is available.
     EndSignals();
     ~EndSignals() override;
 

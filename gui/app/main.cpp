@@ -11,9 +11,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <vector>
 
 #include "engine/base/memory.h"
+#include "engine/session/descriptors.h"
 #include "gui/app/command_line.h"
 #include "gui/app/end_signals.h"
 #include "gui/app/main_window.h"
@@ -33,6 +35,8 @@ namespace {
 using namespace swimscope::gui;
 
 constexpr int kBadOptions = 2;
+/// Qt, GLib and the display libraries abort or misreport the cause if they lack file descriptors.
+constexpr std::size_t kStartupDescriptors = 24;
 
 /// `-style` on the command line is the person's choice; Qt removes it from the arguments.
 bool styleWasChosen(int argc, char** argv) {
@@ -182,6 +186,10 @@ int main(int argc, char** argv) {
     QCoreApplication::setOrganizationName(QStringLiteral("swimscope"));
     QCoreApplication::setApplicationName(QStringLiteral("swimscope"));
     QCoreApplication::setApplicationVersion(QStringLiteral(SWIMSCOPE_VERSION));
+    if (const auto spare = swimscope::session::checkSpareDescriptors(kStartupDescriptors); !spare) {
+        std::fprintf(stderr, "swimscope: %s\n", spare.error().sentence().english().c_str());
+        return EXIT_FAILURE;
+    }
     if (printsWithoutScreen(argc, argv)) {
         return 0;
     }
@@ -208,5 +216,10 @@ int main(int argc, char** argv) {
     WholeTextStyle::install(styleChosen ? QString() : QStringLiteral("Fusion"));
     applyBodyFont();
     keepFieldsSteady();
-    return run(options);
+    try {
+        return run(options);
+    } catch (const std::system_error& error) {
+        std::fprintf(stderr, "swimscope: Cannot run: %s\n", error.what());
+        return EXIT_FAILURE;
+    }
 }
