@@ -34,6 +34,12 @@ constexpr int kLabViewMilliseconds = 1500;
 /// How long a killed node may take to become suspect before the pictures are taken anyway.
 constexpr int kMostRetries = 40;
 
+void saveScreenshot(QWidget& widget, const QString& path) {
+    if (!widget.grab().save(path)) {
+        std::fprintf(stderr, "swimscope: Cannot write %s\n", qPrintable(path));
+    }
+}
+
 /// Lets layouts and paint events of the last change happen before a picture is taken, and so long
 /// whatever a view asks of its session.
 void settle(int milliseconds = 0) {
@@ -101,8 +107,8 @@ void ScreenshotTour::shootFirstScreen(MainWindow& window, const QString& directo
     for (const char* theme : {"light", "dark"}) {
         ThemeNotifier::instance().apply(themeChoiceOf(QLatin1String(theme)));
         settle();
-        window.grab().save(
-            QDir(directory).filePath(QStringLiteral("welcome-%1.png").arg(QLatin1String(theme))));
+        saveScreenshot(window, QDir(directory).filePath(
+                                   QStringLiteral("welcome-%1.png").arg(QLatin1String(theme))));
     }
     ThemeNotifier::instance().apply(before);
 }
@@ -199,7 +205,7 @@ void ScreenshotTour::shootLab(const QString& theme) {
     NewLabDialog dialog({}, &m_window);
     dialog.show();
     settle();
-    dialog.grab().save(m_directory.filePath(QStringLiteral("lab-new-%1.png").arg(theme)));
+    saveScreenshot(dialog, m_directory.filePath(QStringLiteral("lab-new-%1.png").arg(theme)));
 }
 
 void ScreenshotTour::shootTheme(const QString& theme) {
@@ -240,13 +246,13 @@ void ScreenshotTour::shootTheme(const QString& theme) {
     ConnectionDialog dialog(profiles, vault, &m_window);
     dialog.show();
     settle();
-    dialog.grab().save(m_directory.filePath(QStringLiteral("connection-%1.png").arg(theme)));
+    saveScreenshot(dialog, m_directory.filePath(QStringLiteral("connection-%1.png").arg(theme)));
 }
 
 void ScreenshotTour::shoot(const QString& name) {
     m_window.tick();
     settle();
-    m_window.grab().save(m_directory.filePath(name + QStringLiteral(".png")));
+    saveScreenshot(m_window, m_directory.filePath(name + QStringLiteral(".png")));
 }
 
 QString ScreenshotTour::summary(SessionBridge& bridge) {
@@ -258,9 +264,10 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
     text += line(QStringLiteral("encrypted"),
                  status.encrypted() ? QStringLiteral("yes") : QStringLiteral("no"));
     text += line(QStringLiteral("health score"), QString::number(status.healthScore()));
-    text += line(QStringLiteral("packets/s"), QStringLiteral("in %1, out %2")
-                                                  .arg(status.flow().in, 0, 'f', 1)
-                                                  .arg(status.flow().out, 0, 'f', 1));
+    text += line(status.watches() ? QStringLiteral("bytes/s") : QStringLiteral("packets/s"),
+                 QStringLiteral("in %1, out %2")
+                     .arg(status.flow().in, 0, 'f', 1)
+                     .arg(status.flow().out, 0, 'f', 1));
     text += line(QStringLiteral("dropped"), QString::number(status.dropped()));
     text += line(QStringLiteral("rejected"), QString::number(status.rejected()));
     QStringList states;
@@ -279,8 +286,10 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
 
 void ScreenshotTour::finish() {
     QFile file(m_directory.filePath(QStringLiteral("summary.txt")));
-    if (file.open(QIODevice::WriteOnly | QIODevice::Truncate)) {
-        file.write(summary(m_bridge).toUtf8());
+    if (!file.open(QIODevice::WriteOnly | QIODevice::Truncate) ||
+        file.write(summary(m_bridge).toUtf8()) < 0 || !file.flush()) {
+        std::fprintf(stderr, "swimscope: Cannot write %s: %s\n", qPrintable(file.fileName()),
+                     qPrintable(file.errorString()));
     }
     std::printf("%s\n", qPrintable(m_directory.absolutePath()));
     std::fflush(stdout);

@@ -10,6 +10,7 @@
 #include <QPushButton>
 #include <QtTest>
 
+#include "gui/app/screenshot_tour.h"
 #include "gui/models/beliefs_model.h"
 #include "gui/models/findings_model.h"
 #include "gui/views/beliefs_matrix.h"
@@ -91,6 +92,9 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().observers(), 3, kCeiling);
         QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("PEEK"));
         QVERIFY(!m_fixture->find<QPushButton>("sendButton").isEnabled());
+        const QString summary = ScreenshotTour::summary(*m_fixture->bridge);
+        QVERIFY2(summary.contains("bytes/s") && !summary.contains("packets/s"),
+                 qPrintable(summary));
 
         m_agents.back()->kill();
         QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Suspect), 1, kCeiling);
