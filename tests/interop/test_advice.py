@@ -1,0 +1,42 @@
+"""Healthy Consul and Nomad servers must not get advice that would damage them."""
+# runs: hosts
+
+from diagnosing import DiagnosisCase, graver, said
+from harness import poll
+from hashicorp import ConsulAgent, NomadAgent
+from networks import Hosts
+from watching import Once, Watcher
+
+DOCKER_BRIDGE = "172.17.0.1"
+
+
+class AdviceTest(DiagnosisCase):
+    def test_the_lan_and_wan_ports_of_consul_are_no_duplicate_id(self):
+        servers = []
+        for name in ("n1", "n2"):
+            servers.append(ConsulAgent(name, self.network.address(), self.scratch,
+                                       [server.address for server in servers], expect=2))
+        for server in servers:
+            poll(lambda s=server: len(s.alive()) == len(s.members(wan=True)) == 2,
+                 f"{server.title} lists both servers in both pools")
+        read = Once("sweep", servers[0].address, servers[0].wan_address)
+        self.verdicts(read, **dict.fromkeys(("n1", "n2", "n1.dc1", "n2.dc1"), "alive"))
+        self.assertEqual(graver(read.of("finding")), [], said(read.of("finding")))
+        self.assertEqual(read.of("finding", cause="same-id"), [])
+
+    def test_a_nomad_server_that_advertises_an_address_of_this_host_is_not_dead(self):
+        first, second = self.network.address(), self.network.address()
+        for host in (Hosts.CONSOLE, first, second):
+            self.hosts().on(host, "ip", "addr", "add", f"{DOCKER_BRIDGE}/32", "dev", "eth0")
+        seed = NomadAgent("n1", first, self.scratch, expect=3)
+        watcher = Watcher("sweep", seed.address)
+        NomadAgent("n2", second, self.scratch, [seed.address], expect=3, advertise=DOCKER_BRIDGE)
+        watcher.wait_event("unanswered", node="n2.global", how="refused")
+        watcher.wait_event("verdict", node="n2.global", verdict="dead")
+        for _ in range(3):
+            watcher.wait_event("sweep", since=watcher.mark())
+        findings = watcher.events("finding")
+        self.assertTrue(graver(findings))
+        for cause in ("dead", "restarting"):
+            self.assertEqual(watcher.events("finding", cause=cause), [], said(findings))
+        self.assertNotIn("force-leave", said(findings))
