@@ -50,7 +50,7 @@ Sentence gossipPortOf(const Chart& chart) {
 }
 
 ContactWords sayNameUnknown(const Chart& chart) {
-    return {sentence("No address was found under the name {0}.", quoted(chart.asked)),
+    return {sentence("No address was found under the name {0}.", inQuotes(chart.asked)),
             sentence("Check the spelling and this computer's name server, or use an IP address.")};
 }
 
@@ -175,7 +175,7 @@ ContactWords sayLabel(const Chart& chart) {
     const Reaction* unlabelled = chart.find(Opening::Unlabelled);
     if (unlabelled != nullptr && unlabelled->received > 0) {
         return {sentence("The member at {0} takes no label, and ours is {1}.", placeOf(chart),
-                         quoted(chart.label)),
+                         inQuotes(chart.label)),
                 sentence("Clear the label."), unlabelled};
     }
     if (chart.label.empty()) {
@@ -184,7 +184,7 @@ ContactWords sayLabel(const Chart& chart) {
                 &firstOf(chart)};
     }
     return {sentence("The member at {0} expects another label than {1}.", placeOf(chart),
-                     quoted(chart.label)),
+                     inQuotes(chart.label)),
             sentence("Correct the label; it must match byte for byte."), &firstOf(chart)};
 }
 
@@ -193,7 +193,7 @@ ContactWords sayNoKey(const Chart& chart) {
     if (first.reply == Reply::Err) {
         return {sentence("The cluster at {0} wants encryption, answers in the clear and we have no "
                          "key; it says {1}.",
-                         placeOf(chart), quoted(first.detail)),
+                         placeOf(chart), inQuotes(first.detail)),
                 sentence("Enter the cluster's gossip key; its rollout of encryption is half done."),
                 &first};
     }
@@ -207,7 +207,7 @@ ContactWords sayNoKey(const Chart& chart) {
 
 ContactWords sayKeyOrder(const Chart& chart) {
     const Reaction* other = chart.find(Opening::OtherKey);
-    const std::string who = chart.here.empty() ? placeOf(chart) : quoted(chart.here.front());
+    const std::string who = chart.here.empty() ? placeOf(chart) : inQuotes(chart.here.front());
     return {other->tried.key == 1
                 ? sentence("{0} reads only the second of our {1} keys, and we encrypt with the "
                            "first.",
@@ -230,7 +230,7 @@ ContactWords sayWrongKey(const Chart& chart) {
 
 ContactWords sayNotEncrypted(const Chart& chart) {
     return {sentence("The cluster at {0} is not encrypted and we encrypt; it says {1}.",
-                     placeOf(chart), quoted(firstOf(chart).detail)),
+                     placeOf(chart), inQuotes(firstOf(chart).detail)),
             sentence("Connect without a key."), &firstOf(chart)};
 }
 
@@ -260,7 +260,7 @@ ContactWords sayOtherBytes(const Chart& chart) {
     const Reaction& first = firstOf(chart);
     return {first.reply == Reply::Text
                 ? sentence("Something else listens at {0} and says {1}.", placeOf(chart),
-                           quoted(first.detail))
+                           inQuotes(first.detail))
                 : sentence("What listens at {0} does not speak memberlist.", placeOf(chart)),
             gossipPortOf(chart), &first};
 }
@@ -273,8 +273,8 @@ ContactWords sayClosesOnly(const Chart& chart) {
 }
 
 ContactWords sayCrossed(const Chart& chart) {
-    const std::string who = quoted(watch::namingOf(chart).who);
-    const std::string other = quoted(chart.here.front());
+    const std::string who = inQuotes(watch::namingOf(chart).who);
+    const std::string other = inQuotes(chart.here.front());
     return {sentence("{0} and {1} advertise each other's address: {0} answers at {2}.", who, other,
                      placeOf(chart)),
             sentence("Swap the advertised addresses of {0} and {1}.", who, other), &firstOf(chart)};
@@ -285,25 +285,25 @@ ContactWords sayAnotherName(const Chart& chart) {
     const bool misplaced = chart.expected.empty() || chart.expected == who;
     const std::string wanted = misplaced ? chart.here.front() : chart.expected;
     if (misplaced) {
-        return {sentence("{0} lives at {1}, where the cluster believes {2}.", quoted(who),
-                         placeOf(chart), quoted(wanted)),
-                sentence("Compare the advertised addresses of {0} and {1}.", quoted(who),
-                         quoted(wanted)),
+        return {sentence("{0} lives at {1}, where the cluster believes {2}.", inQuotes(who),
+                         placeOf(chart), inQuotes(wanted)),
+                sentence("Compare the advertised addresses of {0} and {1}.", inQuotes(who),
+                         inQuotes(wanted)),
                 &firstOf(chart)};
     }
     return {who.empty() ? sentence("A member lives at {0} and it is not {1}.", placeOf(chart),
-                                   quoted(wanted))
+                                   inQuotes(wanted))
                         : sentence("A member lives at {0} and it is not {1}: it is {2}.",
-                                   placeOf(chart), quoted(wanted), quoted(who)),
+                                   placeOf(chart), inQuotes(wanted), inQuotes(who)),
             sentence("The address was given to somebody else, or the member was renamed: look up "
                      "where {0} is now.",
-                     quoted(wanted)),
+                     inQuotes(wanted)),
             &firstOf(chart)};
 }
 
 ContactWords sayTwoHosts(const Chart& chart) {
-    const std::string one = quoted(chart.here.front());
-    const std::string other = quoted(chart.here.back());
+    const std::string one = inQuotes(chart.here.front());
+    const std::string other = inQuotes(chart.here.back());
     return {sentence("{0} and {1} share the address {2} and answer there in turn.", one, other,
                      placeOf(chart)),
             sentence("Give {0} and {1} addresses of their own.", one, other), &firstOf(chart)};
@@ -322,7 +322,7 @@ ContactWords sayBalanced(const Chart& chart) {
 Sentence culpritsOf(const watch::VersionClash& clash) {
     std::vector<Sentence> names;
     for (const std::string& name : clash.culprits) {
-        names.push_back(base::verbatim(quoted(name)));
+        names.push_back(base::verbatim(inQuotes(name)));
     }
     if (clash.culpritCount > clash.culprits.size()) {
         names.push_back(sentence("{0} more", clash.culpritCount - clash.culprits.size()));
@@ -505,7 +505,7 @@ ContactWords sayHealthy(const Chart& chart) {
     return {who.empty() ? sentence("The member at {0} answers by TCP and by UDP and lists {1}.",
                                    placeOf(chart), std::move(rows))
                         : sentence("{0} at {1} answers by TCP and by UDP and lists {2}.",
-                                   quoted(who), placeOf(chart), std::move(rows)),
+                                   inQuotes(who), placeOf(chart), std::move(rows)),
             sentence("Nothing to do."), &firstOf(chart)};
 }
 

@@ -54,7 +54,7 @@ Sentence openingText(const watch::Experiment& tried, const Chart& chart) {
         case Opening::AsConfigured:
             return pushPull(chart.label.empty() ? sentence("an empty push/pull")
                                                 : sentence("an empty push/pull with label {0}",
-                                                           quoted(chart.label)),
+                                                           inQuotes(chart.label)),
                             chart);
         case Opening::OtherKey:
             return sentence("an empty push/pull, encrypted with key {0} of {1}", tried.key + 1,
@@ -72,7 +72,7 @@ Sentence openingText(const watch::Experiment& tried, const Chart& chart) {
         case Opening::NamedPing:
             break;
     }
-    return sentence("a stream ping for {0}", quoted(tried.whom));
+    return sentence("a stream ping for {0}", inQuotes(tried.whom));
 }
 
 Sentence cameBack(const Reaction& reaction) {
@@ -108,20 +108,20 @@ void tellPings(const PingsReading& pings, Sentence whom, std::vector<Sentence>& 
 Sentence namesOf(const std::vector<std::string>& names) {
     std::vector<Sentence> out;
     for (const std::string& name : names) {
-        out.push_back(base::verbatim(quoted(name)));
+        out.push_back(base::verbatim(inQuotes(name)));
     }
     return base::listed(std::move(out));
 }
 
 }  // namespace
 
-std::string quoted(std::string_view text) {
+std::string inQuotes(std::string_view text) {
     return '\'' + base::clipped(printable(text), 80) + '\'';
 }
 
 std::vector<Sentence> evidenceOf(const Chart& chart) {
     if (chart.unresolved) {
-        return {sentence("looked up {0}: {1}", quoted(chart.asked), chart.resolveWhy)};
+        return {sentence("looked up {0}: {1}", inQuotes(chart.asked), chart.resolveWhy)};
     }
     std::vector<Sentence> out;
     for (const Reaction& reaction : chart.reactions) {
@@ -129,7 +129,7 @@ std::vector<Sentence> evidenceOf(const Chart& chart) {
                                openingText(reaction.tried, chart), cameBack(reaction)));
     }
     tellPings(chart.unnamed, sentence("nobody by name"), out);
-    tellPings(chart.named, base::verbatim(quoted(chart.pinged)), out);
+    tellPings(chart.named, base::verbatim(inQuotes(chart.pinged)), out);
     if (chart.back.sent > 0) {
         out.push_back(chart.back.rtt
                           ? sentence("UDP: asked to ping us at {0}: it did after {1}",

@@ -9,8 +9,8 @@
 
 namespace swimscope::diagnosis {
 
-/// A peer's words in quotation marks, clipped, with nothing in them that moves a terminal's cursor.
-std::string quoted(std::string_view text);
+/// Returns untrusted text in single quotes, truncated and without control characters.
+std::string inQuotes(std::string_view text);
 
 /// What was done and what came back, a line each.
 std::vector<base::Sentence> evidenceOf(const watch::Chart& chart);

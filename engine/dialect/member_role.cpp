@@ -34,8 +34,8 @@ MemberRole describeOther(const char* product, const Tags& tags, const std::strin
     return member;
 }
 
-/// As one word of a POSIX shell; bash's and zsh's own form where bytes cannot be typed.
-std::string quoted(std::string_view word) {
+/// Quotes `word` for a POSIX shell. Unprintable bytes need the $'...' syntax of bash and zsh.
+std::string shellQuote(std::string_view word) {
     constexpr std::string_view kPlain =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-@%+/";
     if (!word.empty() && word.find_first_not_of(kPlain) == std::string_view::npos) {
@@ -59,7 +59,7 @@ std::string quoted(std::string_view word) {
 
 /// Names that begin with "-" would be read as options.
 std::string withWord(std::string_view command, std::string_view word) {
-    return std::string(command) + (word.starts_with('-') ? " -- " : " ") + quoted(word);
+    return std::string(command) + (word.starts_with('-') ? " -- " : " ") + shellQuote(word);
 }
 
 /// "db-1.dc1" is of "dc1".
