@@ -9,6 +9,16 @@
 #include "engine/wire/message_codec.h"
 
 namespace swimscope::swim {
+namespace {
+
+/// Returns the UDP form of a user message: the type byte followed by the payload.
+base::Bytes userMessage(base::BytesView payload) {
+    base::Bytes message(payload.size() + 1, static_cast<std::uint8_t>(wire::MessageType::User));
+    std::ranges::copy(payload, message.begin() + 1);
+    return message;
+}
+
+}  // namespace
 
 void CommandHandler::handle(CommandId id, Command command) {
     std::visit([this, id](auto& which) { perform(id, std::move(which)); }, command);
@@ -96,10 +106,7 @@ void CommandHandler::sendUserDatagram(CommandId id, const base::Endpoint& to,
         return m_core.outcome(id, false,
                               base::sentence("{0} announces an address that cannot be used", whom));
     }
-    base::Bytes message;
-    message.reserve(bytes.size() + 1);
-    message.push_back(static_cast<std::uint8_t>(wire::MessageType::User));
-    message.insert(message.end(), bytes.begin(), bytes.end());
+    const base::Bytes message = userMessage(bytes);
     const base::BytesView messages[] = {message};
     m_parts.gossip.send(to, messages, crc);
     const base::Sentence sent = base::sentence(
@@ -170,10 +177,7 @@ void CommandHandler::perform(CommandId id, const Broadcast& command) {
                            "it by stream instead",
                            command.bytes.size(), broadcastRoom()));
     }
-    base::Bytes message;
-    message.reserve(command.bytes.size() + 1);
-    message.push_back(static_cast<std::uint8_t>(wire::MessageType::User));
-    message.insert(message.end(), command.bytes.begin(), command.bytes.end());
+    base::Bytes message = userMessage(command.bytes);
     // Of what is passed on for others nobody wants to hear.
     const BroadcastTickets::Ticket ticket =
         id == 0 ? 0
