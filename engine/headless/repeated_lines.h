@@ -11,8 +11,8 @@
 namespace swimscope::headless {
 
 /// Keeps strangers from filling a log with lines that say the same again and again. The first of
-/// them is printed at once, of equal messages the first hundred; while others follow, every kRepeatsEvery the last of them is, with how
-/// many like it were left out.
+/// them is printed at once, of equal messages the first hundred; while others follow, every
+/// kRepeatsEvery the last of them is, with how many like it were left out.
 class RepeatedLines {
 public:
     using Clock = std::chrono::steady_clock;
