@@ -7,6 +7,7 @@ option(SWIMSCOPE_GUI "Build the desktop window (needs Qt 6)" ${SWIMSCOPE_PROGRAM
 option(SWIMSCOPE_TESTS "Build the tests" ${SWIMSCOPE_PROGRAMS})
 option(SWIMSCOPE_BENCH "Build the Google Benchmark programs" OFF)
 option(SWIMSCOPE_FAST_ENGINE "Optimise the engine in a debug build too, for tests that simulate much" OFF)
+option(SWIMSCOPE_WERROR "Treat compiler warnings as errors (for developers and CI)" OFF)
 option(SWIMSCOPE_FUZZ "Build the libFuzzer targets with fuzzing instrumentation (clang)" OFF)
 
 set(CMAKE_CXX_STANDARD 20)
@@ -22,7 +23,7 @@ endif()
 
 add_library(swimscope_options INTERFACE)
 target_compile_options(swimscope_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow
-  -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough $<$<BOOL:${SWIMSCOPE_PROGRAMS}>:-Werror>)
+  -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough $<$<BOOL:${SWIMSCOPE_WERROR}>:-Werror>)
 # GCC 12 sees overlapping copies in any optimised "text" + std::string (GCC bug 105651).
 target_compile_options(swimscope_options INTERFACE
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<NOT:$<CONFIG:Debug>>>:-Wno-restrict>)
