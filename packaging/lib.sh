@@ -1,32 +1,32 @@
-# Shared by the one-command scripts: sourced, not run. Sets `root` and moves there.
+# Shared by the scripts in this directory; source it. Sets `root` and changes to that directory.
 set -euo pipefail
 
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 cd "$root"
 
-# A second checkout of the same sources finds the objects of the first one in the cache.
+# Lets a second checkout reuse the compiler cache of the first one.
 export CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1
-# What is not in the cache is not preprocessed twice.
+# Avoids a second preprocessor run on a cache miss.
 export CCACHE_DEPEND=1
 
+# Debian package names, valid for Debian 12 and 13. A name that ends in "?" is installed only if the
+# release has such a package.
 build_packages=(
     g++ cmake ninja-build ccache
-    qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools libqt6svg6
+    qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
     qtkeychain-qt6-dev
     libasio-dev libprotobuf-dev protobuf-compiler libmsgpack-cxx-dev libssl-dev zlib1g-dev
     libcli11-dev
 )
-window_packages=(qt6-translations-l10n fonts-dejavu-core fonts-noto-cjk)
+window_packages=('qt6-svg-plugins?' qt6-translations-l10n fonts-dejavu-core fonts-noto-cjk)
 virtual_display_packages=(xvfb xauth)
-# Real peers stand in the second line: our wire bytes are tested against other people's programs.
 test_packages=(
-    libgtest-dev libgmock-dev nlohmann-json3-dev python3
+    "${build_packages[@]}" "${window_packages[@]}" "${virtual_display_packages[@]}"
+    libgtest-dev libgmock-dev nlohmann-json3-dev python3 fonts-noto-core
     serf prometheus-alertmanager golang-go golang-github-hashicorp-memberlist-dev
     iproute2 nftables dbus-daemon doxygen man-db fish zsh
 )
-developer_packages=(
-    clang-14 clang-tidy-14 clang-format-14 libclang-rt-14-dev libfuzzer-14-dev libbenchmark-dev
-)
+developer_packages=(clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev)
 
 say() { printf '== %s\n' "$*"; }
 
@@ -41,29 +41,59 @@ as_root() {
     elif command -v sudo >/dev/null; then
         sudo "$@"
     else
-        fail "installing packages needs root or sudo; missing: ${missing[*]}"
+        fail "Cannot install packages without root or sudo. Run as root: apt-get install ${missing[*]}"
     fi
 }
+
+uses_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
 
 is_installed() {
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]
 }
 
-# need_packages NAME...: installs those that are missing; says nothing when none is.
-need_packages() {
-    local package
+# find_missing NAME...: sets the array `missing` to the packages that must be installed.
+find_missing() {
+    local entry package
     missing=()
-    for package in "$@"; do
-        if ! is_installed "$package" && [[ " ${missing[*]:-} " != *" $package "* ]]; then
+    for entry in "$@"; do
+        package="${entry%\?}"
+        if ! is_installed "$package" && [[ " ${missing[*]:-} " != *" $package "* ]] &&
+            { [ "$entry" = "$package" ] || apt-cache show "$package" 2>/dev/null | grep . >/dev/null; }; then
             missing+=("$package")
         fi
     done
+}
+
+print_manual_setup() {
+    cat <<EOF
+== Dependencies are installed automatically only on systems with apt. Swimscope needs:
+   A C++20 compiler (GCC 12 or later, or Clang 14 or later), CMake 3.25 or later, Ninja,
+   Qt 6.4 or later (Base, SVG and Linguist tools), QtKeychain for Qt 6, standalone Asio,
+   Protocol Buffers with protoc, msgpack-cxx, OpenSSL, zlib and CLI11.
+   The tests also need GoogleTest, nlohmann/json, Python 3.9 or later, Xvfb, and the fonts
+   DejaVu Sans, Noto Sans and Noto Sans CJK.
+== On Debian, this command would install: ${*%\?}
+== To build without this script:
+   cmake -S . -B build/release -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON -DSWIMSCOPE_TESTS=OFF
+   cmake --build build/release
+   build/release/bin/swimscope
+EOF
+}
+
+# need_packages NAME...: installs the missing Debian packages. Without apt it prints the
+# dependencies and returns, and CMake then reports any that are absent.
+need_packages() {
+    if ! uses_apt; then
+        print_manual_setup "$@"
+        return
+    fi
+    find_missing "$@"
     if [ "${#missing[@]}" -eq 0 ]; then
         return
     fi
-    command -v apt-get >/dev/null || fail "this is no Debian; please install: ${missing[*]}"
-    say "Installing ${#missing[@]} packages: ${missing[*]}"
     as_root apt-get update -qq
+    find_missing "$@"
+    say "Installing ${#missing[@]} packages: ${missing[*]}"
     forbid_service_starts
     as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends \
         -o Dpkg::Use-Pty=0 "${missing[@]}" </dev/null |
@@ -72,23 +102,23 @@ need_packages() {
     keep_services_off
 }
 
-# The packages of Serf and Alertmanager start a system service when they are installed. Tests
-# start their own peers, so the machine's list of services stays as it was.
+# The Serf and Alertmanager packages start a system service on installation. The tests start their
+# own peers, so these services stay stopped and disabled.
 policy=/usr/sbin/policy-rc.d
-policy_is_ours=no
+policy_was_created=no
 
 forbid_service_starts() {
     if [ ! -e "$policy" ]; then
         trap allow_service_starts EXIT
-        policy_is_ours=yes
+        policy_was_created=yes
         printf '#!/bin/sh\nexit 101\n' | as_root tee "$policy" >/dev/null
         as_root chmod 755 "$policy"
     fi
 }
 
 allow_service_starts() {
-    if [ "$policy_is_ours" = yes ]; then
-        policy_is_ours=no
+    if [ "$policy_was_created" = yes ]; then
+        policy_was_created=no
         as_root rm -f "$policy"
     fi
 }
@@ -102,16 +132,18 @@ keep_services_off() {
     done
 }
 
-# configure PRESET [-DNAME=VALUE ...]: quiet unless it fails.
+# configure PRESET [-DNAME=VALUE ...]: prints CMake's output only on failure.
 configure() {
-    local log
-    log="$(mktemp)"
+    local output
+    command -v cmake >/dev/null || fail "Cannot configure: cmake is not installed"
     say "Configuring build/$1"
-    cmake --preset "$@" >"$log" 2>&1 || { cat "$log" >&2; rm -f "$log"; fail "configuring failed"; }
-    rm -f "$log"
+    if ! output="$(cmake --preset "$@" 2>&1)"; then
+        printf '%s\n' "$output" >&2
+        fail "Cannot configure build/$1: see CMake's output above"
+    fi
 }
 
-# How many run at once: one for each core, as far as there are 2 GB of memory for each.
+# Prints the number of parallel compiler jobs: one per core, limited to one per 2 GB of memory.
 compilers() {
     local fit
     fit="$(awk '/^MemTotal:/ { print int($2 / 1900000) }' /proc/meminfo)"
@@ -127,14 +159,34 @@ build() {
     say "Built build/$preset in $((SECONDS - started)) s"
 }
 
-# go_modules_are_reachable: a Go of 1.25 or newer is installed and gets the modules of the tests.
-go_modules_are_reachable() {
-    local go
-    for go in "$(command -v go || true)" /usr/local/go/bin/go; do
-        if [ -x "$go" ] && "$go" version | grep -Eq 'go1\.(2[5-9]|[3-9][0-9])'; then
-            (cd tests/interop/gopeer && "$go" mod download) >/dev/null 2>&1
-            return
-        fi
-    done
-    return 1
+# Prints the code name of this system's Debian release, or "stable" on another distribution.
+debian_suite() (
+    source /etc/os-release
+    if [ "$ID" = debian ]; then echo "${VERSION_CODENAME:-stable}"; else echo stable; fi
+)
+
+# in_fresh_debian SUITE COMMAND: runs the shell command in a copy of the sources inside a temporary
+# minimal Debian root. Only the compiler cache is kept between runs, in build/ccache-SUITE.
+in_fresh_debian() {
+    local work cache="$root/build/ccache-$1" status=0
+    need_packages mmdebstrap
+    mkdir -p "$cache"
+    work="$(mktemp -d)"
+    tar -c -f "$work/sources.tar" --exclude=./build --exclude=./.git .
+    # The subshell removes this host's settings, which may name paths that the new root lacks.
+    (
+        unset DISPLAY WAYLAND_DISPLAY "${!SWIMSCOPE_@}" "${!CCACHE_@}" "${!XDG_@}"
+        export FRESH_COMMAND="$2"
+        mmdebstrap --quiet --variant=apt --format=null \
+            --customize-hook='mkdir "$1/src" "$1/ccache"' \
+            --customize-hook="tar-in '$work/sources.tar' /src" \
+            --customize-hook="sync-in '$cache' /ccache" \
+            --customize-hook='HOME=/root CCACHE_DIR=/ccache chroot "$1" \
+                bash -ec "cd /src; $FRESH_COMMAND" >&2 || touch "$1/src/failed"' \
+            --customize-hook="sync-out /ccache '$cache'" \
+            --customize-hook='test ! -e "$1/src/failed"' \
+            "$1"
+    ) || status=$?
+    rm -r "$work"
+    return "$status"
 }
