@@ -1,6 +1,16 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
+# Tests with the label "full" run only in `packaging/test --full`. See tests/README.md.
+
+set(sans_family "DejaVu Sans")
+configure_file(support/fonts.conf.in fonts-dejavu.conf @ONLY)
+set(sans_family "Noto Sans")
+configure_file(support/fonts.conf.in fonts-noto.conf @ONLY)
+configure_file(support/environment.cmake.in environment.cmake @ONLY)
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
+  ${CMAKE_CURRENT_BINARY_DIR}/environment.cmake)
+
 # What the tests labelled "unit" and those of the window's models run: built by itself where the
 # window and live peers are not wanted.
 add_custom_target(unit_tests)
@@ -31,10 +41,13 @@ target_link_libraries(diagnosis_test PRIVATE swimscope_sim)
 
 add_dependencies(unit_tests swimscope-node)
 
-# Simulations run by the program that users run: seeds picked by the commit, and every demo.
-add_test(NAME sim.adversary_seeds COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/engine/sim/adversary_seeds.sh
-  $<TARGET_FILE:swimscope-node> ${CMAKE_SOURCE_DIR})
-set_tests_properties(sim.adversary_seeds PROPERTIES LABELS unit TIMEOUT 1200)
+# Simulations through the CLI: the adversary with fixed and with random seeds, and every demo.
+foreach(seeds fixed random)
+  add_test(NAME sim.adversary_${seeds}_seeds COMMAND sh
+    ${CMAKE_CURRENT_SOURCE_DIR}/engine/sim/adversary_seeds.sh $<TARGET_FILE:swimscope-node> ${seeds})
+endforeach()
+set_tests_properties(sim.adversary_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
+set_tests_properties(sim.adversary_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
 file(GLOB demos CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.demo)
 foreach(demo ${demos})
   get_filename_component(name ${demo} NAME_WE)
@@ -45,10 +58,13 @@ endforeach()
 # The diagnosis against the truth of simulated incidents. Not a unit test: a sanitizer's build would
 # take an hour.
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
-add_test(NAME sim.diagnosis_seeds COMMAND Python3::Interpreter -B
-  ${CMAKE_CURRENT_SOURCE_DIR}/engine/sim/diagnosis_seeds.py $<TARGET_FILE:swimscope-node>
-  ${CMAKE_SOURCE_DIR})
-set_tests_properties(sim.diagnosis_seeds PROPERTIES LABELS study TIMEOUT 1200)
+foreach(seeds fixed random)
+  add_test(NAME sim.diagnosis_${seeds}_seeds COMMAND Python3::Interpreter -B
+    ${CMAKE_CURRENT_SOURCE_DIR}/engine/sim/diagnosis_seeds.py $<TARGET_FILE:swimscope-node>
+    ${CMAKE_SOURCE_DIR} --${seeds})
+endforeach()
+set_tests_properties(sim.diagnosis_fixed_seeds PROPERTIES LABELS study TIMEOUT 1200 COST 100)
+set_tests_properties(sim.diagnosis_random_seeds PROPERTIES LABELS "study;full" TIMEOUT 1200)
 
 set(rooms house library fuzz interop bench)
 if(SWIMSCOPE_GUI)

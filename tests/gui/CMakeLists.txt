@@ -45,11 +45,22 @@ foreach(folder models bridge views lab app)
     set(display "")
     if(SWIMSCOPE_XVFB_RUN AND folder MATCHES "^(views|lab|app)$")
       set(platform xcb)
-      set(display ${SWIMSCOPE_XVFB_RUN} -a)
+      set(display ${SWIMSCOPE_XVFB_RUN} -a -s "-screen 0 1280x1024x24")
     endif()
-    add_test(NAME gui.${folder}.${name} COMMAND ${display} $<TARGET_FILE:${program}> ${name})
+    set(command ${display} $<TARGET_FILE:${program}> ${name})
+    add_test(NAME gui.${folder}.${name} COMMAND ${command})
     set_tests_properties(gui.${folder}.${name} PROPERTIES
-      ENVIRONMENT "QT_QPA_PLATFORM=${platform};LC_ALL=C.UTF-8" LABELS gui TIMEOUT 300)
+      ENVIRONMENT QT_QPA_PLATFORM=${platform} LABELS gui TIMEOUT 300)
+    # The default font of the tests is DejaVu Sans. Noto Sans is narrower and has taller lines.
+    if(folder MATCHES "^(views|lab|app)$")
+      set(labels gui full)
+      if(name STREQUAL nothing_cut_off)
+        set(labels gui)
+      endif()
+      add_test(NAME gui.noto.${folder}.${name} COMMAND ${command})
+      set_tests_properties(gui.noto.${folder}.${name} PROPERTIES LABELS "${labels}" TIMEOUT 300
+        ENVIRONMENT "QT_QPA_PLATFORM=${platform};FONTCONFIG_FILE=${PROJECT_BINARY_DIR}/tests/fonts-noto.conf")
+    endif()
   endforeach()
 endforeach()
 
@@ -57,6 +68,6 @@ endforeach()
 if(TARGET gui_app_test)
   add_test(NAME gui.app.nothing_cut_off_dense COMMAND gui_app_test nothing_cut_off)
   set_tests_properties(gui.app.nothing_cut_off_dense PROPERTIES
-    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;QT_SCALE_FACTOR=1.5" LABELS gui
+    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=1.5" LABELS gui
     TIMEOUT 300)
 endif()

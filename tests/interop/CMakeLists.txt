@@ -1,11 +1,23 @@
-# Live peers of two generations: the distribution's Serf, Alertmanager and memberlist, and the
-# newest releases of Serf and memberlist from the Go module proxy. Each case is one ctest entry per
-# generation of its peers. A place is loopback, or network namespaces as hosts; a case that can run in
-# both meets the distribution's peers as hosts and the newest ones on loopback. A
-# distribution's peer that is not installed fails its cases with a sentence; packaging/test installs
-# them. A newest peer that this machine cannot build leaves its cases listed as not run, with the
-# reason, unless the environment variable SWIMSCOPE_ALL_PEERS demands it.
-find_program(SWIMSCOPE_PYTHON NAMES python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
+# Tests against real peers of two generations: "old" is the distribution's Serf, Alertmanager and
+# memberlist, and "new" is the latest release of Serf and memberlist, built from Go modules. Each
+# Python test method becomes one CTest test per generation. A test runs on loopback or on "hosts"
+# (network namespaces). If it supports both, it uses hosts for the old generation and loopback for
+# the new one. A test whose peer is missing is skipped with the reason, or fails if the environment
+# variable SWIMSCOPE_ALL_PEERS is set.
+
+# The tests of the default suite. They run on loopback with the distribution's peers, so they need
+# neither root nor a download. All other tests have the label "full".
+set(default_tests
+  serf.we_join_them serf.they_join_us serf.tag_changes_are_seen_both_ways
+  serf.user_events_go_both_ways serf.a_killed_agent_is_suspected_then_dead
+  serf_keys.a_key_of_32_bytes
+  go.we_join_them go.they_join_us go.metadata_changes_are_seen_both_ways
+  go_messages.packets_to_us go_messages.packets_from_us go_messages.streams_to_us
+  go_messages.streams_from_us go_messages.encrypted_messages_both_ways
+  alertmanager.we_join_and_its_status_lists_us alertmanager.silences_arrive_as_messages
+  watch.an_alertmanagers_silence_is_read doctor.nothing_listens)
+
+find_program(SWIMSCOPE_PYTHON NAMES python3 HINTS /usr/bin REQUIRED)
 file(GLOB gopeer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/gopeer/*)
 
 # The distribution's compiler and library, not whatever Go the user has on the path.
@@ -51,17 +63,17 @@ add_custom_command(OUTPUT ${dskitpeer}
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/dskitpeer
   DEPENDS ${dskitpeer_sources} ${CMAKE_CURRENT_SOURCE_DIR}/build_new_peers.cmake
   COMMENT "Building the peer on Grafana's dskit" VERBATIM)
-add_custom_target(swimscope_new_peers ALL
+add_custom_target(swimscope_new_peers
   DEPENDS ${gopeer_new} ${serf_new} ${guest_go} ${dskitpeer})
 
 set(environment "SWIMSCOPE_NODE=$<TARGET_FILE:swimscope-node>;SWIMSCOPE_GOPEER=${gopeer};SWIMSCOPE_GOPEER_NEW=${gopeer_new};SWIMSCOPE_SERF_NEW=${serf_new};SWIMSCOPE_DSKITPEER=${dskitpeer};SWIMSCOPE_HELLO_GO=${hello_go};SWIMSCOPE_GUEST_GO=${guest_go};SWIMSCOPE_EXAMPLES=${PROJECT_BINARY_DIR}/tests/library/examples;PYTHONUNBUFFERED=1;PYTHONDONTWRITEBYTECODE=1")
 
-function(add_case name test place generation cost)
+function(add_case name test place generation cost labels)
   add_test(NAME ${name}
     COMMAND ${SWIMSCOPE_PYTHON} -W error::ResourceWarning -m unittest ${test}
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES
-    LABELS interop TIMEOUT 600 COST ${cost} SKIP_REGULAR_EXPRESSION "case [^\n]*: not run: "
+    LABELS "${labels}" TIMEOUT 600 COST ${cost} SKIP_REGULAR_EXPRESSION "case [^\n]*: not run: "
     FIXTURES_REQUIRED "${needs}"
     ENVIRONMENT "${environment};SWIMSCOPE_PLACE=${place};SWIMSCOPE_GENERATION=${generation}")
 endfunction()
@@ -92,12 +104,17 @@ function(add_module path)
       if("hosts" IN_LIST runs)
         set(place hosts)
       endif()
-      add_case(interop.${area}.${case} ${test} ${place} old ${cost})
+      if("${area}.${case}" IN_LIST default_tests)
+        add_case(interop.default.${area}.${case} ${test} loopback old ${cost} interop)
+      endif()
+      if(place STREQUAL hosts OR NOT "${area}.${case}" IN_LIST default_tests)
+        add_case(interop.${area}.${case} ${test} ${place} old ${cost} "interop;full")
+      endif()
       if("new" IN_LIST runs)
         if("loopback" IN_LIST runs)
           set(place loopback)
         endif()
-        add_case(interop.new.${area}.${case} ${test} ${place} new ${cost})
+        add_case(interop.new.${area}.${case} ${test} ${place} new ${cost} "interop;full")
       endif()
     endif()
   endforeach()
@@ -109,10 +126,15 @@ if(TARGET swimscope-node)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${path})
     add_module(${path})
   endforeach()
+  foreach(name ${default_tests})
+    if(NOT TEST interop.default.${name})
+      message(FATAL_ERROR "Invalid entry in default_tests: there is no test ${name}")
+    endif()
+  endforeach()
 
   add_test(NAME interop.soak
     COMMAND ${SWIMSCOPE_PYTHON} -m unittest soak
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
   set_tests_properties(interop.soak PROPERTIES
-    LABELS soak TIMEOUT 420 RUN_SERIAL TRUE ENVIRONMENT "${environment}")
+    LABELS "soak;full" TIMEOUT 420 RUN_SERIAL TRUE ENVIRONMENT "${environment}")
 endif()

@@ -265,8 +265,8 @@ class GoPeer(JsonProcess):
         if self.generation == "new":
             path = built_if_possible("SWIMSCOPE_GOPEER_NEW", "the Go peer on the newest memberlist")
         else:
-            path = built("SWIMSCOPE_GOPEER", "the Go peer (packages golang-go and "
-                         "golang-github-hashicorp-memberlist-dev)")
+            path = program(os.environ.get("SWIMSCOPE_GOPEER", ""),
+                           "golang-go and golang-github-hashicorp-memberlist-dev")
         command = [path, "-name", name, "-bind", address, "-port", str(port), "-timing", timing]
         for option, value in (("-join", join), ("-key", key), ("-meta", meta), ("-label", label),
                               ("-state", state), ("-extra", extra)):

@@ -1,15 +1,17 @@
 #!/bin/sh
-# Runs 200 adversary seeds that the commit's hash picks, then all seeds of bugs ever found.
-# $1: swimscope-node, $2: the source tree.
+# Usage: adversary_seeds.sh NODE fixed|random
+#   fixed   Run seeds 1 to 20 and the regression seeds in adversary_seeds.txt.
+#   random  Run 200 seeds from a random first seed, or from SWIMSCOPE_SEED if it is set.
 set -eu
 node=$1
-root=$2
-commit=$(git -C "$root" rev-parse --short=8 HEAD 2>/dev/null || echo 00000001)
-first=$((0x$commit))
-echo "commit $commit picks the seeds from $first on"
-"$node" simulate --adversary --seed "$first" --runs 200
+if [ "$2" = random ]; then
+    first=${SWIMSCOPE_SEED:-$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')}
+    echo "repeat with: SWIMSCOPE_SEED=$first"
+    exec "$node" simulate --adversary --seed "$first" --runs 200
+fi
+"$node" simulate --adversary --seed 1 --runs 20
 while read -r seed finding; do
     case $seed in '' | '#'*) continue ;; esac
     echo "seed $seed: $finding"
     "$node" simulate --adversary --seed "$seed"
-done < "$root/tests/engine/sim/adversary_seeds.txt"
+done < "$(dirname "$0")/adversary_seeds.txt"

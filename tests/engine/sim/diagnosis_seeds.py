@@ -1,22 +1,22 @@
 #!/usr/bin/env python3
-"""Holds the diagnosis against what it once reached, and against incidents that nobody has seen.
+"""Checks the diagnosis against simulated incidents.
 
-    diagnosis_seeds.py NODE ROOT           compares with diagnosis_seeds.txt, then plays fresh seeds
-    diagnosis_seeds.py NODE ROOT --write   counts anew what each cause brings, and stores what is
-                                           reached now
+    diagnosis_seeds.py NODE ROOT --fixed    Compare fixed incidents with diagnosis_seeds.txt
+    diagnosis_seeds.py NODE ROOT --random   Run incidents with random seeds for one minute
+    diagnosis_seeds.py NODE ROOT --write    Regenerate the likelihood table and diagnosis_seeds.txt
 
-The fixed part plays the same incidents of every cause at every contact level. It fails when a cause
-is named first less often than the stored result says, or when more is said that must never be:
-advice to remove a member that lives, or health while something is wrong. Then it repeats every
-incident in which that was once said (diagnosis_incidents.txt).
+--fixed runs the same incidents for every cause and contact level. It fails if a cause is ranked
+first less often than in the stored result, or if harmful advice or false health reports increase.
+It then repeats the regression incidents in diagnosis_incidents.txt.
 
-The fresh part takes its seeds from the commit's hash and plays for a minute. It fails for harmful
-advice, for a crash, for an incident without an end, and when health is claimed more often than it
-still is (SILENT).
+--random prints its first seed; set SWIMSCOPE_SEED to repeat a run. It fails on harmful advice, a
+crash or a timeout, and if the rate of false health reports exceeds SILENT.
 """
 
 import json
+import os
 import pathlib
+import random
 import subprocess
 import sys
 import time
@@ -96,15 +96,9 @@ def known_problems(node, incidents):
             yield f"again, {' '.join(what)}: {command}"
 
 
-def fresh_seed(root):
-    commit = subprocess.run(["git", "-C", root, "rev-parse", "--short=7", "HEAD"],
-                            capture_output=True, text=True, check=False).stdout.strip()
-    return int(commit or "1", 16)
-
-
-def fresh_problems(node, root):
-    seed = fresh_seed(root)
-    print(f"fresh seeds from {seed} on", flush=True)
+def random_problems(node):
+    seed = int(os.environ.get("SWIMSCOPE_SEED") or random.SystemRandom().randrange(1 << 28))
+    print(f"repeat with: SWIMSCOPE_SEED={seed}", flush=True)
     incidents, silent = 0, []
     end = time.monotonic() + FRESH_SECONDS
     while time.monotonic() < end:
@@ -122,17 +116,18 @@ def fresh_problems(node, root):
         yield from (f"nothing is said: {command}" for command in silent)
 
 
-def main(node, root, *options):
+def main(node, root, option):
     folder = pathlib.Path(root) / FOLDER
     stored = folder / "diagnosis_seeds.txt"
-    if options == ("--write",):
+    if option == "--write":
         learn(node, root)
         write(stored, reached(node))
         return 0
-    scores = reached(node)
-    problems = [*fixed_problems(scores, read(stored)),
-                *known_problems(node, read(folder / "diagnosis_incidents.txt")),
-                *fresh_problems(node, root)]
+    if option == "--random":
+        problems = list(random_problems(node))
+    else:
+        problems = [*fixed_problems(reached(node), read(stored)),
+                    *known_problems(node, read(folder / "diagnosis_incidents.txt"))]
     print("\n".join(problems))
     return 1 if problems else 0
 
