@@ -20,9 +20,7 @@ namespace {
 constexpr swim::BroadcastQueue::Ticket kLeaveTicket = 1;
 // How long the leave intent may take to be told, and the pause for it to spread (protocol.md 8.5).
 constexpr base::Duration kLeaveSpending = std::chrono::seconds(5);
-constexpr base::Duration kLeavePause = std::chrono::milliseconds(750);
-/// Until a datagram to each has arrived.
-constexpr base::Duration kLeaveTelling = std::chrono::milliseconds(250);
+constexpr base::Duration kLeavePause = std::chrono::seconds(1);
 constexpr std::string_view kPingQuery = "_serf_ping";
 
 base::Bytes eventIdentity(const SerfUserEvent& event) {
@@ -315,10 +313,23 @@ base::Status Serf::setMeta(base::BytesView) {
         base::sentence("in a Serf cluster the metadata holds tags; set tags instead")};
 }
 
-base::Bytes Serf::newLeaveIntent() {
-    const SerfLeave intent{m_clock.stamp(), m_nodeName, false};
-    m_members.leaveOurselves(intent.ltime);
-    return encode(intent);
+// A leave must have exactly one Lamport time. Serf before 0.9.3 rebroadcasts a newer intent for a
+// leaving or left member every time it receives it, because it does not store the newer time.
+void Serf::sendLeaveIntent() {
+    const SerfLeave leave{m_clock.stamp(), m_nodeName, false};
+    m_members.leaveOurselves(leave.ltime);
+    const base::Bytes intent = encode(leave);
+    m_retell.queue(RetellQueue::Kind::Intents, intent, kLeaveTicket);
+    // The direct copies go out first: an agent that learns this time from a push/pull treats it as
+    // a join and then ignores the intent.
+    std::size_t byStream = kToldOfLeavingByStream;
+    for (std::string& name : m_members.livingOthers(kMaxToldOfLeaving)) {
+        if (byStream > 0) {
+            --byStream;
+            m_deferred.commands.push_back(swim::SendReliable{name, intent});
+        }
+        m_deferred.commands.push_back(swim::SendBestEffort{std::move(name), intent});
+    }
 }
 
 bool Serf::beginLeave(base::Instant now, bool heard) {
@@ -330,7 +341,7 @@ bool Serf::beginLeave(base::Instant now, bool heard) {
         m_leave = Leave::Ready;
         return true;
     }
-    m_retell.queue(RetellQueue::Kind::Intents, newLeaveIntent(), kLeaveTicket);
+    sendLeaveIntent();
     m_leave = Leave::Spending;
     m_leaveUntil = now + kLeaveSpending;
     return false;
@@ -343,9 +354,8 @@ std::optional<base::Instant> Serf::deadline() const {
         case Leave::Ready:
             return std::nullopt;
         case Leave::Spending:
-            return m_leaveSpent ? m_now : m_leaveUntil;
+            return m_leaveSpent || !m_deferred.commands.empty() ? m_now : m_leaveUntil;
         case Leave::Pausing:
-        case Leave::Telling:
             return m_leaveUntil;
     }
     return std::nullopt;
@@ -357,21 +367,6 @@ void Serf::expire(base::Instant now, Outbox& out) {
         m_leave = Leave::Pausing;
         m_leaveUntil = now + kLeavePause;
     } else if (m_leave == Leave::Pausing && now >= m_leaveUntil) {
-        m_leave = Leave::Telling;
-        m_leaveUntil = now + kLeaveTelling;
-        // For one of twenty leaves somebody holds us to have failed: gossip has passed it by, or an
-        // exchange of states told it the intent's time as that of a join, so that it ignores the
-        // intent. Hence everybody is told in person, at a later time.
-        const base::Bytes intent = newLeaveIntent();
-        std::size_t byStream = kToldOfLeavingByStream;
-        for (std::string& name : m_members.livingOthers(kMaxToldOfLeaving)) {
-            if (byStream > 0) {
-                --byStream;
-                out.commands.push_back(swim::SendReliable{name, intent});
-            }
-            out.commands.push_back(swim::SendBestEffort{std::move(name), intent});
-        }
-    } else if (m_leave == Leave::Telling && now >= m_leaveUntil) {
         m_leave = Leave::Ready;
     }
     flush(out);

@@ -64,11 +64,11 @@ public:
     static constexpr std::string_view kBroadcastEvent = "swimscope";
 
 private:
-    /// Our leave intent at a new time, told to nobody yet.
-    base::Bytes newLeaveIntent();
+    /// Queues the leave intent for gossip and sends the same bytes directly to live members.
+    void sendLeaveIntent();
 
     /// Wordless: another one has our name, and they would take what we say for its word.
-    enum class Leave { No, Wordless, Spending, Pausing, Telling, Ready };
+    enum class Leave { No, Wordless, Spending, Pausing, Ready };
 
     void take(const swim::Event&) {}
     void take(const swim::Joined& event);

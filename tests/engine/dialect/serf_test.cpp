@@ -1,5 +1,7 @@
 #include "engine/dialect/serf.h"
 
+#include <set>
+
 #include "engine/dialect/limits.h"
 #include "engine/dialect/serf_codec.h"
 #include "engine/dialect/serf_key_codec.h"
@@ -148,41 +150,42 @@ TEST(Serf, AJoinIsFollowedByAJoinIntent) {
     EXPECT_EQ(agent.serf.members().statusLTime("us"), 1u);
 }
 
-TEST(Serf, LeavesInThreeSteps) {
+TEST(Serf, SendsTheSameLeaveIntentOverTcpUdpAndGossip) {
     Agent agent;
     agent.told(swim::PushPullDone{kAsker, true, true, 2, 0});
     EXPECT_FALSE(agent.serf.beginLeave(agent.now, /*heard=*/false));
     EXPECT_EQ(agent.status("us"), "leaving");
+    const base::Bytes intent = encode(SerfLeave{2, "us", false});
+
+    EXPECT_EQ(agent.serf.deadline(), agent.now);
+    const Outbox direct = agent.expire();
+    ASSERT_EQ(direct.commands.size(), 2u);
+    const auto& overTcp = std::get<swim::SendReliable>(direct.commands[0]);
+    EXPECT_EQ(overTcp.node, "x");
+    EXPECT_EQ(overTcp.bytes, intent);
+    const auto& overUdp = std::get<swim::SendBestEffort>(direct.commands[1]);
+    EXPECT_EQ(overUdp.node, "x");
+    EXPECT_EQ(overUdp.bytes, intent);
+
     EXPECT_EQ(agent.serf.deadline(), agent.now + 5s);
-    std::vector<base::Bytes> told;
+    std::set<base::Bytes> gossiped;
     while (agent.serf.hasBroadcasts()) {
         for (auto& message : agent.gossip()) {
-            told.push_back(std::move(message));
+            gossiped.insert(std::move(message));
         }
     }
-    const auto isLeave = [](const base::Bytes& message) { return message[0] == 0; };
-    const auto leave = std::find_if(told.begin(), told.end(), isLeave);
-    ASSERT_NE(leave, told.end());
-    EXPECT_EQ(decodeSerfLeave(bodyOf(*leave))->ltime, 2u);
+    EXPECT_EQ(gossiped, (std::set{intent, encode(SerfJoin{1, "us"})}));
+
+    EXPECT_FALSE(agent.serf.beginLeave(agent.now, /*heard=*/false));
     EXPECT_EQ(agent.serf.deadline(), agent.now);
-    agent.expire();
-    EXPECT_EQ(agent.serf.deadline(), agent.now + 750ms);
-    agent.now += 750ms;
-    const Outbox inPerson = agent.expire();
-    ASSERT_EQ(inPerson.commands.size(), 2u) << "x may not have heard the gossip";
-    const auto& again = std::get<swim::SendBestEffort>(inPerson.commands[1]);
-    EXPECT_EQ(again.node, "x");
-    const auto& byStream = std::get<swim::SendReliable>(inPerson.commands[0]);
-    EXPECT_EQ(byStream.node, "x") << "and no datagram may reach it";
-    EXPECT_EQ(byStream.bytes, again.bytes);
-    EXPECT_EQ(decodeSerfLeave(bodyOf(again.bytes))->ltime, 3u)
-        << "x may have heard of the first time as that of a join";
-    EXPECT_EQ(agent.serf.deadline(), agent.now + 250ms);
+    EXPECT_TRUE(agent.expire().commands.empty());
+    EXPECT_EQ(agent.serf.deadline(), agent.now + 1s);
     EXPECT_FALSE(agent.serf.leaveReady());
-    agent.now += 250ms;
-    agent.expire();
+    agent.now += 1s;
+    EXPECT_TRUE(agent.expire().commands.empty());
     EXPECT_TRUE(agent.serf.leaveReady());
     EXPECT_FALSE(agent.serf.deadline());
+    EXPECT_FALSE(agent.serf.hasBroadcasts());
 }
 
 TEST(Serf, OurOwnLeaveIntentComingBackIsNotRefuted) {
@@ -202,9 +205,7 @@ TEST(Serf, ALeaveIntentThatNobodyTakesDelaysAtMostFiveSeconds) {
     agent.serf.beginLeave(agent.now, /*heard=*/false);
     agent.now += 5s;
     agent.expire();
-    agent.now += 750ms;
-    agent.expire();
-    agent.now += 250ms;
+    agent.now += 1s;
     agent.expire();
     EXPECT_TRUE(agent.serf.leaveReady());
 }
