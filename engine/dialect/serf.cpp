@@ -93,7 +93,7 @@ void Serf::take(const swim::Reaped& event) {
 }
 
 void Serf::take(const swim::PushPullDone& event) {
-    if (event.initiated && event.join && m_leave == Leave::No) {
+    if (event.initiated && event.join) {
         announceOurselves();
     }
 }
@@ -253,6 +253,10 @@ bool Serf::takeRelay(base::BytesView bytes) {
 }
 
 void Serf::announceOurselves() {
+    // While another node owns the name, a join intent would cancel that node's graceful leave.
+    if (m_leave != Leave::No) {
+        return;
+    }
     const SerfJoin intent{m_clock.now(), m_nodeName};
     m_clock.witness(intent.ltime);
     m_members.joinIntent(m_now, intent);

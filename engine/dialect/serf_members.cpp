@@ -46,6 +46,7 @@ void SerfMembers::joined(base::Instant now, const std::string& name) {
     const auto known = m_members.find(name);
     if (known != m_members.end()) {
         known->second.reapedAt.reset();
+        known->second.pruned = false;
         change(name, known->second, SerfStatus::Alive);
         return;
     }
@@ -95,7 +96,7 @@ std::map<std::string, std::uint64_t> SerfMembers::left(base::Instant now, std::s
     forgetReaped(now);
     std::map<std::string, std::uint64_t> all;
     for (const auto& [name, row] : m_members) {
-        if (row.status == SerfStatus::Left && all.size() < most) {
+        if (row.status == SerfStatus::Left && !row.pruned && all.size() < most) {
             all.emplace(name, row.ltime);
         }
     }
@@ -118,6 +119,7 @@ SerfMembers::Verdict SerfMembers::leaveIntent(base::Instant now, const SerfLeave
         return Verdict::Refute;
     }
     row.ltime = intent.ltime;
+    row.pruned = row.pruned || intent.prune;
     if (row.status == SerfStatus::Alive) {
         change(intent.node, row, SerfStatus::Leaving);
     } else if (row.status == SerfStatus::Failed) {
@@ -140,6 +142,7 @@ SerfMembers::Verdict SerfMembers::joinIntent(base::Instant now, const SerfJoin& 
     }
     row.ltime = intent.ltime;
     if (row.status == SerfStatus::Leaving && intent.node != m_self) {
+        row.pruned = false;
         change(intent.node, row, SerfStatus::Alive);
     }
     return Verdict::Retell;

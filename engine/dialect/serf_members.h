@@ -62,6 +62,8 @@ private:
         std::uint64_t ltime = 0;
         /// When memberlist forgot it.
         std::optional<base::Instant> reapedAt = {};
+        /// Removed with `force-leave -prune`. Agents erase such a member, so left() omits it.
+        bool pruned = false;
     };
     /// An intent about a node that memberlist has not told us of yet.
     struct Recent {

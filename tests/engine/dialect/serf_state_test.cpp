@@ -67,6 +67,17 @@ TEST(Serf, WhomGossipPassedByLearnsOfALeaveFromOurState) {
     }
 }
 
+TEST(Serf, LocalStateOmitsPrunedMembers) {
+    Agent agent;
+    agent.told(swim::Left{Agent::member("x")});
+    agent.heard(encode(SerfLeave{9, "x", /*prune=*/true}));
+    EXPECT_TRUE(decodeSerfPushPull(agent.serf.localState(false))->leftMembers.empty());
+    agent.told(swim::Joined{Agent::member("x")});
+    agent.heard(encode(SerfLeave{12, "x", /*prune=*/false}));
+    agent.told(swim::Left{Agent::member("x")});
+    EXPECT_EQ(decodeSerfPushPull(agent.serf.localState(false))->leftMembers.size(), 1u);
+}
+
 TEST(Serf, BeingListedAsLeftIsRefuted) {
     Agent agent;
     SerfPushPull state;

@@ -141,6 +141,13 @@ TEST(Serf, ForceLeaveIsAnsweredByAJoinIntent) {
     EXPECT_GT(join->ltime, 9u);
 }
 
+TEST(Serf, DoesNotRefuteTheLeaveOfAnotherNodeThatOwnsTheName) {
+    Agent agent;
+    agent.told(swim::NameTaken{kAsker});
+    agent.heard(encode(SerfLeave{9, "us", false}));
+    EXPECT_FALSE(agent.serf.hasBroadcasts());
+}
+
 TEST(Serf, AJoinIsFollowedByAJoinIntent) {
     Agent agent;
     agent.told(swim::PushPullDone{kAsker, /*initiated=*/true, /*join=*/true, 2, 0});
