@@ -41,7 +41,7 @@ void DialectNode::start(base::Instant now) {
 
 void DialectNode::command(base::Instant now, swim::CommandId id, swim::Command command) {
     const auto* leave = std::get_if<swim::Leave>(&command);
-    if (leave == nullptr) {
+    if (leave == nullptr || leave->silent) {
         m_node.command(now, id, std::move(command));
     } else if (m_pendingLeave) {
         m_events.emplace_back(swim::Event(

@@ -25,6 +25,8 @@ struct Leave {
     std::size_t pushPulls = 0;
     /// Who hears it before all others, also where we do not list them.
     std::vector<base::Endpoint> first{};
+    /// Completes at once and sends nothing. For a node that the cluster has not accepted.
+    bool silent = false;
 };
 /// A datagram to a listed member, by name. "Sent" is all that can be known.
 struct SendBestEffort {

@@ -37,6 +37,10 @@ void CommandHandler::perform(CommandId id, const Leave& command) {
         return m_core.outcome(id, true, base::sentence("we have already left"));
     }
     m_core.hasLeft = true;
+    if (command.silent) {
+        return m_core.outcome(
+            id, true, base::sentence("no leave was sent: the cluster does not list this node"));
+    }
     if (const auto& holder = m_parts.claims.nameHolder()) {
         // They would take it for a word about the other one.
         return m_core.outcome(

@@ -119,6 +119,17 @@ TEST(DialectNode, WhoseNameBelongsToAnotherLeavesWithoutAWord) {
     EXPECT_EQ(statusAt(a, "b"), "alive");
 }
 
+TEST(DialectNode, ASilentLeaveSendsNoLeaveIntent) {
+    DialectNetwork room;
+    Voice& a = room.add("a", "serf");
+    Voice& b = room.add("b", "serf");
+    room.join(b, a);
+    room.run(2s);
+    EXPECT_TRUE(b.answered(room.submit(b, swim::Leave{.silent = true})));
+    room.run(2s);
+    EXPECT_EQ(statusAt(a, "b"), "alive");
+}
+
 TEST(DialectNode, JoiningSerfAnnouncesUsByAnIntent) {
     DialectNetwork room;
     Voice& a = room.add("a", "serf");
