@@ -51,6 +51,8 @@ struct Query {
     std::string name;
     std::string from;
     std::string summary;
+    /// Set for a name conflict vote on the local node's name: the address of the other claimant.
+    std::optional<base::Endpoint> conflictsWith = std::nullopt;
 };
 
 /// Serf's word for a member changed: alive, leaving, left, failed.

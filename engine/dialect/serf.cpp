@@ -9,6 +9,7 @@
 #include "engine/dialect/serf_codec.h"
 #include "engine/dialect/serf_key_codec.h"
 #include "engine/dialect/serf_keys.h"
+#include "engine/dialect/serf_places.h"
 #include "engine/dialect/serf_query.h"
 #include "engine/proto/envelope.h"
 #include "engine/swim/options.h"
@@ -205,9 +206,9 @@ bool Serf::takeQuery(base::BytesView bytes) {
     if ((query->flags & kSerfFlagNoBroadcast) == 0) {
         m_retell.queue(RetellQueue::Kind::Queries, base::toBytes(bytes));
     }
-    m_deferred.events.emplace_back(Query{base::clipped(query->name, kMaxShownText),
-                                         base::clipped(query->sourceNode, kMaxShownText),
-                                         base::clipped(summaryOf(*query), kMaxShownText)});
+    m_deferred.events.emplace_back(Query{
+        base::clipped(query->name, kMaxShownText), base::clipped(query->sourceNode, kMaxShownText),
+        base::clipped(summaryOf(*query), kMaxShownText), conflictClaimant(*query, m_nodeName)});
     if (isFor(*query, m_nodeName, m_tags.announced())) {
         answer(*query);
     }

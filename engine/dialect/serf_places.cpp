@@ -2,6 +2,7 @@
 
 #include <chrono>
 
+#include "engine/dialect/member_role.h"
 #include "engine/dialect/msgpack.h"
 #include "engine/dialect/serf_codec.h"
 
@@ -11,6 +12,7 @@ namespace {
 
 /// An agent answers at once or, after this, not at all.
 constexpr std::chrono::nanoseconds kTimeout = std::chrono::seconds(5);
+constexpr std::string_view kConflictQuery = "_serf_conflict";
 
 bool begins(base::BytesView message, SerfType type) {
     return !message.empty() && message.front() == static_cast<std::uint8_t>(type);
@@ -28,7 +30,7 @@ base::Bytes askForPlace(std::string_view name, std::uint64_t queryLTime, std::ui
     query.port = answerTo.port;
     query.flags = kSerfFlagNoBroadcast;
     query.timeoutNs = kTimeout.count();
-    query.name = "_serf_conflict";
+    query.name = kConflictQuery;
     query.payload = base::toBytes(name);
     return encode(query);
 }
@@ -51,6 +53,12 @@ std::optional<SerfPlace> readPlace(base::BytesView message) {
         if (key == "Addr") {
             return reader.into(ip);
         }
+        if (key == "Tags") {
+            return reader.map([&](std::string_view tag) {
+                place.isSwimscope = place.isSwimscope || tag == kSwimscopeTag;
+                return reader.skip();
+            });
+        }
         return key == "Port" ? reader.into(place.address.port) : reader.skip();
     });
     const auto known = base::IpAddress::fromBytes(ip);
@@ -59,6 +67,15 @@ std::optional<SerfPlace> readPlace(base::BytesView message) {
     }
     place.address.ip = known->unmapped();
     return place;
+}
+
+std::optional<base::Endpoint> conflictClaimant(const SerfQuery& query, std::string_view name) {
+    const auto ip = base::IpAddress::fromBytes(query.addr);
+    if (!ip || query.name != kConflictQuery || base::asText(query.payload) != name ||
+        (query.flags & kSerfFlagNoBroadcast) != 0) {
+        return std::nullopt;
+    }
+    return base::Endpoint{ip->unmapped(), query.port};
 }
 
 }  // namespace swimscope::dialect

@@ -7,6 +7,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
+#include "engine/dialect/serf_message.h"
 
 /// Where agents last saw a member. Their table exchanges name whoever failed in the last days, but
 /// only memberlist's rows have addresses, and those are forgotten within a minute. An agent tells
@@ -17,6 +18,8 @@ namespace swimscope::dialect {
 struct SerfPlace {
     std::string name;
     base::Endpoint address;
+    /// Whether the member's last tags included kSwimscopeTag.
+    bool isSwimscope = false;
 
     bool operator==(const SerfPlace&) const = default;
 };
@@ -28,5 +31,9 @@ base::Bytes askForPlace(std::string_view name, std::uint64_t queryLTime, std::ui
 
 /// Reads an answer; nothing when it is none, or when the agent does not know the name.
 std::optional<SerfPlace> readPlace(base::BytesView message);
+
+/// Returns the address of the agent that sent `query` if the query is a conflict vote on `name`.
+/// A lookup made with askForPlace() is not a vote: only a vote is broadcast.
+std::optional<base::Endpoint> conflictClaimant(const SerfQuery& query, std::string_view name);
 
 }  // namespace swimscope::dialect

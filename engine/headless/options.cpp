@@ -81,8 +81,10 @@ std::string verbList() {
 void declare(CLI::App& app, Options& options, Raw& raw) {
     session::LiveSettings& settings = options.settings;
     app.set_version_flag("--version", std::string("swimscope-node ") + SWIMSCOPE_VERSION);
-    app.add_option("--name", settings.name, "Our name in the cluster (this computer's name)")
+    app.add_option("--name", settings.name, "Set the local node's name (default: swimscope-HOST)")
         ->type_name("NODE");
+    app.add_flag("--reuse-name", settings.allowNameReuse,
+                 "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent");
     app.add_option("--bind", raw.binds,
                    "Where to listen, and the first to send from (0.0.0.0:7946); repeatable")
         ->type_name("IP:PORT");

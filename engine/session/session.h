@@ -81,8 +81,10 @@ struct LiveSettings {
 
     // What follows is for a member.
 
-    /// Empty: the host's name.
+    /// Name of the local node (default: "swimscope-HOST").
     std::string name;
+    /// Joins even if a Serf cluster lists `name` for a failed or left agent.
+    bool allowNameReuse = false;
     /// The seeds may be of several clusters, and joining makes one of them.
     bool merges = false;
     swim::Timing timing = swim::Timing::Lan;

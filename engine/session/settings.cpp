@@ -17,14 +17,6 @@ namespace swimscope::session {
 
 namespace {
 
-std::string hostName() {
-    std::array<char, 256> buffer{};
-    if (gethostname(buffer.data(), buffer.size() - 1) != 0 || buffer[0] == 0) {
-        return "swimscope";
-    }
-    return buffer.data();
-}
-
 base::Status checkName(const std::string& name) {
     if (name.size() > kMaxNodeName) {
         return base::Error{base::sentence("a node name has at most {0} bytes, this one has {1}",
@@ -165,6 +157,14 @@ base::Status checkAddresses(CheckedSettings& checked) {
 
 }  // namespace
 
+std::string defaultNodeName() {
+    std::array<char, 256> host{};
+    if (gethostname(host.data(), host.size() - 1) != 0 || host[0] == 0) {
+        return "swimscope";
+    }
+    return std::string("swimscope-") + host.data();
+}
+
 base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,
                                           const std::string& label) {
     for (const base::Bytes& key : keys) {
@@ -256,7 +256,8 @@ base::Result<CheckedSettings> checkSettings(LiveSettings settings) {
     checked.given = std::move(settings);
     checked.given.seeds = base::splitAddresses(checked.given.seeds);
     if (checked.given.name.empty()) {
-        checked.given.name = checked.host = hostName();
+        checked.given.name = defaultNodeName();
+        checked.hasDefaultName = true;
     }
     if (base::Status status = checkName(checked.given.name); !status) {
         return base::Error{status.error()};

@@ -18,8 +18,8 @@ inline constexpr std::uint16_t kDefaultPort = 7946;
 /// What a person typed, read and found usable; our name is filled in.
 struct CheckedSettings {
     LiveSettings given;
-    /// What our node is called after because nobody gave it a name; "" where somebody did.
-    std::string host;
+    /// True if Swimscope chose the node name, false if the user did.
+    bool hasDefaultName = false;
     /// Where the watcher listens.
     base::Endpoint bind;
     /// Where our node listens as a member; the first one is its address.
@@ -32,6 +32,10 @@ struct CheckedSettings {
     /// The first of those addresses: the side of us that faces the cluster.
     std::optional<base::IpAddress> towards;
 };
+
+/// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay
+/// available to an agent on this host.
+std::string defaultNodeName();
 
 /// Checks everything that can be checked without touching the network. An error is one sentence.
 base::Result<CheckedSettings> checkSettings(LiveSettings settings);

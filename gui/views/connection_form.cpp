@@ -8,6 +8,7 @@
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QSignalBlocker>
+#include <QSysInfo>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -394,7 +395,7 @@ void ConnectionForm::retranslate() {
         field.edit->setPlaceholderText(placeholder);
     };
     say(Field::Seeds, tr("Seeds"), tr("host:port, several with commas"));
-    say(Field::Name, tr("Join as"), tr("this host's name"));
+    say(Field::Name, tr("Join as"), QStringLiteral("swimscope-") + QSysInfo::machineHostName());
     say(Field::Label, tr("Label"), tr("none"));
     say(Field::Keys, tr("Keys"), tr("none"));
     say(Field::Bind, tr("Bind"), QStringLiteral("0.0.0.0:7946"));

@@ -348,8 +348,8 @@ void ClusterWatch::onEvent(base::Instant now, watch::Event event) {
     }
     if (const auto* heard = std::get_if<watch::Heard>(&event)) {
         if (auto found = m_lost.heard(*heard)) {
-            return later({},
-                         [seek = *std::move(found)](ClusterWatch& self) { self.askMyself(seek); });
+            later({}, [seek = *std::move(found)](ClusterWatch& self) { self.askMyself(seek); });
+            return m_tell(std::move(event));
         }
     }
     const auto* seen = std::get_if<watch::Answered>(&event);

@@ -6,6 +6,7 @@
 
 #include "engine/diagnosis/member_from_row.h"
 #include "engine/dialect/member_role.h"
+#include "engine/session/entropy.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/command_runner.h"
 
@@ -111,6 +112,13 @@ base::Status LiveEngine::makeMember() {
             },
             [this](const base::Endpoint& address) {
                 return m_unheardNodes.endedAt(m_settings.given.name, address);
+            },
+            [this](const base::Endpoint& agent, std::uint64_t queryLTime) {
+                const auto id = static_cast<std::uint32_t>(drawSeed());
+                m_watch->askMyself(watch::Enquire{
+                    agent,
+                    dialect::askForPlace(m_settings.given.name, queryLTime, id, m_watch->address()),
+                    static_cast<std::uint8_t>(dialect::SerfType::QueryResponse)});
             }});
     base::Status status = m_member->bind();
     if (!status) {
@@ -266,22 +274,26 @@ base::Status LiveEngine::becomeMember(const std::optional<base::Endpoint>& holde
     return status;
 }
 
-base::Status LiveEngine::giveWay(const base::Endpoint& holder) {
-    std::string& name = m_settings.given.name;
-    if (m_settings.host.empty()) {
-        return base::Error{base::sentence("the name {0} is taken by {1}: join under another name",
-                                          name, holder.toString())};
-    }
+std::string LiveEngine::findFreeName() const {
     const auto isFree = [this](const std::string& wanted) {
         const diagnosis::MemberStatus* member = m_watch->record().status().find(wanted);
         return !member || member->verdict() == diagnosis::Verdict::Left ||
                m_unheardNodes.endedAt(wanted, member->address());
     };
-    const std::string ours = m_settings.host + "-swimscope";
-    std::string free = ours;
-    for (int next = 2; free == name || !isFree(free); ++next) {
-        free = ours + "-" + std::to_string(next);
+    std::string free = defaultNodeName();
+    for (int next = 2; free == m_settings.given.name || !isFree(free); ++next) {
+        free = defaultNodeName() + "-" + std::to_string(next);
     }
+    return free;
+}
+
+base::Status LiveEngine::giveWay(const base::Endpoint& holder) {
+    std::string& name = m_settings.given.name;
+    if (!m_settings.hasDefaultName) {
+        return base::Error{base::sentence("the name {0} is taken by {1}: join under another name",
+                                          name, holder.toString())};
+    }
+    const std::string free = findFreeName();
     report(observe::Notice{observe::Notice::Severity::Info,
                            base::sentence("The name {0} is taken by {1}, so we join as {2}.", name,
                                           holder.toString(), free)});
@@ -289,20 +301,45 @@ base::Status LiveEngine::giveWay(const base::Endpoint& holder) {
     return {};
 }
 
+bool LiveEngine::replaceMember(const std::optional<base::Endpoint>& holder) {
+    m_member.reset();
+    m_watch->record().judge();
+    if (becomeMember(holder)) {
+        return true;
+    }
+    m_lowering = ContactLevel::Peek;
+    lowered();
+    return false;
+}
+
 /// The watcher is in the middle of telling it.
 void LiveEngine::onNameTaken(const base::Endpoint& holder) {
     later({}, [holder](LiveEngine& self) {
-        if (!self.m_member || self.m_member->leaving() || self.m_member->left()) {
-            return;
-        }
-        self.m_member.reset();
-        self.m_watch->record().judge();
-        if (!self.becomeMember(holder)) {
-            self.m_lowering = ContactLevel::Peek;
-            self.lowered();
-            self.m_waitsForName = true;
+        if (self.m_member && !self.m_member->leaving() && !self.m_member->left()) {
+            self.m_waitsForName = !self.replaceMember(holder);
         }
     });
+}
+
+void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
+    if (!m_member || m_member->leaving() || m_member->left()) {
+        return;
+    }
+    LiveSettings& given = m_settings.given;
+    const std::string free = findFreeName();
+    report(observe::Notice{
+        observe::Notice::Severity::Warning,
+        base::sentence("Name conflict: the agent at {1} also uses the name {0}. The local node "
+                       "rejoins as {2}. Check that agent: if it has stopped gossiping, restart it "
+                       "about a minute after {0} is listed as failed.",
+                       given.name, claimant.toString(), free)});
+    given.name = free;
+    given.keys = std::as_const(*m_member).host().dialectNode().node().security().keyring.keys();
+    m_settings.hasDefaultName = true;
+    m_watch->left();
+    if (replaceMember(std::nullopt) && given.seeds.empty()) {
+        m_member->hasRead(m_watch->record().status());
+    }
 }
 
 /// Whoever had our name was an earlier start of this program, which was still leaving. The name of
@@ -484,6 +521,12 @@ void LiveEngine::onWatch(observe::Event event) {
     if (m_unheard && answered != nullptr && answered->view->asked.ip != m_unheard->at.ip) {
         m_unheard->othersAreBack = true;
     }
+    const auto* heard = std::get_if<watch::Heard>(watched);
+    if (const auto place = heard != nullptr && heard->kind == watch::GossipKind::User
+                               ? dialect::readPlace(heard->bytes)
+                               : std::nullopt) {
+        return m_member ? m_member->handleLookup(*place) : void();
+    }
     const auto* pulse = watched == nullptr ? nullptr : std::get_if<watch::PulseTaken>(watched);
     // That our own node reaches us tells nothing of the others.
     if (m_member && pulse != nullptr && pulse->node != m_settings.given.name) {
@@ -506,6 +549,15 @@ void LiveEngine::onNode(base::Instant now, dialect::DialectNode::AnyEvent event)
         m_stirredAt = now;
     }
     if (auto* spoken = std::get_if<dialect::Event>(&event)) {
+        const auto* query = std::get_if<dialect::Query>(spoken);
+        if (query != nullptr && query->conflictsWith) {
+            // The node cannot be destroyed in its own callback, and several votes may be queued.
+            later({}, [name = m_settings.given.name, at = *query->conflictsWith](LiveEngine& self) {
+                if (self.m_settings.given.name == name) {
+                    self.renameAfterConflict(at);
+                }
+            });
+        }
         const auto* sent = std::get_if<dialect::UserEvent>(spoken);
         return !sent || m_told.userEvents.add(*sent) ? report(std::move(*spoken)) : void();
     }

@@ -63,6 +63,13 @@ private:
     void lowered();
     void onLost(const base::Words& why);
     void onNameTaken(const base::Endpoint& holder);
+    /// Rejoins under a free default name. Sends no leave, because a leave for the disputed name
+    /// would remove the other agent from the cluster and from Consul's catalog.
+    void renameAfterConflict(const base::Endpoint& claimant);
+    /// Returns the first of "swimscope-HOST", "swimscope-HOST-2", ... that is not in use.
+    std::string findFreeName() const;
+    /// Replaces the local node without a leave. Falls back to observing if that fails.
+    bool replaceMember(const std::optional<base::Endpoint>& holder);
     void joinWhenFree();
     /// Left to go on reading, and nobody heard it: once the others can be read again and still miss
     /// our node, it joins for a moment and leaves anew.

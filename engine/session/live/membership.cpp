@@ -47,6 +47,7 @@ Membership::Membership(net::Loop& loop, const CheckedSettings& settings, Hooks h
     : m_loop(loop),
       m_settings(settings),
       m_hooks(std::move(hooks)),
+      m_nameCheck(settings.given.name, settings.hasDefaultName || settings.given.allowNameReuse),
       m_seedDoctor(
           [this](const diagnosis::ContactFindings& findings) { onSeedsExamined(findings); }) {}
 
@@ -148,6 +149,11 @@ void Membership::start(std::vector<std::string> seeds) {
 void Membership::read(const watch::View& view) {
     const std::string& name = m_settings.given.name;
     m_readAt = view.observer == name ? m_readAt : m_loop.now();
+    if (!m_announced || m_joinsThrough) {
+        if (const auto queryLTime = m_nameCheck.checkView(m_loop.now(), view)) {
+            m_hooks.lookUpName(view.asked, *queryLTime);
+        }
+    }
     const watch::Row* held = view.find(name);
     bool elsewhere = held && held->belief == watch::Belief::Alive &&
                      !held->identity->address().reaches(m_address.address);
@@ -311,7 +317,7 @@ void Membership::join() {
     if (m_quietUntil && m_loop.now() < *m_quietUntil) {
         return;
     }
-    if (!m_announced && wouldMerge()) {
+    if (!m_announced && (m_nameCheck.blocksJoin() || wouldMerge())) {
         return;
     }
     if (!std::exchange(m_announced, true) && m_remains) {
@@ -352,6 +358,14 @@ void Membership::pinged() {
 }
 
 void Membership::joinNow() {
+    // Confirming the name does not override the other checks.
+    if (!unreachable() && m_nameCheck.refusal(m_loop.now())) {
+        m_nameCheck.confirm();
+        if (!m_announced) {
+            m_bound.port = m_settings.listen.front().port;
+            return startAnew(m_settings.listen);
+        }
+    }
     joinReached(Reach::Ignored);
 }
 
@@ -385,7 +399,13 @@ void Membership::joinThrough(swim::CommandId id, std::vector<std::string> seeds,
     if (!m_settings.given.begins) {
         return m_host->command(id, swim::Join{std::move(seeds)});
     }
-    goOnJoining(std::nullopt);
+    if (m_joinsThrough) {
+        m_joinsThrough->until = m_loop.now();
+        goOnJoining(std::nullopt);
+    }
+    if (m_announced) {
+        m_nameCheck.reset();
+    }
     m_joinsThrough = {id, std::move(seeds), merges, m_loop.now() + kReadsFirst};
     for (const std::string& seed : m_joinsThrough->seeds) {
         m_hooks.read(seed);
@@ -396,6 +416,10 @@ void Membership::goOnJoining(const std::optional<base::Endpoint>& holder) {
     if (m_joinsThrough && holder) {
         giveUpJoining(base::sentence("the name {0} is taken by {1}: join under another name",
                                      m_settings.given.name, holder->toString()));
+    } else if (m_joinsThrough && m_nameCheck.blocksJoin()) {
+        if (m_loop.now() >= m_joinsThrough->until) {
+            giveUpJoining(*m_nameCheck.refusal(base::Instant::max()));
+        }
     } else if (auto waiting = std::exchange(m_joinsThrough, std::nullopt)) {
         m_host->command(waiting->id, swim::Join{std::move(waiting->seeds)});
     }
@@ -678,7 +702,8 @@ JoinFacts Membership::factsOf(const diagnosis::ClusterStatus& status) const {
     facts.unrefutable = m_unrefutable;
     facts.tried = m_reach == Reach::Asked;
     facts.unreachable = m_reach == Reach::Unreachable;
-    facts.obstacle = m_obstacle;
+    const auto nameRefusal = m_announced ? std::nullopt : m_nameCheck.refusal(m_loop.now());
+    facts.obstacle = nameRefusal ? nameRefusal : m_obstacle;
     const diagnosis::OpinionTable& opinions = status.opinions;
     const auto own = opinions.findMember(m_settings.given.name);
     for (std::size_t i = 0; i < opinions.observers().size(); ++i) {
@@ -736,6 +761,11 @@ void Membership::look(const diagnosis::ClusterStatus& status) {
                base::sentence("Members know us at {0}, another address of this computer: we go on "
                               "under that one.",
                               m_knownAt->toString()));
+        return startAnew(m_settings.listen);
+    }
+    if (!m_announced && m_nameCheck.isTakenAt({m_address.address.ip, m_bound.port})) {
+        // Agents reconnect to a failed member's address and would add the local node there.
+        m_bound.port = 0;
         return startAnew(m_settings.listen);
     }
     pingWhoAnswers(status, facts);

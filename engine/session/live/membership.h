@@ -12,6 +12,7 @@
 #include "engine/session/live/address_choice.h"
 #include "engine/session/live/join_state.h"
 #include "engine/session/live/member_host.h"
+#include "engine/session/live/name_check.h"
 #include "engine/session/live/seed_clusters.h"
 #include "engine/session/live/seed_doctor.h"
 #include "engine/session/live/warnings.h"
@@ -55,6 +56,9 @@ public:
         /// An earlier node of this computer's ended there under our name, and nobody heard its
         /// goodbye.
         std::function<bool(const base::Endpoint&)> endedAt = {};
+        /// Queries `agent` for the member with the local node's name. The response is passed to
+        /// handleLookup().
+        std::function<void(const base::Endpoint& agent, std::uint64_t queryLTime)> lookUpName = {};
     };
 
     Membership(net::Loop& loop, const CheckedSettings& settings, Hooks hooks);
@@ -70,11 +74,12 @@ public:
     /// A whole table was read: it tells what the cluster speaks, and who has our name.
     void read(const watch::View& view);
     void examined(diagnosis::ContactFinding finding) { m_seedDoctor.hear(std::move(finding)); }
+    void handleLookup(const dialect::SerfPlace& member) { m_nameCheck.handleLookup(member); }
     /// A member has pinged this computer.
     void pinged();
     /// After start(): the seeds may be of several clusters, and a person wants one of them.
     void mayMerge() { m_seedClusters = {}; }
-    /// Asks the seeds now, whatever was found out before: a person wants it.
+    /// Overrides the reported refusal at the user's request, and contacts the seeds.
     void joinNow();
     /// This computer has slept, and the others have given us up.
     void woke();
@@ -224,6 +229,7 @@ private:
     std::optional<base::Instant> m_quietUntil;
     /// The seeds have been asked to let us in.
     bool m_announced = false;
+    NameCheck m_nameCheck;
     SeedDoctor m_seedDoctor;
     SeedClusters m_seedClusters;
     /// We do not join because they are of several clusters.

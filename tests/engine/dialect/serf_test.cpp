@@ -239,6 +239,17 @@ TEST(Serf, UsersQueriesAreShownRetoldAndNotAnswered) {
     EXPECT_TRUE(agent.heard(bytes).events.empty());
 }
 
+TEST(Serf, ReportsOnlyAConflictVoteOnItsOwnName) {
+    const auto claimant = [](const char* name, std::uint32_t flags, std::string_view payload) {
+        const Outbox out = Agent().heard(encode(query(name, flags, base::toBytes(payload))));
+        return only<Query>(out).at(0).conflictsWith;
+    };
+    EXPECT_EQ(claimant("_serf_conflict", 0, "us"), kAsker);
+    EXPECT_FALSE(claimant("_serf_conflict", 0, "x"));
+    EXPECT_FALSE(claimant("_serf_conflict", kSerfFlagNoBroadcast, "us"));
+    EXPECT_FALSE(claimant("uptime", 0, "us"));
+}
+
 TEST(Serf, AQueryThatMustNotSpreadIsNotRetold) {
     Agent agent;
     agent.heard(encode(query("uptime", kSerfFlagNoBroadcast)));

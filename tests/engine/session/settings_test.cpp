@@ -25,7 +25,7 @@ LiveSettings reading() {
 TEST(Settings, FillInWhatIsLeftOut) {
     const auto checked = checkSettings(joining());
     ASSERT_TRUE(checked);
-    EXPECT_FALSE(checked->given.name.empty());
+    EXPECT_TRUE(checked->given.name.starts_with("swimscope-")) << checked->given.name;
     EXPECT_EQ(checked->listen.front().toString(), "0.0.0.0:7946");
     EXPECT_FALSE(checked->advertise);
     LiveSettings demo = joining();

@@ -171,7 +171,7 @@ TEST(LiveSession, AnnouncesItsTagsEachTimeItJoins) {
     }));
 }
 
-TEST(LiveSession, GivesWayToWhoeverHasTheNameOfThisHost) {
+TEST(LiveSession, AddsASuffixWhenTheDefaultNameIsInUse) {
     const std::string host = checkSettings(member(""))->given.name;
     Watched holder(agent(host));
     Watched seed(agent("seed"));
@@ -179,7 +179,7 @@ TEST(LiveSession, GivesWayToWhoeverHasTheNameOfThisHost) {
     LiveSettings settings = member("");
     settings.seeds = {addressOf(seed)};
     Watched guest(settings);
-    EXPECT_TRUE(holder.awaitNode<swim::Joined>(host + "-swimscope"));
+    EXPECT_TRUE(holder.awaitNode<swim::Joined>(host + "-2"));
     EXPECT_TRUE(reaches(guest, Kind::Joined));
 }
 

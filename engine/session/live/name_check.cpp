@@ -1,0 +1,73 @@
+#include "engine/session/live/name_check.h"
+
+#include "engine/dialect/member_role.h"
+#include "engine/dialect/peek_state.h"
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+constexpr base::Duration kNameLookupInterval = std::chrono::seconds(1);
+
+bool isSwimscopeRow(const watch::Row* row) {
+    return row != nullptr && dialect::isSwimscope(row->identity->meta());
+}
+
+}  // namespace
+
+std::optional<std::uint64_t> NameCheck::checkView(base::Instant now, const watch::View& view) {
+    const watch::Row* row = view.find(m_name);
+    if (m_state == State::Allowed || m_state == State::Taken || view.observer == m_name ||
+        isSwimscopeRow(row)) {
+        return std::nullopt;
+    }
+    const dialect::PeekState state = dialect::readPeekState(view.userState);
+    const auto* serf = std::get_if<dialect::SerfPushPull>(&state);
+    if (serf == nullptr) {
+        return std::nullopt;
+    }
+    // Any memberlist state counts: a crashed agent is listed as alive until a probe fails.
+    if (row != nullptr) {
+        m_state = State::Taken;
+        m_owner = row->identity->address();
+        return std::nullopt;
+    }
+    // Swimscope nodes do not respond to lookups.
+    if (!serf->statusLTimes.contains(m_name) || isSwimscopeRow(view.find(view.observer)) ||
+        now < m_nextLookup) {
+        return std::nullopt;
+    }
+    if (std::exchange(m_state, State::Unverified) == State::Unlisted) {
+        m_lookupDeadline = now + kReadsFirst;
+    }
+    m_nextLookup = now + kNameLookupInterval;
+    return serf->queryLTime;
+}
+
+void NameCheck::handleLookup(const dialect::SerfPlace& member) {
+    if (m_state == State::Unverified && member.name == m_name) {
+        m_state = member.isSwimscope ? State::Allowed : State::Taken;
+        m_owner = member.address;
+    }
+}
+
+std::optional<base::Sentence> NameCheck::refusal(base::Instant now) const {
+    if (m_state == State::Taken) {
+        return base::sentence(
+            "Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent "
+            "restarts, it loses the name conflict and stops gossiping. Set another name, or "
+            "confirm with Join (CLI: \"contact join\" or --reuse-name).",
+            m_name, m_owner.toString());
+    }
+    if (m_state == State::Unverified && now >= m_lookupDeadline) {
+        return base::sentence(
+            "Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query "
+            "for its owner timed out. Set another name, or confirm with Join (CLI: \"contact "
+            "join\" or --reuse-name).",
+            m_name);
+    }
+    return std::nullopt;
+}
+
+}  // namespace swimscope::session

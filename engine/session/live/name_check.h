@@ -1,0 +1,55 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "engine/base/sentence.h"
+#include "engine/dialect/serf_places.h"
+#include "engine/watch/view.h"
+
+namespace swimscope::session {
+
+/// Checks before a join that the local node's name does not belong to another Serf agent. An agent
+/// that restarts and finds its name in use shuts its gossip down (protocol.md 8.2).
+///
+/// Serf lists failed and left members for a day or more, but its push/pull state has only their
+/// names. To recognize an earlier Swimscope node, the caller looks up the member's tags with
+/// dialect::askForPlace(). Performs no I/O.
+class NameCheck {
+public:
+    /// With `isConfirmed` the check never blocks a join.
+    NameCheck(std::string name, bool isConfirmed)
+        : m_name(std::move(name)), m_state(isConfirmed ? State::Allowed : State::Unlisted) {}
+
+    /// Checks one member list. Returns the Lamport time for a tag lookup if the caller must send
+    /// one to that agent, at most once per second.
+    std::optional<std::uint64_t> checkView(base::Instant now, const watch::View& view);
+    /// Handles the response to a tag lookup. Ignores responses for other names.
+    void handleLookup(const dialect::SerfPlace& member);
+    /// Allows the name from now on.
+    void confirm() { m_state = State::Allowed; }
+    /// Discards a refusal, before a join to a possibly different cluster.
+    void reset() { *this = NameCheck(m_name, m_state == State::Allowed); }
+
+    /// True while the name belongs to another node or a lookup is unanswered.
+    bool blocksJoin() const { return m_state == State::Unverified || m_state == State::Taken; }
+    /// Returns the reason for blocksJoin(), except during the first kReadsFirst of a lookup.
+    std::optional<base::Sentence> refusal(base::Instant now) const;
+    /// Whether the name belongs to another node that was last seen at `address`.
+    bool isTakenAt(const base::Endpoint& address) const {
+        return m_state == State::Taken && m_owner.reaches(address);
+    }
+
+private:
+    enum class State : std::uint8_t { Unlisted, Unverified, Taken, Allowed };
+
+    std::string m_name;
+    State m_state;
+    base::Endpoint m_owner;
+    base::Instant m_lookupDeadline{};
+    base::Instant m_nextLookup{};
+};
+
+}  // namespace swimscope::session

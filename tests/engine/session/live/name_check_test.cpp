@@ -1,0 +1,67 @@
+#include "engine/session/live/name_check.h"
+
+#include <gtest/gtest.h>
+
+#include "engine/dialect/serf_state_codec.h"
+#include "engine/session/limits.h"
+#include "tests/support/view_builder.h"
+
+namespace swimscope::session {
+namespace {
+
+struct NameCheckTest : testing::Test {
+    /// Adds a Serf state that lists "db" to a member list.
+    static watch::View withSerfState(const watch::ViewRef& members) {
+        dialect::SerfPushPull state;
+        state.statusLTimes = {{"agent", 1}, {"db", 2}};
+        state.queryLTime = 7;
+        watch::View view = *members;
+        view.userState = dialect::encode(state);
+        return view;
+    }
+
+    const watch::View reaped = withSerfState(test::ViewBuilder("agent").alive("agent").build());
+    const base::Endpoint owner = test::addressOf("db");
+    const base::Instant now{};
+    NameCheck check{"db", /*isConfirmed=*/false};
+};
+
+TEST_F(NameCheckTest, AllowsAnUnlistedName) {
+    NameCheck other("web", /*isConfirmed=*/false);
+    EXPECT_FALSE(other.checkView(now, reaped));
+    EXPECT_FALSE(other.blocksJoin());
+}
+
+TEST_F(NameCheckTest, RefusesANameInTheMemberListOfSerfOnly) {
+    const auto members = test::ViewBuilder("agent").alive("agent").alive("db").build();
+    check.checkView(now, *members);
+    EXPECT_FALSE(check.blocksJoin());
+    EXPECT_FALSE(check.checkView(now, withSerfState(members)));
+    EXPECT_TRUE(check.refusal(now));
+    EXPECT_TRUE(check.isTakenAt(owner));
+}
+
+TEST_F(NameCheckTest, RefusesTheNameOfAReapedAgentUntilConfirmed) {
+    EXPECT_EQ(check.checkView(now, reaped), 7u);
+    EXPECT_FALSE(check.checkView(now, reaped)) << "lookups are rate limited";
+    check.handleLookup({"web", owner, /*isSwimscope=*/true});
+    check.handleLookup({"db", owner, /*isSwimscope=*/false});
+    EXPECT_TRUE(check.refusal(now));
+    check.confirm();
+    check.reset();
+    check.checkView(now, reaped);
+    EXPECT_FALSE(check.blocksJoin());
+}
+
+TEST_F(NameCheckTest, BlocksUntilALookupShowsASwimscopeNode) {
+    check.checkView(now, reaped);
+    EXPECT_TRUE(check.blocksJoin());
+    EXPECT_FALSE(check.refusal(now));
+    EXPECT_TRUE(check.checkView(now + kReadsFirst, reaped));
+    EXPECT_TRUE(check.refusal(now + kReadsFirst));
+    check.handleLookup({"db", owner, /*isSwimscope=*/true});
+    EXPECT_FALSE(check.blocksJoin());
+}
+
+}  // namespace
+}  // namespace swimscope::session
