@@ -210,6 +210,18 @@ std::optional<base::Sentence> serverTags(const LiveSettings& settings, const dia
         role->second);
 }
 
+std::optional<base::Sentence> catalogWarning(const LiveSettings& settings) {
+    const auto role = settings.tags.find("role");
+    if (role == settings.tags.end() || role->second != "node" ||
+        spokenDialect(settings, "serf") != "serf") {
+        return std::nullopt;
+    }
+    return base::sentence(
+        "Consul registers a node with the tag role=node in its catalog. If Swimscope crashes, the "
+        "entry stays there with a critical serfHealth check. Joining Consul does not require this "
+        "tag.");
+}
+
 std::string spokenDialect(const LiveSettings& settings, const std::string& recognised) {
     const std::string& wanted = settings.dialect == "auto" ? recognised : settings.dialect;
     return wanted == "serf" ? "serf" : "plain";

@@ -56,6 +56,10 @@ base::Bytes announcedVersions(const LiveSettings& settings);
 /// Why these tags are refused: they would make us a server of somebody's product.
 std::optional<base::Sentence> serverTags(const LiveSettings& settings, const dialect::Tags& tags);
 
+/// Returns a warning if Consul would register the local node in its catalog (protocol.md
+/// 8.6). Depends only on the settings, so that it can be shown before any connection is made.
+std::optional<base::Sentence> catalogWarning(const LiveSettings& settings);
+
 /// What a member speaks: "plain" or "serf". `recognised` is what the cluster was read to speak, ""
 /// while that is not known.
 std::string spokenDialect(const LiveSettings& settings, const std::string& recognised = {});

@@ -154,9 +154,11 @@ void ConnectionFlow::ask(ClusterProfile cluster, const QString& failure) {
             return;
         }
         cluster = dialog.profile();
-        // The dialog shows that it joins; production wants its name typed besides.
-        bool agreed = !cluster.production || cluster.settings.contact != ContactLevel::Join ||
-                      mayJoin(AskedCluster(cluster), &m_window);
+        // Accepting the dialog confirms a join, except for production or risky tags.
+        const AskedCluster target(cluster);
+        bool agreed = cluster.settings.contact != ContactLevel::Join ||
+                      (!target.production && target.warning.isEmpty()) ||
+                      mayJoin(target, &m_window);
         if (agreed && cluster.settings.lacksKeys()) {
             agreed = mayGoWithoutKey(AskedCluster(cluster), &m_window);
             cluster.settings.encrypted = !agreed;

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include "engine/observe/contact.h"
+#include "gui/bridge/settings_mapping.h"
 #include "gui/views/confirm_dialog.h"
 
 namespace swimscope::gui {
@@ -16,7 +17,10 @@ struct SendQuestions {
 }  // namespace
 
 AskedCluster::AskedCluster(const ClusterProfile& cluster, int livingOthers)
-    : name(nameOf(cluster)), production(cluster.production), others(livingOthers) {
+    : name(nameOf(cluster)),
+      production(cluster.production),
+      others(livingOthers),
+      warning(joinWarning(cluster.settings)) {
     if (name.isEmpty()) {
         name = SendQuestions::tr("this cluster");
     }
@@ -40,12 +44,13 @@ bool mayJoin(const AskedCluster& cluster, QWidget* window) {
     const QString effect = SendQuestions::tr(
         "All members then list and probe this computer, and notice when it goes. "
         "Nothing that was read is lost.");
-    return ConfirmDialog::ask(
-        {SendQuestions::tr("Join the cluster"),
-         SendQuestions::tr("Join %1 as a member?").arg(cluster.name),
-         cluster.refusal.isEmpty() ? effect : cluster.refusal + QStringLiteral("\n\n") + effect,
-         SendQuestions::tr("Join"), cluster.production ? cluster.name : QString()},
-        window);
+    QStringList paragraphs{cluster.refusal, cluster.warning, effect};
+    paragraphs.removeAll(QString());
+    return ConfirmDialog::ask({SendQuestions::tr("Join the cluster"),
+                               SendQuestions::tr("Join %1 as a member?").arg(cluster.name),
+                               paragraphs.join(QStringLiteral("\n\n")), SendQuestions::tr("Join"),
+                               cluster.production ? cluster.name : QString()},
+                              window);
 }
 
 bool mayGoWithoutKey(const AskedCluster& cluster, QWidget* window) {

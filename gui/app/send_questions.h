@@ -21,6 +21,8 @@ struct AskedCluster {
     bool serf = false;
     /// Why it has kept this computer out; empty when it has not.
     QString refusal = {};
+    /// Side effect of joining with the configured tags; empty if there is none.
+    QString warning;
 };
 
 /// Sending to a cluster that is marked production is allowed by a decision.

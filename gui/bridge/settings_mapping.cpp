@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "engine/session/settings.h"
+#include "gui/models/engine_text.h"
 #include "gui/models/text_format.h"
 
 namespace swimscope::gui {
@@ -102,6 +103,12 @@ bool actsAsServer(const ConnectionSettings& settings) {
     const auto mapped = toLiveSettings(settings);
     return mapped && mapped->contact == ContactLevel::Join &&
            session::serverTags(*mapped, mapped->tags).has_value();
+}
+
+QString joinWarning(const ConnectionSettings& settings) {
+    const auto mapped = toLiveSettings(settings);
+    const auto warning = mapped ? session::catalogWarning(*mapped) : std::nullopt;
+    return warning ? engineText(*warning) : QString();
 }
 
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request) {

@@ -12,6 +12,8 @@ namespace swimscope::gui {
 base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& settings);
 /// Its tags make the others take us for one of their servers, and nobody has confirmed that.
 bool actsAsServer(const ConnectionSettings& settings);
+/// Returns the translated session::catalogWarning(), or an empty string if there is none.
+QString joinWarning(const ConnectionSettings& settings);
 /// And of a lab; the script is judged by the session.
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request);
 

@@ -260,6 +260,9 @@ void CommandRunner::operator()(const SetTags& set) {
         answer(status, {});
     } else {
         keepMetadata(std::move(tags), {});
+        if (set.tags.contains("role")) {
+            m_engine.warnAboutTags();
+        }
         announce();
     }
 }

@@ -141,6 +141,12 @@ void LiveEngine::start() {
     tick();
 }
 
+void LiveEngine::warnAboutTags() {
+    if (auto warning = catalogWarning(m_settings.given)) {
+        report(observe::Notice{observe::Notice::Severity::Warning, *std::move(warning)});
+    }
+}
+
 void LiveEngine::startMember() {
     m_table = NodeTable();
     m_contact = {};
@@ -148,6 +154,7 @@ void LiveEngine::startMember() {
     if (!m_settings.given.seeds.empty()) {
         m_member->hasRead(m_watch->record().status());
     }
+    warnAboutTags();
     m_member->start(m_settings.given.seeds);
 }
 

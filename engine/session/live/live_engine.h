@@ -51,6 +51,7 @@ private:
     base::Status makeMember();
     base::Status makeDemo();
     void startMember();
+    void warnAboutTags();
     /// The watcher takes our node for one more observer.
     void joinWatch();
     /// As ClusterWatch::ReadNode.

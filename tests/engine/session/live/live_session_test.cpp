@@ -192,6 +192,23 @@ TEST(LiveSession, JoinsThroughNobodyWhoHasItsName) {
     EXPECT_NE(outcome.text.find(addressOf(holder)), std::string::npos) << outcome.text;
 }
 
+TEST(LiveSession, WarnsAboutTheConsulClientRole) {
+    const auto isWarning = [](const observe::Notice& notice) {
+        return notice.text.find("serfHealth") != std::string::npos;
+    };
+    LiveSettings settings = member("tagged");
+    settings.tags = {{"role", "node"}};
+    Watched tagged(settings);
+    ASSERT_TRUE(tagged.awaitEvent<observe::Notice>(isWarning));
+    tagged.forget();
+    ASSERT_TRUE(tagged.ask(SetTags{{{"role", "node"}}}).ok);
+    EXPECT_TRUE(tagged.awaitEvent<observe::Notice>(isWarning));
+
+    settings.dialect = "plain";
+    EXPECT_FALSE(catalogWarning(settings));
+    EXPECT_FALSE(catalogWarning(member("untagged")));
+}
+
 TEST(LiveSession, SpeaksWhatTheClusterSpeaks) {
     LiveSettings serf = member("agent");
     serf.dialect = "serf";
