@@ -4641,6 +4641,26 @@
             <source>no ping of {0} reaches {1}</source>
             <translation>{0}的 ping 都无法到达 {1}</translation>
         </message>
+        <message>
+            <source>Name conflict: the agent at {1} also uses the name {0}. The local node rejoins as {2}. Check that agent: if it has stopped gossiping, restart it about a minute after {0} is listed as failed.</source>
+            <translation>名称冲突：位于 {1} 的 agent 也在使用名称 {0}。本地节点将以 {2} 的名称重新加入。请检查该 agent：如果它已停止 Gossip，请在 {0} 被列为失效约一分钟后将其重启。</translation>
+        </message>
+        <message>
+            <source>Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent restarts, it loses the name conflict and stops gossiping. Set another name, or confirm with Join (CLI: &quot;contact join&quot; or --reuse-name).</source>
+            <translation>无法以 {0} 的名称加入：该名称属于最后出现在 {1} 的 agent。该 agent 重启后会在名称冲突中落败并停止 Gossip。请设置其他名称，或再次选择“加入”以确认（命令行：“contact join”或 --reuse-name）。</translation>
+        </message>
+        <message>
+            <source>Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query for its owner timed out. Set another name, or confirm with Join (CLI: &quot;contact join&quot; or --reuse-name).</source>
+            <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称，或再次选择“加入”以确认（命令行：“contact join”或 --reuse-name）。</translation>
+        </message>
+        <message>
+            <source>Consul registers a node with the tag role=node in its catalog. If Swimscope crashes, the entry stays there with a critical serfHealth check. Joining Consul does not require this tag.</source>
+            <translation>Consul 会把带有 role=node 标签的节点注册到服务目录中。如果 Swimscope 崩溃，该条目会保留，其 serfHealth 检查为 critical。加入 Consul 不需要此标签。</translation>
+        </message>
+        <message>
+            <source>no leave was sent: the cluster does not list this node</source>
+            <translation>未发送离开消息：集群没有列出此节点</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -11681,10 +11701,6 @@ last of %4 own pings %5 ago</source>
         <message>
             <source>Join as</source>
             <translation>加入名称</translation>
-        </message>
-        <message>
-            <source>this host&apos;s name</source>
-            <translation>本机主机名</translation>
         </message>
         <message>
             <source>Label</source>

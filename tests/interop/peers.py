@@ -323,3 +323,15 @@ def wait_agreement(peers, names, ceiling=CEILING):
         poll(lambda p=peer: p.alive() == set(names), f"{peer.title} has {sorted(names)} alive",
              ceiling)
     return time.monotonic() - start
+
+
+def wait_left(agents, name):
+    """Waits until a graceful leave is complete, and returns an agent that lists the node as left.
+
+    Serf occasionally shows a graceful leave as failed on single agents (protocol.md 8.5).
+    """
+    def witness():
+        statuses = [agent.status(name) for agent in agents]
+        complete = "left" in statuses and set(statuses) <= {"left", "failed"}
+        return agents[statuses.index("left")] if complete else None
+    return poll(witness, f"{name} has left")

@@ -25,12 +25,13 @@ TEST(Options, ReadEverySetting) {
         parseOptions({"--name",  "n1",     "--bind",    "127.0.0.1:5", "--advertise", "10.0.0.1:6",
                       "--join",  "a",      "--join",    "b/c:1",       "--timing",    "local",
                       "--label", "blue",   "--dialect", "serf",        "--tag",       "role=web",
-                      "--tag",   "empty=", "--json",    "--merge"},
+                      "--tag",   "empty=", "--json",    "--merge",     "--reuse-name"},
                      std::nullopt);
     ASSERT_TRUE(parsed.options) << parsed.error;
     const session::LiveSettings& settings = parsed.options->settings;
     EXPECT_TRUE(parsed.options->json);
     EXPECT_TRUE(settings.merges);
+    EXPECT_TRUE(settings.allowNameReuse);
     EXPECT_EQ(settings.name, "n1");
     EXPECT_EQ(settings.bind, "127.0.0.1:5");
     EXPECT_EQ(settings.advertise, "10.0.0.1:6");

@@ -1,0 +1,69 @@
+"""Joining and leaving do not harm a real Consul cluster."""
+# runs: loopback
+# cost: 100
+
+import os
+import signal
+
+from harness import Case, JsonProcess, built, poll
+from hashicorp import ConsulAgent
+from peers import wait_agreement, wait_left
+from watching import Once
+
+REAP_CEILING = 180
+
+
+class ConsulSafetyTest(Case):
+    def cluster(self, last="n3"):
+        server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
+        agents = [server, *(ConsulAgent(name, self.network.address(), self.scratch, [server.address])
+                            for name in ("n2", last))]
+        wait_agreement(agents, {"n1", "n2", last})
+        return agents
+
+    def join(self, seed, host, *options):
+        ours = JsonProcess("ours", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json", "--bind",
+                                    f"{host}:7946", "--join", seed.address, *options], host)
+        ours.wait_event("contact", state="joined")
+        return ours
+
+    def test_a_crashed_agent_restarts_on_the_host_of_the_local_node(self):
+        name = os.uname().nodename
+        server, client, crashed = self.cluster(last=name)
+        host = crashed.address.split(":")[0]
+        crashed.kill()
+        for agent in (server, client):
+            poll(lambda agent=agent: name not in Once("peek", agent.address).table()[agent.name],
+                 f"memberlist at {agent.name} reaps {name}", REAP_CEILING, every=2)
+        self.join(server, host)
+        restarted = ConsulAgent(name, host, self.scratch, [server.address])
+        wait_agreement([server, client, restarted], {"n1", "n2", name, f"swimscope-{name}"})
+        self.assertEqual(server.members()[name]["Port"], 8301)
+        self.assertFalse(restarted.seen(lambda line: "name conflicts" in line))
+
+    def test_the_intent_queues_drain_after_every_kind_of_leave(self):
+        agents = self.cluster()
+
+        def queued():
+            return sum(int(agent.api("agent/self")["Stats"]["serf_lan"]["intent_queue"])
+                       for agent in agents)
+
+        for leave in (lambda ours: ours.say("quit"), lambda ours: ours.say("contact peek"),
+                      lambda ours: ours.signal(signal.SIGTERM)):
+            ours = self.join(agents[0], self.network.address(), "--name", "watcher")
+            wait_agreement(agents, {"n1", "n2", "n3", "watcher"})
+            leave(ours)
+            wait_left(agents, "watcher")
+            poll(lambda: queued() == 0, "the intent queues are empty")
+
+    def test_role_node_is_registered_in_the_catalog_after_a_warning(self):
+        server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
+        server.wait_leader()
+        ours = self.join(server, self.network.address(), "--name", "watcher", "--tag", "role=node",
+                         "--tag", "dc=dc1")
+        first = ours.seen(lambda e: e["event"] == "pushPull" or "serfHealth" in e.get("text", ""))[0]
+        self.assertEqual((first["event"], first.get("severity")), ("notice", "warning"))
+        poll(lambda: server.api("health/node/watcher"), "the catalog has the node")
+        ours.kill()
+        poll(lambda: server.api("health/node/watcher")[0]["Status"] == "critical",
+             "serfHealth is critical")

@@ -1,0 +1,97 @@
+"""The local node does not take the name of a Serf agent, and releases a disputed name."""
+# runs: loopback new
+# cost: 60
+
+import os
+
+from harness import Case, poll
+from peers import SerfAgent, SwimscopeNode, wait_agreement, wait_left
+from watching import Once
+
+REAP_CEILING = 120
+
+
+class NameConflictTest(Case):
+    def cluster(self):
+        first = SerfAgent("a", self.network.address())
+        agents = [first, *(SerfAgent(name, self.network.address(), [first.address])
+                           for name in ("b", "db"))]
+        wait_agreement(agents, {"a", "b", "db"})
+        return agents
+
+    def node(self, name, seed, address=None, more=()):
+        return SwimscopeNode(name, address or self.network.address(), [seed.address], "auto",
+                             more=more)
+
+    def wait_reaped(self, agents, name):
+        """Waits until only Serf's failed or left list has the name."""
+        for agent in agents:
+            poll(lambda agent=agent: name not in Once("peek", agent.address).table()[agent.name],
+                 f"memberlist at {agent.name} reaps {name}", REAP_CEILING, every=1)
+
+    def test_the_name_of_a_failed_agent_needs_confirmation(self):
+        a, b, db = self.cluster()
+        db.kill()
+        early = self.node("db", a)
+        self.assertIn(db.address, early.wait_event("contact", state="refused")[1]["text"])
+        early.say("quit")
+        early.wait_exit()
+
+        self.wait_reaped([a, b], "db")
+        late = self.node("db", a)
+        self.assertIn(db.address, late.wait_event("contact", state="refused")[1]["text"])
+        alone = SwimscopeNode("db", self.network.address(), dialect="serf")
+        self.assertIn(db.address, alone.ask(f"join {a.address}")["text"])
+        self.assertEqual([a.status("db"), b.status("db")], ["failed", "failed"])
+
+        late.do("contact join")
+        a.wait_status("db", "alive")
+        self.assertEqual(a.members()["db"]["addr"], late.address)
+
+    def test_the_name_of_a_left_agent_needs_reuse_name(self):
+        a, b, db = self.cluster()
+        db.rpc("leave")
+        wait_left([a, b], "db")
+        self.node("db", a).wait_event("contact", state="refused")
+        self.node("db", a, more=["--reuse-name"]).wait_event("contact", state="joined")
+
+    def test_a_refused_node_releases_the_address_of_the_failed_agent(self):
+        a, _, db = self.cluster()
+        db.kill()
+        host = db.address.split(":")[0]
+        ours = self.node("db", a, host)
+        ours.wait_event("contact", state="refused")
+        ours.wait(lambda e: e["event"] == "started" and e["address"] != db.address, "another port")
+        restarted = SerfAgent("db", host, [a.address])
+        wait_agreement([a, restarted], {"a", "b", "db"})
+
+    def test_the_name_of_an_earlier_swimscope_node_is_reused(self):
+        agents = self.cluster()
+        earlier = self.node("ours", agents[0])
+        wait_agreement(agents, {"a", "b", "db", "ours"})
+        earlier.kill()
+        self.wait_reaped(agents, "ours")
+        again = self.node("ours", agents[0])
+        again.wait_event("contact", state="joined")
+        self.assertFalse(again.events("contact", state="refused"))
+
+    def test_a_conflict_vote_renames_the_local_node_without_a_leave(self):
+        # The only agent gossips the vote to the local node and to no other node.
+        a = SerfAgent("a", self.network.address())
+        ours = self.node("db", a)
+        wait_agreement([a, ours], {"a", "db"})
+        rival = SerfAgent("db", self.network.address(), [a.address])
+        _, warning = ours.wait(lambda e: e["event"] == "notice" and "Name conflict" in e["text"],
+                               "the conflict warning")
+        self.assertEqual(warning["severity"], "warning")
+        self.assertIn(rival.address, warning["text"])
+        self.assertIn("restart", warning["text"])
+        renamed = f"swimscope-{os.uname().nodename}"
+        a.wait_status(renamed, "alive")
+        a.wait_status("db", "failed")
+        self.assertFalse(a.seen(lambda line: "messageLeaveType" in line))
+
+        rival.kill()
+        self.wait_reaped([a], "db")
+        restarted = SerfAgent("db", rival.address.split(":")[0], [a.address])
+        wait_agreement([a, restarted, ours], {"a", "db", renamed})
