@@ -6,7 +6,7 @@ import os
 
 from bounds import dead_within
 from harness import Case
-from peers import GoPeer, SerfAgent, SwimscopeNode, wait_agreement
+from peers import GoPeer, SerfAgent, SwimscopeNode, wait_agreement, wait_left
 
 
 class Ipv6Test(Case):
@@ -62,5 +62,4 @@ class Ipv6Test(Case):
         ours.do("event over-six x")
         second.wait_log("user-event: over-six")
         ours.do("leave")
-        for agent in (first, second):
-            agent.wait_status("ours", "left")
+        wait_left([first, second], "ours")

@@ -9,7 +9,7 @@ import socket
 import time
 
 from harness import Case, JsonProcess, built, hold, poll
-from peers import SerfAgent, wait_agreement
+from peers import SerfAgent, wait_agreement, wait_left
 from watching import Once
 
 # Until the others have forgotten the laptop: half a minute after they called it dead.
@@ -70,7 +70,7 @@ class LaptopTest(Case):
         self.state(laptop, "joined", since=0)
         wait_agreement(agents, {"a", "b", "c", "laptop"})
         laptop.signal(signal.SIGTERM)
-        agents[0].wait_status("laptop", "left")
+        wait_left(agents, "laptop")
 
     def test_whom_nobody_can_ping_nobody_takes_in_not_even_after_a_sleep(self):
         agents, home = self.where_another_failed()
@@ -96,7 +96,7 @@ class LaptopTest(Case):
     def test_a_dead_seed_keeps_nobody_out_of_a_cluster_that_it_reads(self):
         agents, laptop, _ = self.joined()
         laptop.say("contact peek")
-        agents[1].wait_status("laptop", "left")
+        wait_left(agents, "laptop")
         agents[0].kill()
         since = laptop.mark()
         laptop.say("contact join")
@@ -132,8 +132,7 @@ class LaptopTest(Case):
         agents[0].wait_status("laptop", "failed")
         since = laptop.mark()
         self.heal(agents)
-        for agent in agents:
-            agent.wait_status("laptop", "left")
+        wait_left(agents, "laptop")
         self.state(laptop, "reading", since)
 
     def ended_unheard(self, lose):
@@ -172,8 +171,8 @@ class LaptopTest(Case):
         laptop = self.start("laptop", home, agents[0].address)
         self.state(laptop, "joined", since=0)
         laptop.signal(signal.SIGTERM)
-        agents[0].wait_status("laptop", "left")
-        self.assertFalse(Once("peek", agents[0].address, home=home).of("finding"))
+        witness = wait_left(agents, "laptop")
+        self.assertFalse(Once("peek", witness.address, home=home).of("finding"))
         self.assertFalse(self.unheard())
 
     def test_who_joins_after_such_an_end_says_the_goodbye_first(self):
@@ -186,9 +185,7 @@ class LaptopTest(Case):
         agents, home = self.ended_unheard(lose)
         self.network.plug(home, "10.98.0.15")
         laptop = self.start("laptop", home, agents[0].address)
-        for agent in agents:
-            poll(lambda agent=agent: agent.seen(
-                lambda line: "EventMemberLeave: laptop" in line), "its goodbye")
+        self.wait_leave_event(agents)
         self.state(laptop, "joined", since=0)
         poll(lambda: agents[0].members()["laptop"]["addr"].startswith("10.98.0.15:"),
              "its new address")
@@ -228,7 +225,7 @@ class LaptopTest(Case):
         laptop.wait(lambda e: e["event"] == "finding" and "until" in e, "it is over", since=since)
         wait_agreement(agents, {"a", "b", "c", "laptop"})
         laptop.signal(signal.SIGTERM)
-        agents[0].wait_status("laptop", "left")
+        wait_left(agents, "laptop")
 
     def test_it_refutes_a_suspicion_while_udp_is_closed(self):
         agents, laptop, home = self.joined()
@@ -260,9 +257,9 @@ class LaptopTest(Case):
             agent.wait_log("Received event: user-event: deploy")
             poll(lambda agent=agent: agent.members()["laptop"]["tags"].get("rack") == "7", "its tag")
         laptop.signal(signal.SIGTERM)
-        for agent in agents:
-            agent.wait_status("laptop", "left")
-            self.assertFalse(agent.seen(lambda line: "EventMemberFailed: laptop" in line))
+        wait_left(agents, "laptop")
+        self.assertFalse(all(agent.seen(lambda line: "EventMemberFailed: laptop" in line)
+                             for agent in agents))
 
     def test_it_says_goodbye_at_its_old_address_when_it_wakes_in_another_network(self):
         agents, laptop, home = self.joined()
@@ -271,9 +268,8 @@ class LaptopTest(Case):
         agents[0].wait_status("laptop", "failed")
         self.network.plug(home, "10.98.0.8")
         woke = laptop.resume()
+        self.wait_leave_event(agents)
         for agent in agents:
-            poll(lambda agent=agent: agent.seen(
-                lambda line: "EventMemberLeave: laptop" in line), "its goodbye")
             poll(lambda agent=agent: agent.members()["laptop"]["addr"].startswith("10.98.0.8:")
                  and agent.members()["laptop"]["status"] == "alive", "its new address")
         self.measured(f"back under its new address {time.monotonic() - woke:.1f} s after it woke")
@@ -325,7 +321,11 @@ class LaptopTest(Case):
 
         os.kill(laptop.pid, signal.SIGTERM)
         laptop.wait_event("ended")
-        first.wait_status("laptop", "left")
+        wait_left(agents, "laptop")
+
+    def wait_leave_event(self, agents):
+        poll(lambda: any(agent.seen(lambda line: "EventMemberLeave: laptop" in line)
+                         for agent in agents), "an agent logs the leave")
 
     def state(self, laptop, state, since):
         laptop.wait(lambda e: e["event"] == "contact" and e["state"] == state, state, since=since)

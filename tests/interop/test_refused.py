@@ -5,7 +5,7 @@ import base64
 import os
 
 from harness import Case, poll
-from peers import GoPeer, SerfAgent, SwimscopeNode, wait_agreement
+from peers import GoPeer, SerfAgent, SwimscopeNode, wait_agreement, wait_left
 
 
 def new_key():
@@ -102,6 +102,6 @@ class RefusedTest(Case):
         self.assertIn("another cluster", outcome["text"])
         self.assertEqual(set(c.alive()), {"c", "d"})
         second.do("contact peek")
-        a.wait_status("second", "left")
+        wait_left([a, b], "second")
         second.do(f"join --merge {c.address}")
         wait_agreement([a, b, c, d], {"a", "b", "c", "d", "second", "ours"})

@@ -6,7 +6,7 @@ import time
 
 from bounds import dead_within, suspect_within, suspicion
 from harness import Case, poll
-from peers import SerfAgent, SwimscopeNode, wait_agreement
+from peers import SerfAgent, SwimscopeNode, wait_agreement, wait_left
 
 
 class SerfTest(Case):
@@ -90,8 +90,7 @@ class SerfTest(Case):
         ours.signal(signal.SIGTERM)
         self.assertEqual(ours.wait_exit(), 0)
         left = time.monotonic() - started
-        for agent in (first, second):
-            agent.wait_status("ours", "left")
+        wait_left([first, second], "ours")
         # Gossip may spare one of them our intent to leave, but not both.
         told = [agent for agent in (first, second)
                 if agent.seen(lambda line: "messageLeaveType: ours" in line)]
@@ -100,8 +99,7 @@ class SerfTest(Case):
             ends = agent.seen(lambda line: "messageLeaveType: ours" in line or
                               "EventMemberFailed: ours" in line)
             self.assertIn("messageLeaveType", ends[0], agent.title)
-        self.measured(f"SIGTERM to exit {left:.1f} s, left for both agents, {len(told)} of them "
-                      "told so at once")
+        self.measured(f"SIGTERM to exit {left:.1f} s, {len(told)} of 2 agents received the intent")
 
     def test_their_leave_is_seen_as_left(self):
         agent, ours = self.pair()

@@ -5,7 +5,7 @@
 import re
 
 from harness import Case, poll
-from peers import SerfAgent, SwimscopeNode, wait_agreement
+from peers import SerfAgent, SwimscopeNode, wait_agreement, wait_left
 
 _SEVERE = re.compile(r"\[(WARN|ERR)\]")
 
@@ -43,8 +43,7 @@ class SerfLogTest(Case):
         # Its query is gossip, which may pass a member by even among agents alone.
         poll(lambda: first.try_rpc("reachability").returncode == 0, "everybody is reachable")
         leave(guest)
-        for agent in agents:
-            agent.wait_status(rename, "left")
+        wait_left(agents, rename)
         return self.complaints(agents, rename, guest.address)
 
     def test_no_complaint_about_us_that_an_agent_would_not_get(self):
