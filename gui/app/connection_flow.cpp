@@ -190,7 +190,9 @@ void ConnectionFlow::retry() {
         startOrAsk(ClusterProfile(m_cluster));
     } else if (m_bridge.status().watches()) {
         m_bridge.sweepNow();
-    } else {
+    } else if (const AskedCluster cluster = asked();
+               cluster.refusal.isEmpty() || mayJoin(cluster, &m_window)) {
+        // Joining again overrides a refusal, so the user must have seen the reason.
         m_bridge.setContact(ContactLevel::Join);
     }
 }

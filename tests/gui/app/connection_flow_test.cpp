@@ -92,6 +92,27 @@ private Q_SLOTS:
         m_somebody.reset();
     }
 
+    void asksBeforeJoiningWithTheConsulClientRole() {
+        QString detail;
+        whenAsked("connectionDialog", [&](QWidget& widget) {
+            auto& dialog = static_cast<ConnectionDialog&>(widget);
+            ClusterProfile cluster;
+            cluster.settings.contact = ContactLevel::Join;
+            cluster.settings.seeds = {closedAddress(11)};
+            cluster.settings.tags = {{"role", "node"}};
+            dialog.edit(cluster);
+            whenAsked("confirmDialog", [&](QWidget& question) {
+                detail = question.findChild<QLabel*>("confirmDetail")->text();
+                whenAsked("connectionDialog", [](QWidget& again) { again.close(); });
+                press(question, "confirmCancel");
+            });
+            press(dialog, "connectButton");
+        });
+        m_it->action("actionConnect").trigger();
+        QVERIFY2(detail.contains("serfHealth"), qPrintable(detail));
+        QVERIFY(!m_it->bridge->isRunning());
+    }
+
     void fromANewProfileToAClusterThatAnswers() {
         const QString address = closedAddress(11);
         inTheDialog([&](ConnectionDialog& dialog) {
