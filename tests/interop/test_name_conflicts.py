@@ -88,6 +88,7 @@ class NameConflictTest(Case):
         self.assertIn("restart", warning["text"])
         renamed = f"swimscope-{os.uname().nodename}"
         a.wait_status(renamed, "alive")
+        self.assertFalse(ours.events("started", node=renamed, dialect="auto"))
         a.wait_status("db", "failed")
         self.assertFalse(a.seen(lambda line: "messageLeaveType" in line))
 

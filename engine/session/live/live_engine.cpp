@@ -341,6 +341,8 @@ void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
                        "about a minute after {0} is listed as failed.",
                        given.name, claimant.toString(), free)});
     given.name = free;
+    // Peers keep gossiping to this address, so the new node must decode Serf from the start.
+    given.dialect = "serf";
     given.keys = std::as_const(*m_member).host().dialectNode().node().security().keyring.keys();
     m_settings.hasDefaultName = true;
     m_watch->left();
