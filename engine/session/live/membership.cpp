@@ -479,12 +479,13 @@ bool Membership::leave(swim::CommandId id, const diagnosis::ClusterStatus& statu
     swim::Leave leave = kLeave;
     // The cluster may list this name for another node or from an earlier leave. A leave intent
     // would then remove that node, or be a second intent for the same leave (protocol.md 8.5).
-    leave.silent = othersAlive() > 0 ? m_state.state().kind == observe::ContactState::Kind::Refused
-                                     : !m_announced;
+    leave.silent =
+        othersAlive() > 0 && m_state.state().kind == observe::ContactState::Kind::Refused;
+    const bool mayBeListed = !m_state.isOutside() && (m_announced || othersAlive() > 0);
     // Our node's table may name thousands who never were; and whoever never took us in is told
     // nothing.
     for (const diagnosis::MemberStatus& member : status.members) {
-        if (!m_state.isOutside() && leave.first.size() < kMaxLastKnown && answersUs(member)) {
+        if (mayBeListed && leave.first.size() < kMaxLastKnown && answersUs(member)) {
             leave.first.push_back(member.address());
         }
     }
