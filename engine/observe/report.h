@@ -50,6 +50,8 @@ struct Notice {
     enum class Severity : std::uint8_t { Info, Warning, Error };
     Severity severity = Severity::Info;
     base::Words text;
+    /// A successful join does not resolve this warning; it applies until the session ends.
+    bool persistent = false;
 };
 /// About once a second while anything changes, and as the answer to the health command.
 struct NodeFigures {

@@ -72,7 +72,7 @@ std::uint64_t SessionStatus::rejected() const {
 }
 
 QString SessionStatus::notice() const {
-    return m_notice.text ? m_notice.text() : QString();
+    return m_notice.text ? m_notice.text() : engineText(m_notice.persistent);
 }
 
 bool SessionStatus::noticeIsError() const {
@@ -97,6 +97,7 @@ void SessionStatus::clearFailures() {
 
 void SessionStatus::starting(const QString& name, bool demo, ContactLevel contact, LabKind lab) {
     m_lab = lab;
+    m_notice.persistent = {};
     m_contactState = {};
     m_contactState.level = contact;
     if (!watches() && lab == LabKind::None) {
@@ -202,7 +203,9 @@ bool SessionStatus::on(const observe::Report& report, const observe::ContactStat
 }
 
 bool SessionStatus::on(const observe::Report&, const observe::Notice& event) {
-    if (event.severity == observe::Notice::Severity::Info) {
+    if (event.persistent) {
+        m_notice.persistent = event.text;
+    } else if (event.severity == observe::Notice::Severity::Info) {
         // Good news ends a warning; an error stays until we have joined, or the next session.
         if (!m_notice.isError) {
             say();

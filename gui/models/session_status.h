@@ -150,6 +150,8 @@ private:
         /// Asked anew each time, so that it follows a switch of the language.
         std::function<QString()> text;
         bool isError = false;
+        /// The last persistent warning, shown while `text` is empty.
+        base::Words persistent;
     } m_notice;
 };
 

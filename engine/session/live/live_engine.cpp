@@ -143,7 +143,8 @@ void LiveEngine::start() {
 
 void LiveEngine::warnAboutTags() {
     if (auto warning = catalogWarning(m_settings.given)) {
-        report(observe::Notice{observe::Notice::Severity::Warning, *std::move(warning)});
+        report(observe::Notice{observe::Notice::Severity::Warning, *std::move(warning),
+                               /*persistent=*/true});
     }
 }
 
@@ -339,7 +340,8 @@ void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
         base::sentence("Name conflict: the agent at {1} also uses the name {0}. The local node "
                        "rejoins as {2}. Check that agent: if it has stopped gossiping, restart it "
                        "about a minute after {0} is listed as failed.",
-                       given.name, claimant.toString(), free)});
+                       given.name, claimant.toString(), free),
+        /*persistent=*/true});
     given.name = free;
     // Peers keep gossiping to this address, so the new node must decode Serf from the start.
     given.dialect = "serf";

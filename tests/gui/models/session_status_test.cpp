@@ -103,6 +103,20 @@ private Q_SLOTS:
         QCOMPARE(status.observers(), 1);
     }
 
+    void keepsAPersistentWarningAfterTheJoin() {
+        SessionStatus status;
+        status.starting({}, /*demo=*/false, ContactLevel::Join);
+        observe::ContactState joined;
+        joined.level = ContactLevel::Join;
+        joined.kind = observe::ContactState::Kind::Joined;
+        const observe::Notice warning{Severity::Warning, swimscope::base::verbatim("conflict"),
+                                      /*persistent=*/true};
+        status.apply(Story().add(warning).add(joined).take());
+        QCOMPARE(status.notice(), QStringLiteral("conflict"));
+        status.starting({}, /*demo=*/false, ContactLevel::Join);
+        QCOMPARE(status.notice(), QString());
+    }
+
     void whyWeHaveNotJoinedStandsUntilWeHave() {
         SessionStatus status;
         status.starting({}, /*demo=*/false, ContactLevel::Join);
