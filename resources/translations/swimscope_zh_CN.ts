@@ -2936,7 +2936,7 @@
             <translation>该 ID 为 {0}</translation>
         </message>
         <message>
-            <source>Check whether these are separate agents that were started from a copied image or data directory. A renamed agent also keeps its ID. Do not delete the ID of a server: it is the server's Raft identity.</source>
+            <source>Check whether these are separate agents that were started from a copied image or data directory. A renamed agent also keeps its ID. Do not delete the ID of a server: it is the server&apos;s Raft identity.</source>
             <translation>请检查它们是否为从复制的镜像或数据目录启动的不同 agent。改名后的 agent 也会保留其 ID。不要删除服务器的 ID：它是该服务器的 Raft 身份。</translation>
         </message>
         <message>
@@ -3046,7 +3046,7 @@
             <translation>分裂为 {0} 组：{1}</translation>
         </message>
         <message>
-            <source>Check the network between the groups. If they belong in one cluster and stay apart after the repair, join one node of each group to another group. Do not join separate clusters or Consul's LAN and WAN pools.</source>
+            <source>Check the network between the groups. If they belong in one cluster and stay apart after the repair, join one node of each group to another group. Do not join separate clusters or Consul&apos;s LAN and WAN pools.</source>
             <translation>请检查各组之间的网络。如果它们属于同一个集群且修复后仍未合并，请让每组的一个节点加入另一组。不要让不同的集群或 Consul 的 LAN 池与 WAN 池互相加入。</translation>
         </message>
         <message>
