@@ -55,7 +55,8 @@ public:
     /// changes, when the encoding would pass kMaxMetaBytes or replace metadata that is no tags.
     virtual base::Status setTags(Tags tags) = 0;
     virtual Tags tags() const = 0;
-    /// Raw metadata; an error in a dialect whose metadata has a form of its own.
+    /// Replaces the tags with metadata that is sent unchanged. Empty metadata restores the default.
+    /// Returns an error above kMaxMetaBytes.
     virtual base::Status setMeta(base::BytesView meta) = 0;
 
     /// Lends the ring of our node, which outlives its use here: a dialect that answers questions
@@ -74,6 +75,9 @@ public:
 /// Metadata of any member read for display: tags when it is in a known form.
 Tags readTags(base::BytesView meta);
 
+/// Returns the tags that a Serf agent reads: the tag map, or any other metadata as the `role` tag.
+Tags readTagsAsSerf(base::BytesView meta);
+
 /// The metadata that is worth showing as bytes: nothing when it only says that there are no tags,
 /// for which Serf writes ff 80. Borrowed from `meta`.
 base::BytesView shownMeta(base::BytesView meta);
@@ -81,7 +85,8 @@ base::BytesView shownMeta(base::BytesView meta);
 struct DialectOptions {
     std::string nodeName;
     Tags tags;
-    base::Bytes meta;
+    /// Sent unchanged, even if empty. Must not be combined with `tags`.
+    std::optional<base::Bytes> meta;
     /// How often a queued Serf message is retold; memberlist's RetransmitMult.
     std::uint32_t retransmitMult = 4;
     /// Decides message ids.

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <variant>
@@ -34,6 +35,18 @@ struct Message {
     std::size_t omitted = 0;
 };
 
+/// The fields of Consul's event envelope other than the name and the payload.
+struct ConsulEventFields {
+    std::string id;
+    /// Regular expressions that select the agents that handle the event. Empty selects all.
+    std::string nodeFilter;
+    std::string serviceFilter;
+    std::string tagFilter;
+
+    /// Returns the filters as `consul event` options, for example "-node=web.*", or "".
+    std::string formatFilters() const;
+};
+
 /// A Serf user event, first sight only.
 struct UserEvent {
     std::string name;
@@ -44,6 +57,8 @@ struct UserEvent {
     std::size_t omitted = 0;
     /// Learnt from a member's memory when we joined: it was sent before we came.
     bool past = false;
+    /// Set if `name` and `payload` were decoded from Consul's envelope.
+    std::shared_ptr<const ConsulEventFields> consul{};
 };
 
 /// A Serf query seen by us; keys in it are masked.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "engine/dialect/consul_event.h"
 #include "engine/dialect/serf_state_codec.h"
 
 namespace swimscope::dialect {
@@ -138,7 +139,11 @@ std::vector<SerfEventSlot> recentEvents(const SerfPushPull& state) {
     std::vector<SerfEventSlot> events;
     for (const auto& slot : state.events) {
         if (slot && !slot->events.empty()) {
-            events.push_back(*slot);
+            for (SerfSlotEvent& event : events.emplace_back(*slot).events) {
+                UserEvent decoded =
+                    decodeConsulEvent({std::move(event.name), std::move(event.payload)});
+                event = {std::move(decoded.name), std::move(decoded.payload)};
+            }
         }
     }
     std::stable_sort(

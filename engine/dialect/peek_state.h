@@ -57,7 +57,7 @@ std::string_view peekStateName(const PeekState& state);
 /// knows has no name.
 std::vector<UnreadPart> unreadParts(const PeekState& state, base::BytesView bytes);
 
-/// Names of the recent user events with their Lamport times, the newest first.
+/// Returns the recent user events, newest first. Consul's envelope is removed.
 std::vector<SerfEventSlot> recentEvents(const SerfPushPull& state);
 
 }  // namespace swimscope::dialect

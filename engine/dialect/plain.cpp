@@ -9,8 +9,8 @@ namespace swimscope::dialect {
 Plain::Plain(DialectOptions options)
     : m_nodeName(std::move(options.nodeName)),
       m_tags{{}, std::move(options.swimscopeVersion)},
-      m_meta(std::move(options.meta)),
-      m_raw(!m_meta.empty()),
+      m_meta(options.meta.value_or(base::Bytes())),
+      m_raw(options.meta.has_value()),
       m_random(options.seed) {
     // Tags that cannot be metadata are left out here; whoever takes them from a person has asked
     // setTags() on a trial dialect, or sees that tags() lacks them.

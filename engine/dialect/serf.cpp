@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "engine/dialect/consul_event.h"
+#include "engine/dialect/delivery.h"
 #include "engine/dialect/incoming.h"
 #include "engine/dialect/limits.h"
 #include "engine/dialect/outgoing.h"
@@ -42,6 +44,7 @@ Serf::Serf(DialectOptions options)
       m_coordinates(options.seed) {
     // Tags that cannot be metadata are left out, which tags() shows.
     (void)setTags(std::move(options.tags));
+    m_rawMeta = std::move(options.meta);
 }
 
 void Serf::observe(base::Instant now, const swim::Event& event, Outbox& out) {
@@ -186,8 +189,8 @@ bool Serf::takeUserEvent(base::BytesView bytes) {
     }
     if (noteUserEvent(*event)) {
         m_retell.queue(RetellQueue::Kind::UserEvents, base::toBytes(bytes));
-        m_deferred.events.emplace_back(UserEvent{std::move(event->name), std::move(event->payload),
-                                                 event->ltime, event->coalesce});
+        m_deferred.events.emplace_back(decodeConsulEvent(
+            {std::move(event->name), std::move(event->payload), event->ltime, event->coalesce}));
     }
     return true;
 }
@@ -288,7 +291,7 @@ base::Result<swim::Broadcast> Serf::wrapEvent(std::string_view name, base::Bytes
 
 base::Result<swim::Broadcast> Serf::wrapBroadcast(base::BytesView payload, std::string_view,
                                                   std::chrono::system_clock::time_point) {
-    return wrapEvent(kBroadcastEvent, payload, /*coalesce=*/false);
+    return base::Error{checkMessage(Application::Serf, payload, /*envelope=*/true).error()};
 }
 
 swim::PayloadLimits Serf::payloadLimit(const swim::PayloadLimits& room,
@@ -296,26 +299,31 @@ swim::PayloadLimits Serf::payloadLimit(const swim::PayloadLimits& room,
     const auto within = [&](std::size_t bytes) {
         return envelopeLimit(bytes, m_nodeName, contentType, /*spread=*/false);
     };
-    const std::size_t limit = std::min(room.broadcast, kUserEventLimit);
-    std::size_t payload = limit;
-    while (payload > 0 && userEventSize(kBroadcastEvent, payload) > limit) {
-        --payload;
-    }
-    return {within(room.bestEffort), within(room.datagram), payload, within(room.reliable)};
+    return {within(room.bestEffort), within(room.datagram), 0, within(room.reliable)};
 }
 
 base::Status Serf::setTags(Tags tags) {
+    if (m_rawMeta && !m_rawMeta->empty()) {
+        return base::Error{base::sentence(
+            "tags would replace our metadata, which is free text; clear it with \"meta\" first")};
+    }
     const std::size_t size = encodeTagMap(tags).size();
     if (size > kMaxMetaBytes) {
         return base::Error{base::sentence("the tags take {0} bytes; {1} fit", size, kMaxMetaBytes)};
     }
+    m_rawMeta.reset();
     m_tags.given = std::move(tags);
     return {};
 }
 
-base::Status Serf::setMeta(base::BytesView) {
-    return base::Error{
-        base::sentence("in a Serf cluster the metadata holds tags; set tags instead")};
+base::Status Serf::setMeta(base::BytesView meta) {
+    if (meta.size() > kMaxMetaBytes) {
+        return base::Error{
+            base::sentence("the metadata takes {0} bytes; {1} fit", meta.size(), kMaxMetaBytes)};
+    }
+    m_rawMeta = meta.empty() ? std::nullopt : std::optional(base::toBytes(meta));
+    m_tags.given.clear();
+    return {};
 }
 
 // A leave must have exactly one Lamport time. Serf before 0.9.3 rebroadcasts a newer intent for a
@@ -378,6 +386,9 @@ void Serf::expire(base::Instant now, Outbox& out) {
 }
 
 base::Bytes Serf::nodeMeta(std::size_t limit) {
+    if (m_rawMeta) {
+        return *m_rawMeta;
+    }
     base::Bytes meta = encodeTagMap(m_tags.announced());
     return meta.size() <= limit ? meta : encodeTagMap(m_tags.given);
 }

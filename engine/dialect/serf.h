@@ -29,8 +29,7 @@ public:
     /// Our envelope, which only nodes of ours can read; agents note a message of unknown type.
     base::Result<base::Bytes> wrap(base::BytesView payload, std::string_view contentType,
                                    std::chrono::system_clock::time_point wallClock) override;
-    /// A user event named kBroadcastEvent, so that agents can read it too. At most kUserEventLimit
-    /// bytes; the content type is not carried.
+    /// Always an error, because a Serf cluster gossips application data only as user events.
     base::Result<swim::Broadcast> wrapBroadcast(
         base::BytesView payload, std::string_view contentType,
         std::chrono::system_clock::time_point wallClock) override;
@@ -60,8 +59,6 @@ public:
     std::optional<std::string> vetoAlive(const swim::PeerClaim&) override { return std::nullopt; }
 
     const SerfMembers& members() const { return m_members; }
-
-    static constexpr std::string_view kBroadcastEvent = "swimscope";
 
 private:
     /// Queues the leave intent for gossip and sends the same bytes directly to live members.
@@ -97,6 +94,8 @@ private:
 
     std::string m_nodeName;
     OwnTags m_tags;
+    /// Sent instead of the tags. Serf agents read metadata that is not a tag map as the role.
+    std::optional<base::Bytes> m_rawMeta;
     std::uint32_t m_retransmitMult;
     base::Random m_random;
     const wire::Keyring* m_ring = nullptr;

@@ -1,6 +1,7 @@
 #include <map>
 #include <utility>
 
+#include "engine/dialect/consul_event.h"
 #include "engine/dialect/limits.h"
 #include "engine/dialect/serf.h"
 #include "engine/dialect/serf_codec.h"
@@ -62,7 +63,7 @@ void Serf::mergeRemoteState(base::BytesView bytes, bool join) {
             }
             if (noteUserEvent({slot->ltime, event.name, event.payload, false})) {
                 m_deferred.events.emplace_back(
-                    UserEvent{event.name, event.payload, slot->ltime, false, 0, join});
+                    decodeConsulEvent({event.name, event.payload, slot->ltime, false, 0, join}));
             }
         }
     }

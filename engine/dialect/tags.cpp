@@ -113,6 +113,11 @@ Tags readTags(base::BytesView meta) {
     return !meta.empty() && meta[0] == kTagMark ? decodeTagMap(meta) : decodeTagText(meta);
 }
 
+Tags readTagsAsSerf(base::BytesView meta) {
+    return !meta.empty() && meta[0] == kTagMark ? decodeTagMap(meta)
+                                                : Tags{{"role", std::string(base::asText(meta))}};
+}
+
 base::BytesView shownMeta(base::BytesView meta) {
     static const base::Bytes none = encodeTagMap({});
     return base::equal(meta, none) ? base::BytesView() : meta;

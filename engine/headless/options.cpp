@@ -19,7 +19,7 @@ namespace {
 struct Raw {
     session::KeySources keys;
     std::vector<std::string> tags;
-    std::string meta;
+    std::optional<std::string> meta;
     std::string timing = "lan";
     std::vector<std::string> binds;
     double reclaimAfter = 0;
@@ -100,10 +100,14 @@ void declare(CLI::App& app, Options& options, Raw& raw) {
     app.add_option("--dialect", settings.dialect,
                    "What the cluster speaks; serf is Consul's and Nomad's too (auto)")
         ->type_name("auto|plain|serf");
-    app.add_option("--tag", raw.tags, "That others see; repeatable")->type_name("KEY=VALUE");
+    app.add_option("--tag", raw.tags,
+                   "Add a tag; repeatable. The tag swimscope=VERSION is always added")
+        ->type_name("KEY=VALUE");
     app.add_flag("--allow-server-tags", settings.allowServerTags,
                  "Accept role=consul or role=nomad, by which others take us for a server");
-    app.add_option("--meta", raw.meta, "Metadata that others see, as text");
+    app.add_option_function<std::string>(
+        "--meta", [&raw](const std::string& text) { raw.meta = text; },
+        "Send this metadata unchanged instead of tags (default: swimscope=VERSION)");
     app.add_option("--record", settings.recordFile,
                    "Keeps who was known from one start to the next; no keys and no messages")
         ->type_name("FILE");
@@ -122,7 +126,9 @@ base::Status readTagOptions(const Raw& raw, session::LiveSettings& settings) {
         }
         settings.tags[pair.substr(0, equals)] = pair.substr(equals + 1);
     }
-    settings.meta = base::toBytes(std::string_view(raw.meta));
+    if (raw.meta) {
+        settings.meta = base::toBytes(std::string_view(*raw.meta));
+    }
     return {};
 }
 

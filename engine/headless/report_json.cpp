@@ -171,6 +171,9 @@ public:
         if (e.past) {
             line.add("past", true);
         }
+        if (e.consul) {
+            line.add("consulId", e.consul->id).add("consulFilters", e.consul->formatFilters());
+        }
         return withPayload(line, e.payload, e.omitted);
     }
     std::string operator()(const dialect::Query& e) {

@@ -120,7 +120,9 @@ struct TextWriter {
         return "message    from " + from + ": " + contents(e.bytes);
     }
     std::string operator()(const dialect::UserEvent& e) {
+        const std::string filters = e.consul ? e.consul->formatFilters() : "";
         return "event      " + printableName(e.name) + " " + contents(e.payload) +
+               (filters.empty() ? "" : " " + printable(filters)) +
                (e.past ? " (from before we came)" : "");
     }
     std::string operator()(const dialect::Query& e) {

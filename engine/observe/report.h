@@ -29,9 +29,9 @@ using ObserverId = std::uint32_t;
 /// The largest payloads in bytes that our dialect can send each way, after everything that it, the
 /// label and encryption put around them.
 struct PayloadLimitsByKind {
-    /// Of content type text/plain, and application/octet-stream.
-    swim::PayloadLimits text;
-    swim::PayloadLimits bytes;
+    swim::PayloadLimits raw;
+    /// In the Swimscope envelope, with the longest content type that Swimscope sends.
+    swim::PayloadLimits envelope;
 
     bool operator==(const PayloadLimitsByKind&) const = default;
 };

@@ -35,14 +35,17 @@ struct Send {
     base::Bytes payload;
     std::string contentType = "text/plain";
     bool reliable = true;
-    /// True sends the payload as it is, without the dialect's envelope.
-    bool raw = false;
+    /// Wraps the payload in the Swimscope envelope, which adds an ID, the sender, the time and
+    /// `contentType`. Otherwise the payload is sent byte for byte.
+    bool envelope = false;
 };
 struct Broadcast {
     base::Bytes payload;
     std::string contentType = "text/plain";
-    bool raw = false;
+    /// As in Send. Swimscope nodes also retransmit and deduplicate a broadcast with an envelope.
+    bool envelope = false;
 };
+/// A Serf user event. In a Consul cluster it is encoded in Consul's envelope.
 struct UserEvent {
     std::string name;
     base::Bytes payload;

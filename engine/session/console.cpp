@@ -36,17 +36,23 @@ base::Result<base::Bytes> readPayload(Arguments& arguments, bool hex) {
 /// Options may come in any order before the first plain word.
 struct SendOptions {
     bool bestEffort = false;
-    bool raw = false;
+    bool envelope = false;
     bool hex = false;
 };
+
+/// Keeps a mistyped option from being sent as part of the message.
+base::Error rejectOption(Arguments& arguments) {
+    return {base::sentence("Invalid option {0}: run help for the options, or quote the text.",
+                           base::clipped(arguments.take(), kMaxShownWord))};
+}
 
 SendOptions takeOptions(Arguments& arguments, bool single) {
     SendOptions options;
     while (true) {
         if (single && arguments.takeIf("--best-effort")) {
             options.bestEffort = true;
-        } else if (arguments.takeIf("--raw")) {
-            options.raw = true;
+        } else if (arguments.takeIf("--envelope")) {
+            options.envelope = true;
         } else if (arguments.takeIf("--hex")) {
             options.hex = true;
         } else {
@@ -91,6 +97,9 @@ Parsed parseContact(Arguments& arguments) {
 
 Parsed parseSend(Arguments& arguments) {
     const SendOptions options = takeOptions(arguments, /*single=*/true);
+    if (arguments.isAtOption()) {
+        return rejectOption(arguments);
+    }
     if (arguments.left() < 2) {
         return base::Error{
             base::sentence("send wants a node and a text: send [--best-effort] NODE TEXT")};
@@ -104,12 +113,15 @@ Parsed parseSend(Arguments& arguments) {
     send.payload = *std::move(payload);
     send.contentType = options.hex ? "application/octet-stream" : "text/plain";
     send.reliable = !options.bestEffort;
-    send.raw = options.raw;
+    send.envelope = options.envelope;
     return line(std::move(send));
 }
 
 Parsed parseBroadcast(Arguments& arguments) {
     const SendOptions options = takeOptions(arguments, /*single=*/false);
+    if (arguments.isAtOption()) {
+        return rejectOption(arguments);
+    }
     if (arguments.empty()) {
         return base::Error{base::sentence("broadcast wants a text: broadcast TEXT")};
     }
@@ -120,13 +132,16 @@ Parsed parseBroadcast(Arguments& arguments) {
     Broadcast broadcast;
     broadcast.payload = *std::move(payload);
     broadcast.contentType = options.hex ? "application/octet-stream" : "text/plain";
-    broadcast.raw = options.raw;
+    broadcast.envelope = options.envelope;
     return line(std::move(broadcast));
 }
 
 Parsed parseEvent(Arguments& arguments) {
     UserEvent event;
     event.coalesce = arguments.takeIf("--coalesce");
+    if (arguments.isAtOption()) {
+        return rejectOption(arguments);
+    }
     if (arguments.empty()) {
         return base::Error{base::sentence("event wants a name: event [--coalesce] NAME [PAYLOAD]")};
     }
@@ -282,19 +297,24 @@ constexpr std::array<Entry, 25> kEntries{{
      "Says where we stand, or changes what we may send: read only, ping too, or be a member.",
      parseContact},
     {"leave", "leave", "Leaves the cluster, so that the others see us as left.", parseLeave},
-    {"send", "send [--best-effort] [--raw] [--hex] NODE TEXT",
-     "Sends a message to one node, over TCP unless --best-effort.", parseSend, true},
-    {"broadcast", "broadcast [--raw] [--hex] TEXT", "Gossips a message to everybody.",
+    {"send", "send [--best-effort] [--envelope] [--hex] NODE TEXT",
+     "Send TEXT byte for byte over TCP, or UDP with --best-effort. --envelope adds the sender, the "
+     "time and an ID, which only Swimscope nodes decode. Quotes around the whole TEXT are removed.",
+     parseSend, true},
+    {"broadcast", "broadcast [--envelope] [--hex] TEXT",
+     "Gossip TEXT byte for byte. With --envelope, Swimscope nodes also retransmit it.",
      parseBroadcast},
     {"event", "event [--coalesce] NAME [PAYLOAD]",
-     "Sends a Serf user event; of several of one name in quick succession --coalesce lets handlers "
-     "see the last one.",
+     "Send a Serf user event, in Consul's envelope if the cluster runs Consul. With --coalesce, "
+     "Serf handlers receive only the last of several events with this name.",
      parseEvent},
     {"ping", "ping NODE [IP[:PORT]]",
      "Asks a node for a sign of life and measures the time; the address is for one not listed.",
      parsePing, true},
-    {"meta", "meta [TEXT]", "Replaces our metadata.", parseMeta},
-    {"tag", "tag KEY=VALUE ...", "Sets tags of ours; KEY= removes one.", parseTag},
+    {"meta", "meta [TEXT]",
+     "Send TEXT unchanged as the metadata. Omit TEXT to restore the default.", parseMeta},
+    {"tag", "tag KEY=VALUE ...",
+     "Set tags of the local node; KEY= removes one. The swimscope tag is always added.", parseTag},
     {"health", "health", "Shows how well this node keeps up, 0 is best, and what it has counted.",
      parseHealth},
     {"keys", "keys [list | add BASE64 | use BASE64 | remove BASE64]",
@@ -340,10 +360,10 @@ std::vector<std::string> startingWith(const std::vector<std::string>& words,
 
 std::vector<std::string> optionsOf(std::string_view command) {
     if (command == "send") {
-        return {"--best-effort", "--hex", "--raw"};
+        return {"--best-effort", "--envelope", "--hex"};
     }
     if (command == "broadcast") {
-        return {"--hex", "--raw"};
+        return {"--envelope", "--hex"};
     }
     if (command == "event") {
         return {"--coalesce"};

@@ -67,7 +67,8 @@ std::string quoteWord(const std::string& word) {
 }
 
 bool Arguments::takeIf(std::string_view text) {
-    const bool matches = !empty() && m_words[m_next].text == text;
+    const bool matches =
+        !empty() && m_words[m_next].text == text && (isAtOption() || !text.starts_with("--"));
     m_next += matches ? 1 : 0;
     return matches;
 }
@@ -80,14 +81,18 @@ std::vector<std::string> Arguments::takeAll() {
     return all;
 }
 
+bool Arguments::isAtOption() const {
+    return !empty() && m_line.substr(m_words[m_next].at).starts_with("--");
+}
+
 std::string Arguments::takeText() {
-    if (left() == 1) {
-        return take();
-    }
     const std::size_t end = m_line.find_last_not_of(kBlanks) + 1;
     const std::size_t begin = m_words[m_next].at;
     m_next = m_words.size();
-    return std::string(m_line.substr(begin, end - begin));
+    std::string content;
+    std::size_t at = begin + 1;
+    const bool isQuoted = m_line[begin] == '"' && readQuoted(m_line, at, content) && at == end;
+    return isQuoted ? content : std::string(m_line.substr(begin, end - begin));
 }
 
 }  // namespace swimscope::session

@@ -41,7 +41,10 @@ public:
     std::string take() { return m_words[m_next++].text; }
     bool takeIf(std::string_view text);
     std::vector<std::string> takeAll();
-    /// One word as it is; several exactly as they were typed, blanks included.
+    /// Returns true if the next word starts with "--" and is not quoted.
+    bool isAtOption() const;
+    /// Takes the rest of the line exactly as typed, without trailing blanks. If the rest is a
+    /// single quoted string, returns its content.
     std::string takeText();
 
 private:

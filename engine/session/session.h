@@ -93,7 +93,8 @@ struct LiveSettings {
     bool verifyIncoming = true;
     bool verifyOutgoing = true;
     dialect::Tags tags;
-    base::Bytes meta;
+    /// Sent unchanged, even if empty, and without the `swimscope` tag. At most 512 bytes.
+    std::optional<base::Bytes> meta;
     /// Tags may make us a server of somebody's product: its agents then take us for one of theirs.
     bool allowServerTags = false;
     /// Blocks of addresses that may enter, "10.0.0.0/8"; none is everybody.

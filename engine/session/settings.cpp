@@ -45,22 +45,26 @@ base::Status checkMetadata(const LiveSettings& settings) {
             "there is no dialect \"{0}\"; they are auto, plain, serf and alertmanager",
             base::clipped(settings.dialect, kMaxShownWord))};
     }
-    const auto dialect = dialect::makeDialect(spokenDialect(settings), {});
-    if (settings.meta.size() > wire::kMaxMeta) {
+    if (settings.meta && settings.meta->size() > wire::kMaxMeta) {
         return base::Error{
-            base::sentence("metadata has at most 512 bytes, this has {0}", settings.meta.size())};
+            base::sentence("metadata has at most 512 bytes, this has {0}", settings.meta->size())};
     }
-    if (!settings.meta.empty() && !settings.tags.empty()) {
+    if (settings.meta && !settings.tags.empty()) {
         return base::Error{
             base::sentence("tags are written into the metadata: give tags or metadata, not both")};
     }
-    if (auto why = serverTags(settings, settings.tags)) {
+    if (auto why = serverTags(
+            settings, settings.meta ? dialect::readTagsAsSerf(*settings.meta) : settings.tags)) {
         return base::Error{*std::move(why)};
     }
-    if (!settings.meta.empty()) {
-        return dialect->setMeta(settings.meta);
+    // With "auto" the tags must fit either encoding, because the application is not known yet.
+    for (const char* detected : {"plain", "serf"}) {
+        const auto trial = dialect::makeDialect(spokenDialect(settings, detected), {});
+        if (base::Status status = trial->setTags(settings.tags); !status) {
+            return status;
+        }
     }
-    return settings.tags.empty() ? base::Status() : dialect->setTags(settings.tags);
+    return {};
 }
 
 base::Status checkSeeds(CheckedSettings& checked) {

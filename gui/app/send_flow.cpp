@@ -4,13 +4,14 @@
 #include <utility>
 #include <variant>
 
-#include "engine/dialect/member_role.h"
+#include "engine/dialect/delivery.h"
 #include "engine/session/console.h"
 #include "gui/app/connection_flow.h"
 #include "gui/app/send_questions.h"
 #include "gui/app/window_parts.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/engine_text.h"
+#include "gui/models/text_format.h"
 #include "gui/views/console_view.h"
 #include "gui/views/message_composer.h"
 #include "gui/views/messages_view.h"
@@ -41,18 +42,15 @@ Reach reachOf(const std::optional<session::Command>& command) {
     return std::holds_alternative<session::Send>(*command) ? Reach::One : Reach::Nobody;
 }
 
-/// Members whose program reads what its own kind sends, and nothing else. In a Serf cluster these
-/// are all but our own nodes.
-QStringList deafAmong(const NodeTableModel& nodes, QStringList names, bool serf) {
-    names.removeIf([&nodes, serf](const QString& name) {
-        const NodeRecord* record = nodes.record(name);
-        if (record == nullptr || record->demo || dialect::isSwimscope(record->meta)) {
-            return true;
-        }
-        const auto& told = record->told;
-        return !serf && (!told || (told->role()->product.empty() && told->ring()->empty()));
-    });
-    return names;
+dialect::Application applicationOf(const NodeRecord& record, bool serf) {
+    dialect::MemberRole role =
+        record.told ? *record.told->role() : dialect::describeMember(record.meta);
+    if (record.demo || dialect::isSwimscope(record.meta)) {
+        role.product = "Swimscope";
+    }
+    const bool inRing = record.told && !record.told->ring()->empty();
+    const char* stateName = serf ? "serf" : inRing ? "dskit" : "";
+    return dialect::detectApplication(TextFormat::rawName(record.name), role, stateName);
 }
 
 }  // namespace
@@ -71,6 +69,15 @@ SendFlow::SendFlow(SessionBridge& bridge, const WindowParts& parts, ConnectionFl
     parts.console->setCompleter([&bridge](const QString& line) { return bridge.complete(line); });
     connect(parts.strip, &SafetyStrip::sendingAllowedChanged, this, &SendFlow::onAllowed);
     connect(&bridge.nodes(), &NodeTableModel::countsChanged, this, &SendFlow::offerNodes);
+    // The application of the peers is detected after the node list has arrived.
+    connect(&bridge, &SessionBridge::updated, this, [this, last = std::pair(false, -1)]() mutable {
+        const SessionStatus& status = m_bridge.status();
+        const std::pair now(status.rawLimit().everyoneIsEvent,
+                            static_cast<int>(status.contactState().kind));
+        if (std::exchange(last, now) != now) {
+            offerNodes();
+        }
+    });
     connect(&bridge, &SessionBridge::started, this, [this] {
         // What is ours needs no care.
         m_parts.strip->setSendingAllowed(m_bridge.status().demo() ||
@@ -87,7 +94,7 @@ void SendFlow::refresh() {
         m_parts.strip->setSendingAllowed(false);
     }
     MessageComposer& composer = m_parts.pages->messages().composer();
-    composer.setPayloadLimits(status.textLimit(), status.bytesLimit());
+    composer.setPayloadLimits(status.rawLimit(), status.envelopeLimit());
     composer.setAllowed(
         joined && nobody.isEmpty() && m_parts.strip->isSendingAllowed(),
         status.watches() ? tr("This session only reads: it sends no message. Join the cluster to "
@@ -130,9 +137,12 @@ void SendFlow::offerNodes() {
         const NodeRecord* record = m_bridge.nodes().record(name);
         return record == nullptr || record->state() == MemberState::Left || record->forgottenSince;
     });
-    const bool serf = m_bridge.status().textLimit().everyoneIsEvent;
-    m_parts.pages->messages().composer().setNodes(others,
-                                                  deafAmong(m_bridge.nodes(), others, serf));
+    const bool serf = m_bridge.status().rawLimit().everyoneIsEvent;
+    MessageComposer::Applications applications;
+    for (const QString& name : std::as_const(others)) {
+        applications.insert(name, applicationOf(*m_bridge.nodes().record(name), serf));
+    }
+    m_parts.pages->messages().composer().setNodes(others, applications);
     refresh();
 }
 
@@ -160,7 +170,7 @@ bool SendFlow::mayBroadcastNow() {
         return true;
     }
     AskedCluster cluster = m_connections.asked();
-    cluster.serf = status.textLimit().everyoneIsEvent;
+    cluster.serf = status.rawLimit().everyoneIsEvent;
     return mayBroadcast(cluster, &m_window);
 }
 

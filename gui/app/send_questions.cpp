@@ -90,11 +90,11 @@ bool mayBroadcast(const AskedCluster& cluster, QWidget* window) {
         {SendQuestions::tr("Send to everyone"),
          SendQuestions::tr("Send this message to %n node(s) of %1?", nullptr, cluster.others)
              .arg(cluster.name),
-         cluster.serf ? SendQuestions::tr(
-                            "Agents pass it on until every one has it. It cannot be taken back.")
-                      : SendQuestions::tr(
-                            "Gossip sends it to some of them, and only nodes of Swimscope pass "
-                            "it on. It cannot be taken back."),
+         cluster.serf
+             ? SendQuestions::tr(
+                   "Agents pass it on until every one has it. It cannot be taken back.")
+             : SendQuestions::tr("Gossip may reach only some of the nodes, because memberlist does "
+                                 "not forward user messages. The message cannot be recalled."),
          SendQuestions::tr("Send"), cluster.production ? cluster.name : QString()},
         window);
 }

@@ -207,10 +207,11 @@ void SessionBridge::send(const OutgoingMessage& message) {
         submit(
             session::UserEvent{message.event.toStdString(), std::move(payload), message.coalesce});
     } else if (message.node.isEmpty()) {
-        submit(session::Broadcast{std::move(payload), contentTypeOf(message.text), false});
+        submit(
+            session::Broadcast{std::move(payload), contentTypeOf(message.text), message.envelope});
     } else {
         submit(session::Send{TextFormat::rawName(message.node), std::move(payload),
-                             contentTypeOf(message.text), message.reliable, false});
+                             contentTypeOf(message.text), message.reliable, message.envelope});
     }
 }
 
@@ -296,9 +297,10 @@ swim::CommandId SessionBridge::submit(session::Command command) {
         m_links.asked(id);
     } else if (const auto* send = std::get_if<session::Send>(&copy)) {
         m_messages.sent(id, TextFormat::nodeName(send->node), send->reliable,
-                        byteArrayOf(send->payload));
+                        byteArrayOf(send->payload), send->envelope);
     } else if (const auto* broadcast = std::get_if<session::Broadcast>(&copy)) {
-        m_messages.sent(id, {}, /*reliable=*/false, byteArrayOf(broadcast->payload));
+        m_messages.sent(id, {}, /*reliable=*/false, byteArrayOf(broadcast->payload),
+                        broadcast->envelope);
     } else if (const auto* event = std::get_if<session::UserEvent>(&copy)) {
         m_messages.sentEvent(id, TextFormat::text(event->name), byteArrayOf(event->payload));
     }

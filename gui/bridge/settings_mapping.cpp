@@ -84,7 +84,9 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
     mapped.label = settings.label.toStdString();
     mapped.timing = *timing;
     mapped.dialect = settings.dialect.toStdString();
-    mapped.meta = base::toBytes(viewOf(settings.meta.toUtf8()));
+    if (!settings.meta.isEmpty()) {
+        mapped.meta = base::toBytes(viewOf(settings.meta.toUtf8()));
+    }
     mapped.demoNodes = static_cast<std::size_t>(std::max(0, settings.demoNodes));
     mapped.seeds = seedsOf(settings);
     mapped.merges = settings.merges;

@@ -114,9 +114,10 @@ QVariant MessageLogModel::headerData(int section, Qt::Orientation orientation, i
 }
 
 void MessageLogModel::sent(swim::CommandId id, const QString& peer, bool reliable,
-                           const QByteArray& payload) {
+                           const QByteArray& payload, bool envelope) {
     Message message;
     message.peer = peer;
+    message.title = envelope ? tr("Envelope") : QString();
     message.how = peer.isEmpty() ? Manner::Gossip : reliable ? Manner::Stream : Manner::Packet;
     message.setPayload(viewOf(payload));
     addOutgoing(id, std::move(message));
@@ -193,6 +194,10 @@ std::optional<MessageLogModel::Message> MessageLogModel::read(const observe::Rep
         row.title = TextFormat::text(user->name);
         if (user->past) {
             row.result = tr("from before we came");
+        } else if (user->consul) {
+            row.result = tr("Consul event %1")
+                             .arg(TextFormat::text(user->consul->formatFilters()))
+                             .trimmed();
         }
         return row;
     }

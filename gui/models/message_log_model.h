@@ -51,7 +51,8 @@ public:
 
     /// A message of ours was submitted under `id`; outcomes with that id move its result.
     /// `peer` empty is a broadcast.
-    void sent(swim::CommandId id, const QString& peer, bool reliable, const QByteArray& payload);
+    void sent(swim::CommandId id, const QString& peer, bool reliable, const QByteArray& payload,
+              bool envelope = false);
     /// A Serf user event of ours was submitted.
     void sentEvent(swim::CommandId id, const QString& name, const QByteArray& payload);
     /// Who tells, by number, when everybody does; without it only our own member is heard.

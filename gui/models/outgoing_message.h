@@ -18,6 +18,8 @@ struct OutgoingMessage {
     QString event = {};
     /// Of several such events in quick succession handlers get the last one only.
     bool coalesce = false;
+    /// Wraps the payload in the Swimscope envelope. Otherwise it is sent byte for byte.
+    bool envelope = false;
 };
 
 }  // namespace swimscope::gui

@@ -64,8 +64,8 @@ public:
     std::uint64_t dropped() const;
     std::uint64_t rejected() const;
     /// What fits one message of ours, as text and as other bytes.
-    PayloadLimits textLimit() const { return roomOf(m_payloadLimits.text); }
-    PayloadLimits bytesLimit() const { return roomOf(m_payloadLimits.bytes); }
+    PayloadLimits rawLimit() const { return roomOf(m_payloadLimits.raw); }
+    PayloadLimits envelopeLimit() const { return roomOf(m_payloadLimits.envelope); }
     /// The newest warning or error about the session, empty when all is well.
     QString notice() const;
     bool noticeIsError() const;

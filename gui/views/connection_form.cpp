@@ -2,6 +2,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QCoreApplication>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -346,7 +347,12 @@ void ConnectionForm::judge() {
     bool advanced = judgeField(Field::Bind, bindError(edit(Field::Bind).text()));
     advanced =
         judgeField(Field::Advertise, advertiseError(edit(Field::Advertise).text())) && advanced;
-    advanced = judgeField(Field::Tags, parseTags(edit(Field::Tags).text()).error) && advanced;
+    const QString addedTag =
+        joins && edit(Field::Metadata).text().isEmpty()
+            ? tr("The tag swimscope=%1 is added.").arg(QCoreApplication::applicationVersion())
+            : QString();
+    advanced =
+        judgeField(Field::Tags, parseTags(edit(Field::Tags).text()).error, addedTag) && advanced;
     advanced = judgeField(Field::Metadata, metaError(edit(Field::Metadata).text())) && advanced;
     if (!advanced && !m_advancedShown) {
         setAdvancedShown(true);
@@ -401,7 +407,7 @@ void ConnectionForm::retranslate() {
     say(Field::Bind, tr("Bind"), QStringLiteral("0.0.0.0:7946"));
     say(Field::Advertise, tr("Advertise"), tr("chosen from the bind address"));
     say(Field::Tags, tr("Tags"), tr("key=value, several with blanks"));
-    say(Field::Metadata, tr("Metadata"), tr("text, when there are no tags"));
+    say(Field::Metadata, tr("Metadata"), tr("sent unchanged, instead of tags"));
     m_contactLabel->setText(tr("Contact"));
     m_dialect.label->setText(tr("Dialect"));
     m_timing.label->setText(tr("Timing"));

@@ -1,5 +1,6 @@
 #include "gui/views/message_composer.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QEvent>
 #include <QGridLayout>
@@ -12,11 +13,15 @@
 #include <QRadioButton>
 #include <QToolButton>
 #include <QVBoxLayout>
+#include <algorithm>
+#include <set>
 #include <utility>
 
 #include "engine/base/bytes.h"
+#include "engine/dialect/consul_event.h"
 #include "engine/dialect/limits.h"
 #include "engine/dialect/serf_codec.h"
+#include "gui/models/engine_text.h"
 #include "gui/models/text_format.h"
 #include "gui/views/user_event_fields.h"
 #include "gui/views/widget_kit.h"
@@ -82,6 +87,9 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     grid->addWidget(payload, 2, 0, Qt::AlignTop);
     grid->addWidget(makePayloadBox(), 2, 1, 1, 2);
     m_format = makeSegments(this, QStringLiteral("format"), 2);
+    m_envelope = new QCheckBox(this);
+    m_envelope->setObjectName(QStringLiteral("envelope"));
+    connect(m_envelope, &QCheckBox::toggled, this, &MessageComposer::refresh);
     QLabel* shortcut = makeLabel(this, QStringLiteral("sendShortcut"), TypeRole::Small, "hint");
     followLanguage(*shortcut, [shortcut] { shortcut->setText(tr("Ctrl+Enter")); });
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
@@ -97,6 +105,7 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     auto* foot = new QHBoxLayout;
     foot->setSpacing(8);
     foot->addWidget(rowWidget(this, QStringLiteral("formatRow"), {m_format[0], m_format[1]}, 0));
+    foot->addWidget(m_envelope);
     foot->addWidget(m_unlock);
     foot->addStretch(1);
     foot->addWidget(shortcut);
@@ -165,14 +174,14 @@ QWidget* MessageComposer::makePayloadBox() {
     return editor;
 }
 
-void MessageComposer::setNodes(const QStringList& names, const QStringList& deaf) {
-    const bool sameDeaf = std::exchange(m_deaf, deaf) == deaf;
+void MessageComposer::setNodes(const QStringList& names, const Applications& applications) {
+    const bool sameApplications = std::exchange(m_applications, applications) == applications;
     const QString chosen = m_nodes->currentText();
     QStringList present;
     for (int i = 0; i < m_nodes->count(); ++i) {
         present << m_nodes->itemText(i);
     }
-    if (present == names && sameDeaf) {
+    if (present == names && sameApplications) {
         return;
     }
     const QSignalBlocker quiet(m_nodes);
@@ -197,10 +206,13 @@ void MessageComposer::setTarget(const QString& node, const QString& event) {
 }
 
 void MessageComposer::setContent(const QByteArray& bytes) {
-    const bool printable = base::isPrintableUtf8(viewOf(bytes));
-    m_format[printable ? 0 : 1]->setChecked(true);
-    m_text->setPlainText(printable ? QString::fromUtf8(bytes)
-                                   : QString::fromLatin1(bytes.toHex(' ')));
+    m_format[0]->setChecked(true);
+    m_text->setPlainText(QString::fromUtf8(bytes));
+    // The editor normalizes line endings, so some valid text can only be resent as hex.
+    if (!base::isPrintableUtf8(viewOf(bytes)) || payload() != bytes) {
+        m_format[1]->setChecked(true);
+        m_text->setPlainText(QString::fromLatin1(bytes.toHex(' ')));
+    }
 }
 
 void MessageComposer::setAllowed(bool allowed, const QString& reason, const QString& way) {
@@ -208,12 +220,12 @@ void MessageComposer::setAllowed(bool allowed, const QString& reason, const QStr
     refresh();
 }
 
-void MessageComposer::setPayloadLimits(const PayloadLimits& text, const PayloadLimits& bytes) {
-    if (text == m_textRoom && bytes == m_bytesRoom) {
+void MessageComposer::setPayloadLimits(const PayloadLimits& raw, const PayloadLimits& envelope) {
+    if (raw == m_rawRoom && envelope == m_envelopeRoom) {
         return;
     }
-    m_textRoom = text;
-    m_bytesRoom = bytes;
+    m_rawRoom = raw;
+    m_envelopeRoom = envelope;
     refresh();
 }
 
@@ -241,15 +253,45 @@ void MessageComposer::fitInto(int pageHeight) {
 }
 
 MessageComposer::Manner MessageComposer::manner() const {
-    const bool serf = room().everyoneIsEvent;
     if (m_toAll->isChecked()) {
-        const bool heard = m_deaf.isEmpty() || m_deaf.size() < m_nodes->count();
-        return serf ? Manner::Event : heard ? Manner::Gossip : Manner::Lost;
-    }
-    if (m_deaf.contains(m_nodes->currentText())) {
-        return Manner::Lost;
+        return room().everyoneIsEvent ? Manner::Event : Manner::Gossip;
     }
     return m_how[0]->isChecked() ? Manner::Stream : Manner::Packet;
+}
+
+const PayloadLimits& MessageComposer::room() const {
+    return m_envelope->isChecked() ? m_envelopeRoom : m_rawRoom;
+}
+
+QString MessageComposer::findRefusal() const {
+    using dialect::Application;
+    const std::set<Application> recipients =
+        m_toAll->isChecked() ? std::set<Application>(m_applications.begin(), m_applications.end())
+                             : std::set{m_applications.value(m_nodes->currentText())};
+    const QByteArray bytes = payload().value_or(QByteArray());
+    for (const Application application : recipients) {
+        // problem() reports an empty message separately, because it is not an input error.
+        const bool acceptsText = application == Application::Unknown ||
+                                 application == Application::Swimscope ||
+                                 application == Application::SwimscopeOnSerf;
+        if (manner() != Manner::Event && acceptsText && bytes.isEmpty()) {
+            continue;
+        }
+        const base::Status status =
+            manner() == Manner::Event
+                ? dialect::checkUserEvent(application)
+                : dialect::checkMessage(application, viewOf(bytes), m_envelope->isChecked());
+        if (!status) {
+            return engineText(status.error().sentence());
+        }
+    }
+    return {};
+}
+
+bool MessageComposer::isConsulEvent() const {
+    return manner() == Manner::Event &&
+           std::find(m_applications.begin(), m_applications.end(), dialect::Application::Consul) !=
+               m_applications.end();
 }
 
 bool MessageComposer::isHex() const {
@@ -257,7 +299,9 @@ bool MessageComposer::isHex() const {
 }
 
 std::optional<QByteArray> MessageComposer::payload() const {
-    const QString text = m_text->toPlainText();
+    // toPlainText() would replace non-breaking spaces.
+    QString text = m_text->document()->toRawText();
+    text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
     return isHex() ? parseHex(text) : std::optional(text.toUtf8());
 }
 
@@ -265,8 +309,14 @@ int MessageComposer::sizeOf(const QByteArray& payload) const {
     if (manner() != Manner::Event) {
         return static_cast<int>(payload.size());
     }
-    return static_cast<int>(dialect::userEventSize(m_event->name().toStdString(),
-                                                   static_cast<std::size_t>(payload.size())));
+    dialect::SerfSlotEvent event{m_event->name().toStdString(), base::toBytes(viewOf(payload))};
+    if (isConsulEvent()) {
+        // Every event ID has the same length.
+        base::Random random(1);
+        event = dialect::encodeConsulEvent(dialect::makeConsulEventId(random), event.name,
+                                           event.payload);
+    }
+    return static_cast<int>(dialect::userEventSize(event.name, event.payload.size()));
 }
 
 int MessageComposer::limit() const {
@@ -278,7 +328,6 @@ int MessageComposer::limit() const {
         case Manner::Packet:
             return room().bestEffort;
         case Manner::Stream:
-        case Manner::Lost:
             break;
     }
     return room().reliable;
@@ -292,13 +341,8 @@ QString MessageComposer::problem() const {
     if (!m_toAll->isChecked() && m_nodes->currentText().isEmpty()) {
         return tr("There is no other node to write to yet.");
     }
-    if (how == Manner::Lost) {
-        return room().everyoneIsEvent
-                   ? tr("Agents of Serf throw such a message away. A user event reaches them all.")
-               : m_toAll->isChecked()
-                   ? tr("The members read only what their own kind sends, and throw this away.")
-                   : tr("%1 reads only what its own kind sends, and throws this away.")
-                         .arg(m_nodes->currentText());
+    if (QString refusal = findRefusal(); !refusal.isEmpty()) {
+        return refusal;
     }
     if (how == Manner::Event && m_event->name().isEmpty()) {
         return tr("A user event needs a name.");
@@ -322,7 +366,6 @@ QString MessageComposer::tooLongSentence() const {
         case Manner::Packet:
             return tr("A packet this long is cut off on the way; send it reliably or send less.");
         case Manner::Stream:
-        case Manner::Lost:
             break;
     }
     return tr("Receivers close a stream this long; send less.");
@@ -354,7 +397,7 @@ void MessageComposer::send() {
     const bool event = how == Manner::Event;
     Q_EMIT sendRequested({m_toAll->isChecked() ? QString() : m_nodes->currentText(), *bytes,
                           how == Manner::Stream, !isHex(), event ? m_event->name() : QString(),
-                          event && m_event->coalesces()});
+                          event && m_event->coalesces(), !event && m_envelope->isChecked()});
 }
 
 void MessageComposer::refresh() {
@@ -368,21 +411,25 @@ void MessageComposer::refresh() {
     m_event->setVisible(how == Manner::Event);
     m_howHint->parentWidget()->setVisible(how != Manner::Event);
     m_howLabel->setText(how == Manner::Event ? tr("Event") : tr("How"));
-    m_howHint->setText(how == Manner::Gossip
-                           ? tr("gossip takes it to some; only Swimscope’s nodes pass it on")
-                       : how == Manner::Lost   ? tr("it would be thrown away")
+    const bool refused = !findRefusal().isEmpty();
+    m_event->setConsul(isConsulEvent());
+    m_envelope->setVisible(how != Manner::Event);
+    m_howHint->setText(refused                 ? tr("not accepted by the recipient")
+                       : how == Manner::Stream ? tr("over TCP; arrives or says why not")
                        : how == Manner::Packet ? tr("one UDP packet; no receipt exists")
-                                               : tr("over TCP; arrives or says why not"));
+                       : m_envelope->isChecked()
+                           ? tr("gossip takes it to some; only Swimscope’s nodes pass it on")
+                           : tr("gossip; memberlist does not forward it"));
     m_howHint->parentWidget()->setToolTip(m_howHint->text());
     m_unlock->setText(m_lock ? m_lock->way : tr("Send a user event…"));
     m_unlock->setAccessibleName(m_unlock->text());
     m_unlock->setAccessibleDescription(trouble);
     m_unlock->setVisible(m_lock ? !m_lock->way.isEmpty()
-                                : how == Manner::Lost && room().everyoneIsEvent);
+                                : refused && !everyone && room().everyoneIsEvent);
     m_size->setText(sizeSentence(size));
     // Whoever has not begun to write, or may not send at all, has made no mistake.
     const bool isMistake =
-        !m_lock && !trouble.isEmpty() && (how == Manner::Lost || !m_text->document()->isEmpty());
+        !m_lock && !trouble.isEmpty() && (refused || !m_text->document()->isEmpty());
     setLook(*m_size, "tone",
             isMistake && size > limit() ? QStringLiteral("error") : QStringLiteral("secondary"));
     setLook(*m_verdict, "tone", isMistake ? QStringLiteral("error") : QStringLiteral("secondary"));
@@ -417,10 +464,15 @@ void MessageComposer::retranslate() {
     m_how[1]->setText(tr("Best effort"));
     m_format[0]->setText(tr("Text"));
     m_format[1]->setText(tr("Hex"));
+    m_envelope->setText(tr("Envelope"));
+    m_envelope->setToolTip(
+        tr("Add the sender, the time and an ID, which only Swimscope nodes decode. Without the "
+           "envelope the payload is sent byte for byte."));
+    m_envelope->setAccessibleDescription(m_envelope->toolTip());
     m_text->setAccessibleName(tr("Payload of the message"));
     m_text->setPlaceholderText(tr("What to send"));
-    for (QAbstractButton* button :
-         QList<QAbstractButton*>{m_toNode, m_toAll, m_how[0], m_how[1], m_format[0], m_format[1]}) {
+    for (QAbstractButton* button : QList<QAbstractButton*>{m_toNode, m_toAll, m_how[0], m_how[1],
+                                                           m_format[0], m_format[1], m_envelope}) {
         button->setAccessibleName(button->text());
     }
     refresh();

@@ -2,13 +2,16 @@
 
 #include <QByteArray>
 #include <QFrame>
+#include <QHash>
 #include <QList>
 #include <QStringList>
 #include <optional>
 
+#include "engine/dialect/delivery.h"
 #include "gui/models/outgoing_message.h"
 #include "gui/models/payload_limits.h"
 
+class QCheckBox;
 class QComboBox;
 class QLabel;
 class QPlainTextEdit;
@@ -30,18 +33,20 @@ class MessageComposer final : public QFrame {
     Q_OBJECT
 
 public:
+    /// Application by node name. A missing node counts as Application::Unknown.
+    using Applications = QHash<QString, dialect::Application>;
+
     explicit MessageComposer(QWidget* parent = nullptr);
-    /// The nodes that can be written to; the present choice is kept when it is still there. Those
-    /// that are `deaf` throw away what is no message of their own application.
-    void setNodes(const QStringList& names, const QStringList& deaf = {});
+    /// Sets the possible recipients. The selected node stays selected if it is among them.
+    void setNodes(const QStringList& names, const Applications& applications = {});
     /// `node` empty is everyone; `event` is the name of a user event, which is for everyone.
     void setTarget(const QString& node, const QString& event = {});
     void setContent(const QByteArray& payload);
     /// False: the strip has locked sending, or there is no session; `reason` says which.
     /// `way` names the button that leads out of it; empty: there is none.
     void setAllowed(bool allowed, const QString& reason, const QString& way = {});
-    /// What fits in this session, for the meter.
-    void setPayloadLimits(const PayloadLimits& text, const PayloadLimits& bytes);
+    /// Sets the size limits without and with the Swimscope envelope.
+    void setPayloadLimits(const PayloadLimits& raw, const PayloadLimits& envelope);
     void focusPayload();
     /// Leaves the history what room there is on a page of this height.
     void fitInto(int pageHeight);
@@ -57,8 +62,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    /// How the message would go; Lost: to whoever throws it away.
-    enum class Manner { Stream, Packet, Gossip, Event, Lost };
+    enum class Manner { Stream, Packet, Gossip, Event };
     /// Why nothing can be sent, and what leads out of that.
     struct Lock {
         QString reason;
@@ -70,6 +74,10 @@ private:
     QWidget* makePayloadBox();
     Manner manner() const;
     bool isHex() const;
+    /// Returns why a recipient would discard or misread the message, or an empty string.
+    QString findRefusal() const;
+    bool isConsulEvent() const;
+    const PayloadLimits& room() const;
     std::optional<QByteArray> payload() const;
     /// What counts against the limit.
     int sizeOf(const QByteArray& payload) const;
@@ -94,11 +102,11 @@ private:
     QLabel* m_size;
     QPushButton* m_unlock;
     QPushButton* m_send;
-    const PayloadLimits& room() const { return isHex() ? m_bytesRoom : m_textRoom; }
+    QCheckBox* m_envelope;
 
-    PayloadLimits m_textRoom;
-    PayloadLimits m_bytesRoom;
-    QStringList m_deaf;
+    PayloadLimits m_rawRoom;
+    PayloadLimits m_envelopeRoom;
+    Applications m_applications;
     bool m_wasReliable = true;
     std::optional<Lock> m_lock = Lock();
 };

@@ -13,7 +13,8 @@ UserEventFields::UserEventFields(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("userEventFields"));
     m_name = new QLineEdit(this);
     m_name->setObjectName(QStringLiteral("eventName"));
-    m_name->setFixedWidth(200);
+    m_name->setMinimumWidth(100);
+    m_name->setMaximumWidth(200);
     setFocusProxy(m_name);
     m_coalesce = new QCheckBox(this);
     m_coalesce->setObjectName(QStringLiteral("coalesce"));
@@ -42,6 +43,13 @@ bool UserEventFields::coalesces() const {
     return m_coalesce->isChecked();
 }
 
+void UserEventFields::setConsul(bool consul) {
+    if (consul != m_consul) {
+        m_consul = consul;
+        retranslate();
+    }
+}
+
 void UserEventFields::setHintShown(bool shown) {
     m_hint->setVisible(shown);
 }
@@ -55,7 +63,8 @@ void UserEventFields::retranslate() {
     m_coalesce->setToolTip(
         tr("Of several events of this name in quick succession handlers get the last one only"));
     m_coalesce->setAccessibleDescription(m_coalesce->toolTip());
-    m_hint->setText(tr("agents call the handlers of this name and pass it on"));
+    m_hint->setText(m_consul ? tr("sent in Consul’s event envelope")
+                             : tr("agents call the handlers of this name and pass it on"));
 }
 
 }  // namespace swimscope::gui

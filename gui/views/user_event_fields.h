@@ -18,6 +18,8 @@ public:
     QString name() const;
     void setName(const QString& name);
     bool coalesces() const;
+    /// Selects the hint for a Consul cluster, where events are sent in Consul's envelope.
+    void setConsul(bool consul);
     void setHintShown(bool shown);
 
 Q_SIGNALS:
@@ -29,6 +31,7 @@ private:
     QLineEdit* m_name;
     QCheckBox* m_coalesce;
     QLabel* m_hint;
+    bool m_consul = false;
 };
 
 }  // namespace swimscope::gui

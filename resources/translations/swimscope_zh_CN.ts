@@ -970,10 +970,6 @@
             <translation>用户事件占 {0} 字节；Serf 的上限是 {1} 字节</translation>
         </message>
         <message>
-            <source>in a Serf cluster the metadata holds tags; set tags instead</source>
-            <translation>在 Serf 集群中元数据存放标签；请改为设置标签</translation>
-        </message>
-        <message>
             <source>the tag name &quot;{0}&quot; is empty or holds a blank or &quot;=&quot;</source>
             <translation>标签名“{0}”为空，或含有空格或“=”</translation>
         </message>
@@ -4034,10 +4030,6 @@
             <translation>我们正在 ping {0} 个成员，并让它们互相 ping。不向集群宣告任何内容。</translation>
         </message>
         <message>
-            <source>{0} is an agent of Serf, which throws such a message away; a user event reaches every agent: event NAME [PAYLOAD]</source>
-            <translation>{0} 是 Serf 的 agent，会丢弃这种消息；用户事件能送达每个 agent：event NAME [PAYLOAD]</translation>
-        </message>
-        <message>
             <source>at Peek we only read, and this sends {0} datagrams to {1} members, who then ping each other; &quot;links --yes&quot; goes on, and after &quot;contact tap&quot; nobody asks</source>
             <translation>Peek 方式只读取，而此操作会向 {1} 个成员发送 {0} 个数据报，随后它们会互相 ping；输入“links --yes”继续，输入“contact tap”之后不再询问</translation>
         </message>
@@ -4520,14 +4512,6 @@
             <translation>{0} 位于 {1}</translation>
         </message>
         <message>
-            <source>{0} is an Alertmanager, which reads only states of its own kind and throws this away</source>
-            <translation>{0} 是 Alertmanager，只读取同类状态，会丢弃这条消息</translation>
-        </message>
-        <message>
-            <source>not sent: these are Alertmanagers, which read only states of their own kind and throw this away</source>
-            <translation>未发送：这些成员是 Alertmanager，只读取同类状态，会丢弃这条消息</translation>
-        </message>
-        <message>
             <source>Nobody beyond this computer is alive for us. The seeds and the last known members are asked again until one answers.</source>
             <translation>在我们看来，本机之外没有成员存活。将反复询问种子节点和最后已知的成员，直到有应答。</translation>
         </message>
@@ -4660,6 +4644,54 @@
         <message>
             <source>no leave was sent: the cluster does not list this node</source>
             <translation>未发送离开消息：集群没有列出此节点</translation>
+        </message>
+        <message>
+            <source>Cannot send: Serf and Consul agents parse every message as Serf protocol. Send a user event instead (event NAME [PAYLOAD]).</source>
+            <translation>无法发送：Serf 和 Consul agent 会把每条消息按 Serf 协议解析。请改发用户事件（event NAME [PAYLOAD]）。</translation>
+        </message>
+        <message>
+            <source>Cannot send: Nomad servers and Consul&apos;s WAN pool parse every message as Serf protocol.</source>
+            <translation>无法发送：Nomad 服务器和 Consul 的 WAN 池会把每条消息按 Serf 协议解析。</translation>
+        </message>
+        <message>
+            <source>Cannot send: Alertmanager discards every message that is not an encoded state update.</source>
+            <translation>无法发送：Alertmanager 会丢弃所有不是已编码状态更新的消息。</translation>
+        </message>
+        <message>
+            <source>Cannot send: dskit discards every message that is not an encoded key-value pair.</source>
+            <translation>无法发送：dskit 会丢弃所有不是已编码键值对的消息。</translation>
+        </message>
+        <message>
+            <source>Cannot send: the first byte is a Serf message type. Use the envelope.</source>
+            <translation>无法发送：首字节是 Serf 消息类型。请使用信封。</translation>
+        </message>
+        <message>
+            <source>Cannot send: the message is empty.</source>
+            <translation>无法发送：消息为空。</translation>
+        </message>
+        <message>
+            <source>Cannot send: Nomad servers and Consul&apos;s WAN pool ignore user events.</source>
+            <translation>无法发送：Nomad 服务器和 Consul 的 WAN 池会忽略用户事件。</translation>
+        </message>
+        <message>
+            <source>Invalid option {0}: run help for the options, or quote the text.</source>
+            <translation>选项 {0} 无效：运行 help 查看选项，或给文本加上引号。</translation>
+        </message>
+        <message>
+            <source>Cannot send: simulated nodes do not support the envelope.</source>
+            <translation>无法发送：模拟节点不支持信封。</translation>
+        </message>
+        <message>
+            <source>Cannot send: no other node is known.</source>
+            <translation>无法发送：没有已知的其他节点。</translation>
+        </message>
+        <message>
+            <source>Encoded as Consul event {0}</source>
+            <translation>已编码为 Consul 事件 {0}</translation>
+        </message>
+        <message>
+            <source>Cannot remove the swimscope tag. Run meta TEXT to replace the whole metadata.</source>
+            <translation>无法删除 swimscope 标签。运行 meta TEXT 可替换全部元数据。</translation>
         </message>
     </context>
     <context>
@@ -5676,10 +5708,6 @@
             <translation>事件</translation>
         </message>
         <message>
-            <source>Agents of Serf throw such a message away. A user event reaches them all.</source>
-            <translation>Serf 的 agent 会丢弃这种消息。用户事件能送达所有 agent。</translation>
-        </message>
-        <message>
             <source>Serf refuses a user event this long; shorten its name or its payload.</source>
             <translation>Serf 拒绝这么长的用户事件；请缩短名称或载荷。</translation>
         </message>
@@ -5692,16 +5720,20 @@
             <translation>%1 字节</translation>
         </message>
         <message>
-            <source>The members read only what their own kind sends, and throw this away.</source>
-            <translation>这些成员只读取同类程序发出的消息，会丢弃这条消息。</translation>
+            <source>not accepted by the recipient</source>
+            <translation>接收方不接受</translation>
         </message>
         <message>
-            <source>%1 reads only what its own kind sends, and throws this away.</source>
-            <translation>%1 只读取同类程序发出的消息，会丢弃这条消息。</translation>
+            <source>gossip; memberlist does not forward it</source>
+            <translation>通过 gossip 发送；memberlist 不会转发</translation>
         </message>
         <message>
-            <source>it would be thrown away</source>
-            <translation>会被丢弃</translation>
+            <source>Envelope</source>
+            <translation>信封</translation>
+        </message>
+        <message>
+            <source>Add the sender, the time and an ID, which only Swimscope nodes decode. Without the envelope the payload is sent byte for byte.</source>
+            <translation>附加发送者、时间和 ID，只有 Swimscope 节点能解码。不使用信封时，载荷按原样逐字节发送。</translation>
         </message>
     </context>
     <context>
@@ -5789,6 +5821,14 @@
         <message>
             <source>from before we came</source>
             <translation>在我们接入之前</translation>
+        </message>
+        <message>
+            <source>Envelope</source>
+            <translation>信封</translation>
+        </message>
+        <message>
+            <source>Consul event %1</source>
+            <translation>Consul 事件 %1</translation>
         </message>
     </context>
     <context>
@@ -7815,10 +7855,6 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>各 agent 会继续转发，直到全部收到。发出后无法撤回。</translation>
         </message>
         <message>
-            <source>Gossip sends it to some of them, and only nodes of Swimscope pass it on. It cannot be taken back.</source>
-            <translation>Gossip 只发给其中一部分，且只有 Swimscope 的节点会继续转发。发出后无法撤回。</translation>
-        </message>
-        <message>
             <source>Measure links</source>
             <translation>测量链路</translation>
         </message>
@@ -7865,6 +7901,10 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         <message>
             <source>This connection was encrypted. Without the key everybody on the way can read what is sent, and members that encrypt do not answer.</source>
             <translation>此连接原本是加密的。没有密钥，途中任何人都能读到发送的内容，而使用加密的成员不会应答。</translation>
+        </message>
+        <message>
+            <source>Gossip may reach only some of the nodes, because memberlist does not forward user messages. The message cannot be recalled.</source>
+            <translation>memberlist 不会转发用户消息，因此 gossip 可能只到达部分节点。消息无法撤回。</translation>
         </message>
     </context>
     <context>
@@ -10971,6 +11011,10 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <source>agents call the handlers of this name and pass it on</source>
             <translation>agent 会调用同名的处理程序，并继续转发</translation>
         </message>
+        <message>
+            <source>sent in Consul’s event envelope</source>
+            <translation>使用 Consul 的事件信封发送</translation>
+        </message>
     </context>
     <context>
         <name>RowExport</name>
@@ -11739,10 +11783,6 @@ last of %4 own pings %5 ago</source>
             <translation>元数据</translation>
         </message>
         <message>
-            <source>text, when there are no tags</source>
-            <translation>文本，没有标签时使用</translation>
-        </message>
-        <message>
             <source>Contact</source>
             <translation>接入方式</translation>
         </message>
@@ -11821,6 +11861,14 @@ last of %4 own pings %5 ago</source>
         <message>
             <source>missing</source>
             <translation>缺失</translation>
+        </message>
+        <message>
+            <source>The tag swimscope=%1 is added.</source>
+            <translation>将自动添加标签 swimscope=%1。</translation>
+        </message>
+        <message>
+            <source>sent unchanged, instead of tags</source>
+            <translation>按原样发送，取代标签</translation>
         </message>
     </context>
     <context>

@@ -64,10 +64,11 @@ class AlertmanagerTest(Case):
 
     def test_what_they_throw_away_is_not_sent(self):
         manager, ours = self.pair()
-        for line in ("broadcast hello", f"send {manager.name} hello"):
+        for line in ("broadcast hello", f"send {manager.name} hello",
+                     f"send --envelope {manager.name} hello"):
             outcome = ours.ask(line)
             self.assertFalse(outcome["ok"])
-            self.assertIn("states of", outcome["text"])
+            self.assertIn("Alertmanager discards", outcome["text"])
 
     def test_our_leave_removes_us(self):
         manager, ours = self.pair()

@@ -64,9 +64,26 @@ class GoMessagesTest(Case):
             ours.do(f"send {option}go {text}")
             at, event = peer.wait(lambda e: e["event"] == "message" and e["size"] >= size,
                                   f"{size} bytes", since=since)
-            carried = envelope_fields(bytes.fromhex(event["hex"]))
-            self.assertIn(text.encode(), carried.values())
+            self.assertEqual(bytes.fromhex(event["hex"]), text.encode())
             self.measured(f"out {size} B {1000 * (at - started):.0f} ms")
+
+    def test_exact_payload(self):
+        peer, ours = self.pair()
+        for line, expected in (("send go hello", b"hello"),
+                               ('send --best-effort go {"a":1}', b'{"a":1}'),
+                               ('send go " padded "', b" padded "),
+                               ("send --hex go 00ff0a", b"\x00\xff\n"),
+                               ("broadcast to-all", b"to-all")):
+            since = peer.mark()
+            ours.do(line)
+            _, event = peer.wait_event("message", since=since)
+            self.assertEqual(bytes.fromhex(event["hex"]), expected, line)
+
+    def test_envelope_is_added_on_request(self):
+        peer, ours = self.pair()
+        ours.do("send --envelope go hello")
+        fields = envelope_fields(bytes.fromhex(peer.wait_event("message")[1]["hex"]))
+        self.assertEqual((fields[3], fields[7]), (b"ours", b"hello"))
 
     def test_packets_to_us(self):
         self.receive_all(*self.pair(), "best", PACKET_SIZES)
@@ -115,7 +132,7 @@ class GoMessagesTest(Case):
         first = SwimscopeNode("o1", self.network.address())
         second = SwimscopeNode("o2", self.network.address(), [first.address])
         wait_agreement([first, second], {"o1", "o2"})
-        first.do("send o2 good morning")
+        first.do("send --envelope o2 good morning")
         second.do("send --best-effort o1 good evening")
         _, event = second.wait_text("good morning")
         self.assertEqual(event["from"], "o1")

@@ -141,13 +141,20 @@ class SerfTest(Case):
         agent = self.agent("agent", handler="user=cat")
         ours = self.ours("ours", [agent.address])
         wait_agreement([agent, ours], {"agent", "ours"})
-        refusal = ours.ask("send agent hello")
-        self.assertFalse(refusal["ok"])
-        self.assertIn("event NAME", refusal["text"])
+        for line in ("send agent hello", "send --envelope agent hello", "broadcast --hex 0080"):
+            refusal = ours.ask(line)
+            self.assertFalse(refusal["ok"], line)
+            self.assertIn("event NAME", refusal["text"])
         told = ours.do("event --coalesce deploy version-8")
         self.assertEqual((told["sentTo"], told["others"]), (1, 1))
         agent.wait_log("Received event: user-event: deploy")
         agent.wait_log("version-8")
+
+    def test_metadata_is_sent_unchanged_after_serf_is_detected(self):
+        agent = self.agent("agent")
+        SwimscopeNode("ours", self.network.address(), [agent.address], "auto", meta="free text")
+        agent.wait_status("ours", "alive")
+        self.assertEqual(agent.members()["ours"]["tags"], {"role": "free text"})
 
     def test_our_restart_under_the_same_name_and_address(self):
         agent = self.agent("agent")

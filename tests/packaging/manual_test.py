@@ -37,7 +37,7 @@ class Manual(unittest.TestCase):
 
     def test_a_page_has_options_commands_and_what_the_help_has_no_room_for(self):
         page = self.page("swimscope-node")
-        for expected in ("--advertise IP:PORT", "broadcast [--raw]", "JSON", "SWIMSCOPE_KEYS",
+        for expected in ("--advertise IP:PORT", "broadcast [--envelope]", "JSON", "SWIMSCOPE_KEYS",
                          "swimscope-node-doctor(1)"):
             self.assertIn(expected, page)
         self.assertIn("--simulate", self.page("swimscope"))

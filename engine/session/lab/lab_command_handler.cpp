@@ -20,23 +20,27 @@ void LabCommandHandler::obey(const LabCommand& command) {
 }
 
 void LabCommandHandler::obey(const Command& command) {
-    if (std::holds_alternative<Members>(command)) {
+    const auto* broadcast = std::get_if<Broadcast>(&command);
+    const auto* send = std::get_if<Send>(&command);
+    if (!m_run.isLive() && ((broadcast && broadcast->envelope) || (send && send->envelope))) {
+        answer(false, base::sentence("Cannot send: simulated nodes do not support the envelope."));
+    } else if (std::holds_alternative<Members>(command)) {
         tellMembers();
     } else if (std::holds_alternative<Health>(command)) {
         tellHealth();
     } else if (std::holds_alternative<Leave>(command)) {
         interveneHere([](sim::HostId host) { return sim::Leave{host}; });
-    } else if (const auto* broadcast = std::get_if<Broadcast>(&command)) {
+    } else if (broadcast != nullptr) {
         interveneHere([&](sim::HostId host) {
-            return sim::BroadcastText{host, broadcast->payload};
+            return sim::BroadcastText{host, broadcast->payload, broadcast->envelope};
         });
     } else if (const auto* set = std::get_if<SetMeta>(&command)) {
         interveneHere([&](sim::HostId host) { return sim::SetMeta{host, set->meta}; });
-    } else if (const auto* send = std::get_if<Send>(&command)) {
+    } else if (send != nullptr) {
         const sim::HostId from = self();
         if (from != sim::kNoHost) {
             interveneAt(send->node, [&](sim::HostId to) {
-                return sim::SendText{from, to, send->payload, send->reliable};
+                return sim::SendText{from, to, send->payload, send->reliable, send->envelope};
             });
         }
     } else if (const auto* kill = std::get_if<DemoKill>(&command)) {

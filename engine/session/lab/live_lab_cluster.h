@@ -113,8 +113,8 @@ private:
     void setLeaving(sim::HostId id) override;
     void heal(sim::HostId id) override;
     base::Status setMeta(sim::HostId id, const base::Bytes& meta) override;
-    base::Result<base::Bytes> worded(sim::HostId id, const base::Bytes& text) override;
-    base::Result<swim::Broadcast> wordedForAll(sim::HostId id, const base::Bytes& text) override;
+    base::Result<base::Bytes> encodeMessage(const sim::SendText& send) override;
+    base::Result<swim::Broadcast> encodeBroadcast(const sim::BroadcastText& broadcast) override;
     base::Status dropMessage(std::uint64_t serial) override;
     base::Status delayMessage(std::uint64_t serial, base::Duration by) override;
     base::Status notInTheAir(std::uint64_t serial);

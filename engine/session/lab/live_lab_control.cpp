@@ -2,6 +2,7 @@
 #include <string>
 #include <utility>
 
+#include "engine/dialect/delivery.h"
 #include "engine/session/lab/live_lab_cluster.h"
 #include "engine/session/limits.h"
 #include "engine/sim/cluster/needs_simulation.h"
@@ -132,14 +133,34 @@ base::Status LiveCluster::setMeta(sim::HostId id, const base::Bytes& meta) {
     return status;
 }
 
-base::Result<base::Bytes> LiveCluster::worded(sim::HostId id, const base::Bytes& text) {
-    return ours(id)->dialectNode().dialect().wrap(text, "text/plain",
-                                                  std::chrono::system_clock::now());
+base::Result<base::Bytes> LiveCluster::encodeMessage(const sim::SendText& send) {
+    using dialect::Application;
+    const Application recipient = m_options.dialect != "serf" ? Application::Unknown
+                                  : ours(send.to) != nullptr  ? Application::SwimscopeOnSerf
+                                                              : Application::Serf;
+    if (auto status = dialect::checkMessage(recipient, send.bytes, send.envelope); !status) {
+        return base::Error{status.error()};
+    }
+    if (!send.envelope) {
+        return send.bytes;
+    }
+    return ours(send.host)->dialectNode().dialect().wrap(send.bytes, "text/plain",
+                                                         std::chrono::system_clock::now());
 }
 
-base::Result<swim::Broadcast> LiveCluster::wordedForAll(sim::HostId id, const base::Bytes& text) {
-    return ours(id)->dialectNode().dialect().wrapBroadcast(text, "text/plain",
-                                                           std::chrono::system_clock::now());
+base::Result<swim::Broadcast> LiveCluster::encodeBroadcast(const sim::BroadcastText& broadcast) {
+    using dialect::Application;
+    const Application recipients =
+        m_options.dialect == "serf" ? Application::Serf : Application::Unknown;
+    if (auto status = dialect::checkMessage(recipients, broadcast.bytes, broadcast.envelope);
+        !status) {
+        return base::Error{status.error()};
+    }
+    if (!broadcast.envelope) {
+        return swim::Broadcast{broadcast.bytes};
+    }
+    dialect::Dialect& sender = ours(broadcast.host)->dialectNode().dialect();
+    return sender.wrapBroadcast(broadcast.bytes, "text/plain", std::chrono::system_clock::now());
 }
 
 base::Status LiveCluster::dropMessage(std::uint64_t serial) {

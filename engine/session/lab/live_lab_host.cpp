@@ -55,7 +55,9 @@ void LiveHost::start() {
     options.bindPort = m_address.port;
     dialect::DialectOptions words;
     words.nodeName = m_plan.name;
-    words.meta = m_plan.meta;
+    if (!m_plan.meta.empty()) {
+        words.meta = m_plan.meta;
+    }
     words.tags = m_plan.tags;
     words.retransmitMult = options.retransmitMult;
     words.seed = drawSeed();

@@ -7,8 +7,8 @@
 
 #include "engine/base/seed.h"
 #include "engine/diagnosis/wording.h"
+#include "engine/dialect/consul_event.h"
 #include "engine/dialect/member_role.h"
-#include "engine/dialect/serf.h"
 #include "engine/session/entropy.h"
 #include "engine/session/settings.h"
 #include "engine/swim/limits.h"
@@ -99,33 +99,39 @@ void CommandRunner::operator()(const Members&) {
     answer(true, text);
 }
 
-std::optional<base::Sentence> CommandRunner::unheard(const std::string& node) {
-    const bool serf = dialect().name() == "serf";
-    if (m_engine.m_demo || !(serf || member().amongAlertmanagers())) {
-        return std::nullopt;
-    }
-    for (const swim::Member& one : std::as_const(member()).host().dialectNode().node().members()) {
-        if (one.name() == node && !dialect::isSwimscope(one.identity->meta())) {
-            return serf ? base::sentence(
-                              "{0} is an agent of Serf, which throws such a message away; a user "
-                              "event reaches every agent: event NAME [PAYLOAD]",
-                              node)
-                        : base::sentence(
-                              "{0} is an Alertmanager, which reads only states of its own kind and "
-                              "throws this away",
-                              node);
+std::set<dialect::Application> CommandRunner::findApplications(
+    const std::optional<std::string>& recipient) {
+    const std::string_view stateName = dialect().name() == "serf" ? "serf" : member().stateName();
+    std::set<dialect::Application> applications;
+    for (const swim::Member& peer : std::as_const(member()).host().dialectNode().node().members()) {
+        const std::string name(peer.name());
+        if (recipient ? name != *recipient
+                      : name == m_engine.m_settings.given.name || peer.state == swim::State::Left) {
+            continue;
         }
+        dialect::MemberRole role = dialect::describeMember(peer.identity->meta());
+        if (m_engine.m_demo && m_engine.m_demo->contains(name)) {
+            role.product = "Swimscope";
+        } else if (const auto* polled = m_engine.m_watch->record().status().find(name);
+                   polled != nullptr && role.product.empty()) {
+            // Alertmanager has no metadata; only its polled state identifies it.
+            role = *polled->role();
+        }
+        applications.insert(dialect::detectApplication(name, role, stateName));
     }
-    return std::nullopt;
+    return applications;
 }
 
 void CommandRunner::operator()(const Send& send) {
-    if (const auto why = send.raw ? std::nullopt : unheard(send.node)) {
-        return answer(false, *why);
+    for (const dialect::Application application : findApplications(send.node)) {
+        if (auto status = dialect::checkMessage(application, send.payload, send.envelope);
+            !status) {
+            return answer(false, status.error());
+        }
     }
     const auto wallClock = std::chrono::system_clock::now();
     auto bytes =
-        send.raw ? send.payload : dialect().wrap(send.payload, send.contentType, wallClock);
+        send.envelope ? dialect().wrap(send.payload, send.contentType, wallClock) : send.payload;
     if (!bytes) {
         answer(false, bytes.error());
     } else if (send.reliable) {
@@ -136,22 +142,51 @@ void CommandRunner::operator()(const Send& send) {
 }
 
 void CommandRunner::operator()(const Broadcast& broadcast) {
-    if (broadcast.raw) {
-        return node(swim::Broadcast{broadcast.payload});
+    using dialect::Application;
+    std::set<Application> applications = findApplications();
+    // The broadcast stays queued, so it can also reach a node that joins later.
+    applications.insert(dialect().name() == "serf" ? Application::Serf : Application::Unknown);
+    for (const Application application : applications) {
+        if (auto status = dialect::checkMessage(application, broadcast.payload, broadcast.envelope);
+            !status) {
+            return answer(false, status.error());
+        }
+    }
+    if (!broadcast.envelope) {
+        return spread(swim::Broadcast{broadcast.payload});
     }
     auto wrapped = dialect().wrapBroadcast(broadcast.payload, broadcast.contentType,
                                            std::chrono::system_clock::now());
-    if (wrapped) {
-        m_engine.m_told.userEvents.sent(std::string(dialect::Serf::kBroadcastEvent),
-                                        broadcast.payload);
+    if (wrapped && !applications.contains(Application::Swimscope)) {
+        wrapped->passedOn = swim::Broadcast::PassedOn::ByNobody;
     }
     spread(std::move(wrapped));
 }
 
 void CommandRunner::operator()(const UserEvent& event) {
-    auto wrapped = dialect().wrapEvent(event.name, event.payload, event.coalesce);
+    const std::set<dialect::Application> applications = findApplications();
+    if (applications.empty() && dialect().name() == "serf") {
+        // The encoding depends on the application of the peers.
+        return answer(false, base::sentence("Cannot send: no other node is known."));
+    }
+    for (const dialect::Application application : applications) {
+        if (auto status = dialect::checkUserEvent(application); !status) {
+            return answer(false, status.error());
+        }
+    }
+    std::string consulId;
+    dialect::SerfSlotEvent encoded{event.name, event.payload};
+    if (applications.contains(dialect::Application::Consul) && !event.name.empty()) {
+        base::Random random(drawSeed());
+        consulId = dialect::makeConsulEventId(random);
+        encoded = dialect::encodeConsulEvent(consulId, event.name, event.payload);
+    }
+    auto wrapped = dialect().wrapEvent(encoded.name, encoded.payload, event.coalesce);
     if (wrapped) {
         m_engine.m_told.userEvents.sent(event.name, event.payload);
+    }
+    if (wrapped && !consulId.empty()) {
+        reportProgress(base::sentence("Encoded as Consul event {0}", consulId));
     }
     spread(std::move(wrapped));
 }
@@ -160,24 +195,16 @@ void CommandRunner::spread(base::Result<swim::Broadcast> broadcast) {
     if (!broadcast) {
         return answer(false, broadcast.error());
     }
-    using PassedOn = swim::Broadcast::PassedOn;
-    const auto members = std::as_const(member()).host().dialectNode().node().members();
-    const std::string& self = m_engine.m_settings.given.name;
-    const bool colleagues = std::any_of(members.begin(), members.end(), [&self](const auto& one) {
-        return one.name() != self && dialect::isSwimscope(one.identity->meta());
-    });
-    if (member().amongAlertmanagers() && !colleagues) {
-        return answer(false,
-                      base::sentence("not sent: these are Alertmanagers, which read only states of "
-                                     "their own kind and throw this away"));
-    }
-    if (broadcast->passedOn == PassedOn::BySwimscope && !colleagues && !m_engine.m_demo) {
-        broadcast->passedOn = PassedOn::ByNobody;
-    }
     if (member().deaf()) {
-        return spreadByStream(*std::move(broadcast), members);
+        return spreadByStream(*std::move(broadcast),
+                              std::as_const(member()).host().dialectNode().node().members());
     }
     node(*std::move(broadcast));
+}
+
+void CommandRunner::reportProgress(base::Sentence text) {
+    m_engine.report(
+        swim::Event(swim::Outcome{m_id, /*final=*/false, /*ok=*/true, std::move(text), {}}));
 }
 
 void CommandRunner::spreadByStream(swim::Broadcast broadcast,
@@ -194,14 +221,10 @@ void CommandRunner::spreadByStream(swim::Broadcast broadcast,
                                             "one member goes over TCP and arrives."));
     }
     const std::string& first = living[drawSeed() % living.size()];
-    m_engine.report(swim::Event(swim::Outcome{
-        m_id,
-        /*final=*/false,
-        /*ok=*/true,
+    reportProgress(
         base::sentence("UDP is closed between this computer and the cluster: {0} is told over TCP, "
                        "and passes it on",
-                       first),
-        {}}));
+                       first));
     node(swim::SendReliable{first, std::move(broadcast.bytes)});
 }
 
@@ -229,11 +252,14 @@ void CommandRunner::operator()(const Ping& ping) {
 void CommandRunner::keepMetadata(dialect::Tags tags, base::Bytes meta) {
     LiveSettings& given = m_engine.m_settings.given;
     given.tags = std::move(tags);
-    given.meta = std::move(meta);
+    given.meta = meta.empty() ? std::nullopt : std::optional(std::move(meta));
     member().keepMetadata(given);
 }
 
 void CommandRunner::operator()(const SetMeta& set) {
+    if (auto why = serverTags(m_engine.m_settings.given, dialect::readTagsAsSerf(set.meta))) {
+        return answer(false, *std::move(why));
+    }
     const base::Status status = dialect().setMeta(set.meta);
     if (!status) {
         answer(status, {});
@@ -246,6 +272,10 @@ void CommandRunner::operator()(const SetMeta& set) {
 void CommandRunner::operator()(const SetTags& set) {
     dialect::Tags tags = dialect().tags();
     for (const auto& [key, value] : set.tags) {
+        if (value.empty() && key == dialect::kSwimscopeTag && !tags.contains(key)) {
+            return answer(false, base::sentence("Cannot remove the swimscope tag. Run meta TEXT to "
+                                                "replace the whole metadata."));
+        }
         if (value.empty()) {
             tags.erase(key);
         } else {

@@ -1,14 +1,18 @@
 #pragma once
 
+#include <optional>
+#include <set>
 #include <string>
 
+#include "engine/dialect/delivery.h"
 #include "engine/session/command.h"
 #include "engine/session/live/live_engine.h"
 
 namespace swimscope::session {
 
 /// Does one command on a live engine. What the node does itself it answers itself; the rest is
-/// answered here, once. What only a member can do is refused below Join.
+/// answered here, once. What only a member can do is refused below Join. It is one class because
+/// it is the visitor of the Command variant.
 class CommandRunner {
 public:
     CommandRunner(LiveEngine& engine, swim::CommandId id) : m_engine(engine), m_id(id) {}
@@ -43,8 +47,10 @@ private:
     void spreadByStream(swim::Broadcast broadcast, const std::vector<swim::Member>& members);
     /// What is new about us.
     void announce();
-    /// Why a message of ours would be lost there; nothing when it is read.
-    std::optional<base::Sentence> unheard(const std::string& node);
+    /// Returns the application of `recipient`, or by default of every peer that has not left.
+    std::set<dialect::Application> findApplications(
+        const std::optional<std::string>& recipient = std::nullopt);
+    void reportProgress(base::Sentence text);
     void answer(bool ok, base::Words text);
     void answer(const base::Status& status, base::Words done);
     dialect::Dialect& dialect();

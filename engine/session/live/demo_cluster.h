@@ -27,6 +27,7 @@ public:
     void reportNodes();
     /// Where another node joins them.
     std::string seed() const { return m_cluster.addressOf(1).toString(); }
+    bool contains(const std::string& name) const { return static_cast<bool>(find(name)); }
     /// Gone at once, without a word to the others. An error when there is no such running node.
     base::Status kill(const std::string& name);
     /// Back under the same name and address.

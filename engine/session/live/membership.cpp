@@ -970,8 +970,7 @@ void Membership::notice(Notice::Severity severity, base::Words text) {
 observe::PayloadLimitsByKind Membership::payloadLimits() const {
     const dialect::DialectNode& dialectNode = std::as_const(*m_host).dialectNode();
     const swim::PayloadLimits room = dialectNode.node().payloadLimits();
-    return {dialectNode.dialect().payloadLimit(room, "text/plain"),
-            dialectNode.dialect().payloadLimit(room, "application/octet-stream")};
+    return {room, dialectNode.dialect().payloadLimit(room, "application/octet-stream")};
 }
 
 void Membership::warn(const swim::Counters& counters) {

@@ -95,8 +95,8 @@ public:
     bool leftUnheard() const {
         return m_left ? m_leftUnheard : leaving() && !m_heardLeaving && !isOutside();
     }
-    /// These are Alertmanagers, whose gossip carries states of their own kind and nothing else.
-    bool amongAlertmanagers() const { return m_recognised == "alertmanager"; }
+    /// Returns the cluster's dialect::peekStateName(), "plain", or "" before the first poll.
+    std::string_view stateName() const { return m_recognised; }
     /// They list us and are pinged over streams alone: no datagram of theirs has come of late.
     bool deaf() const { return m_isDeaf; }
     /// What a person has changed since the start holds for later nodes too.

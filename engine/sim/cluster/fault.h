@@ -145,6 +145,8 @@ struct JoinHosts {
 struct BroadcastText {
     HostId host = kNoHost;
     base::Bytes bytes;
+    /// Adds the Swimscope envelope. Live labs only.
+    bool envelope = false;
 };
 /// A user message for one, by stream or by datagram.
 struct SendText {
@@ -152,6 +154,8 @@ struct SendText {
     HostId to = kNoHost;
     base::Bytes bytes;
     bool reliable = true;
+    /// As in BroadcastText.
+    bool envelope = false;
 };
 struct SetMeta {
     HostId host = kNoHost;

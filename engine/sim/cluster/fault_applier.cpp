@@ -359,7 +359,7 @@ base::Status FaultApplier::operator()(const BroadcastText& fault) {
     if (auto status = checkAwake(fault.host); !status) {
         return status;
     }
-    auto broadcast = m_hosts.wordedForAll(fault.host, fault.bytes);
+    auto broadcast = m_hosts.encodeBroadcast(fault);
     if (!broadcast) {
         return base::Error{broadcast.error()};
     }
@@ -374,7 +374,7 @@ base::Status FaultApplier::operator()(const SendText& fault) {
     if (auto status = checkKnown(fault.to); !status) {
         return status;
     }
-    auto bytes = m_hosts.worded(fault.host, fault.bytes);
+    auto bytes = m_hosts.encodeMessage(fault);
     if (!bytes) {
         return base::Error{bytes.error()};
     }

@@ -48,9 +48,9 @@ public:
 
     /// Metadata that the node announces when it is told to look again.
     virtual base::Status setMeta(HostId host, const base::Bytes& meta) = 0;
-    /// A text as the host's application says it to one, and to all.
-    virtual base::Result<base::Bytes> worded(HostId, const base::Bytes& text) { return text; }
-    virtual base::Result<swim::Broadcast> wordedForAll(HostId host, const base::Bytes& text) = 0;
+    /// Returns the bytes to send, or an error if a recipient would discard or misread them.
+    virtual base::Result<base::Bytes> encodeMessage(const SendText& send) { return send.bytes; }
+    virtual base::Result<swim::Broadcast> encodeBroadcast(const BroadcastText& broadcast) = 0;
 
     /// A datagram in the air that shall not arrive, or later.
     virtual base::Status dropMessage(std::uint64_t serial) = 0;

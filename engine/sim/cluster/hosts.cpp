@@ -227,9 +227,9 @@ base::Status Hosts::setMeta(HostId id, const base::Bytes& meta) {
     return {};
 }
 
-base::Result<swim::Broadcast> Hosts::wordedForAll(HostId id, const base::Bytes& text) {
-    m_news[text] = {id};
-    return swim::Broadcast{text};
+base::Result<swim::Broadcast> Hosts::encodeBroadcast(const BroadcastText& broadcast) {
+    m_news[broadcast.bytes] = {broadcast.host};
+    return swim::Broadcast{broadcast.bytes};
 }
 
 base::Status Hosts::dropMessage(std::uint64_t serial) {

@@ -45,7 +45,7 @@ public:
     void disable(HostId id, Disable::Part part) override;
     void heal(HostId id) override;
     base::Status setMeta(HostId id, const base::Bytes& meta) override;
-    base::Result<swim::Broadcast> wordedForAll(HostId id, const base::Bytes& text) override;
+    base::Result<swim::Broadcast> encodeBroadcast(const BroadcastText& broadcast) override;
     base::Status dropMessage(std::uint64_t serial) override;
     base::Status delayMessage(std::uint64_t serial, base::Duration by) override;
     void later(base::Duration delay, std::function<void()> what) override;

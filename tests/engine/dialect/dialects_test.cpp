@@ -52,6 +52,15 @@ TEST_P(Announcement, OnlyThoseWhoAreToldTo) {
     EXPECT_FALSE(isSwimscope(makeDialect(GetParam(), options)->nodeMeta(kMaxMetaBytes)));
 }
 
+TEST_P(Announcement, GivenMetadataIsSentUnchanged) {
+    for (const std::string_view meta : {"", "free text", "b=2  a=1"}) {
+        DialectOptions options;
+        options.meta = base::toBytes(meta);
+        options.swimscopeVersion = "0.1.0";
+        EXPECT_EQ(makeDialect(GetParam(), options)->nodeMeta(kMaxMetaBytes), base::toBytes(meta));
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(Dialects, Announcement, testing::Values("plain", "serf"));
 
 TEST(PlainAnnouncement, RawMetadataIsLeftAsItIs) {

@@ -42,7 +42,9 @@ TEST(Serf, TagsAreItsMetadata) {
     EXPECT_EQ(agent.serf.tags(), (Tags{{"a", "b"}}));
     EXPECT_FALSE(agent.serf.setTags({{"a", std::string(kMaxMetaBytes, 'x')}}));
     EXPECT_EQ(agent.serf.tags(), (Tags{{"a", "b"}}));
-    EXPECT_FALSE(agent.serf.setMeta(base::asBytes("raw")));
+    EXPECT_TRUE(agent.serf.setMeta(base::asBytes("raw")));
+    EXPECT_EQ(agent.serf.nodeMeta(512), base::toBytes("raw"));
+    EXPECT_FALSE(agent.serf.setTags({{"a", "b"}}));
 }
 
 TEST(Serf, AUserEventIsToldAndRetoldOnce) {
@@ -88,15 +90,10 @@ TEST(Serf, EventTimesGoOnFromWhatWasHeard) {
     EXPECT_EQ(decodeSerfUserEvent(bodyOf(event->bytes))->ltime, 42u);
 }
 
-TEST(Serf, ABroadcastIsAUserEvent) {
+TEST(Serf, RefusesBroadcasts) {
     Agent agent;
-    const auto broadcast = agent.serf.wrapBroadcast(base::asBytes("hello"), "text/plain", {});
-    ASSERT_TRUE(broadcast);
-    Agent other;
-    const auto events = only<UserEvent>(other.heard(broadcast->bytes));
-    ASSERT_EQ(events.size(), 1u);
-    EXPECT_EQ(events[0].name, Serf::kBroadcastEvent);
-    EXPECT_TRUE(only<UserEvent>(agent.heard(broadcast->bytes)).empty());
+    EXPECT_FALSE(agent.serf.wrapBroadcast(base::asBytes("hello"), "text/plain", {}));
+    EXPECT_EQ(agent.serf.payloadLimit({1394, 65'500, 1395, 20u << 20}, "text/plain").broadcast, 0U);
 }
 
 TEST(Serf, AMessageForOneNodeIsOurEnvelope) {
@@ -303,17 +300,6 @@ TEST(Serf, OurCoordinateMovesWithMeasuredRoundTrips) {
     agent.told(
         swim::ProbeAnswered{"x", swim::ProbeKind::Direct, 20ms, encodeAckPayload(Coordinate{})});
     EXPECT_NE(agent.serf.ackPayload(), before);
-}
-
-TEST(Serf, ItsRoomForBroadcastsIsThatOfAUserEvent) {
-    Agent agent;
-    const swim::PayloadLimits room =
-        agent.serf.payloadLimit({1394, 65'500, 1395, 20u << 20}, "text/plain");
-    EXPECT_LT(room.broadcast, kUserEventLimit);
-    EXPECT_TRUE(agent.serf.wrapBroadcast(base::Bytes(room.broadcast, 'x'), "text/plain", {}));
-    // A few bytes are kept for clocks that grow.
-    EXPECT_FALSE(agent.serf.wrapBroadcast(base::Bytes(room.broadcast + 9, 'x'), "text/plain", {}));
-    EXPECT_GT(room.bestEffort, room.broadcast);
 }
 
 TEST(Serf, AUserEventThatNoAgentCouldSendIsOnlyAMessage) {

@@ -94,6 +94,7 @@ TEST(Options, HaveDefaultsForEverything) {
     EXPECT_EQ(settings.contact, session::ContactLevel::Join);
     EXPECT_TRUE(settings.keys.empty());
     EXPECT_EQ(settingsOf({"--meta", "hello"}).meta, base::toBytes("hello"));
+    EXPECT_EQ(settingsOf({"--meta", ""}).meta, base::Bytes());
     EXPECT_EQ(settingsOf({"--timing", "wan"}).timing, swim::Timing::Wan);
 }
 

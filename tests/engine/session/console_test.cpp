@@ -6,7 +6,7 @@ namespace swimscope::session {
 namespace {
 
 template <typename T>
-T parsed(const char* line) {
+T parsed(const std::string& line) {
     const auto result = parseConsoleLine(line);
     EXPECT_TRUE(result) << line << ": " << result.error();
     const auto* command = result ? std::get_if<Command>(&*result) : nullptr;
@@ -49,14 +49,30 @@ TEST(Console, SendIsReliableUnlessToldOtherwise) {
     EXPECT_EQ(send.node, "n1");
     EXPECT_EQ(text(send.payload), "hello  world");
     EXPECT_TRUE(send.reliable);
-    EXPECT_FALSE(send.raw);
+    EXPECT_FALSE(send.envelope);
     EXPECT_EQ(send.contentType, "text/plain");
-    const Send quick = parsed<Send>("send --best-effort --raw n1 x");
+    const Send quick = parsed<Send>("send --best-effort --envelope n1 x");
     EXPECT_FALSE(quick.reliable);
-    EXPECT_TRUE(quick.raw);
+    EXPECT_TRUE(quick.envelope);
     EXPECT_EQ(parsed<Send>("send --hex n1 00 ff").payload, (base::Bytes{0, 0xff}));
-    EXPECT_EQ(text(parsed<Broadcast>("broadcast --raw hi all").payload), "hi all");
-    EXPECT_EQ(text(parsed<Send>("send n1 --raw").payload), "--raw");
+    EXPECT_EQ(text(parsed<Broadcast>("broadcast --envelope hi all").payload), "hi all");
+    EXPECT_EQ(text(parsed<Send>("send n1 --envelope").payload), "--envelope");
+}
+
+TEST(Console, KeepsQuotesInsideAPayload) {
+    for (const std::string typed : {R"({"a":1})", R"("a":"b")", R"(say "hi")", R"(a\n)"}) {
+        EXPECT_EQ(text(parsed<Send>("send n " + typed).payload), typed);
+        EXPECT_EQ(text(parsed<Broadcast>("broadcast " + typed).payload), typed);
+        EXPECT_EQ(text(parsed<UserEvent>("event e " + typed).payload), typed);
+        EXPECT_EQ(text(parsed<SetMeta>("meta " + typed).meta), typed);
+    }
+}
+
+TEST(Console, DoesNotSendAnUnknownOptionAsText) {
+    EXPECT_FALSE(parseConsoleLine("broadcast --raw hi"));
+    EXPECT_FALSE(parseConsoleLine("send --raw n hi"));
+    EXPECT_FALSE(parseConsoleLine("event --hex e 00"));
+    EXPECT_EQ(text(parsed<Broadcast>(R"(broadcast "--hex")").payload), "--hex");
 }
 
 TEST(Console, QuotesGroupWordsAndEscapesWorkInThem) {

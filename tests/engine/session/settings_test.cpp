@@ -157,13 +157,19 @@ TEST(Settings, RefuseMetadataThatCannotBeAnnounced) {
     settings.meta = base::toBytes("x");
     settings.tags = {{"a", "b"}};
     EXPECT_NE(errorOf(settings), "");
-    settings.meta.clear();
+    settings.meta.reset();
     settings.tags = {{"a", std::string(600, 'x')}};
     EXPECT_NE(errorOf(settings), "");
     settings.tags.clear();
     settings.dialect = "serf";
     settings.meta = base::toBytes("x");
-    EXPECT_NE(errorOf(settings), "");
+    EXPECT_EQ(errorOf(settings), "");
+    settings.meta = base::toBytes("consul");
+    EXPECT_NE(errorOf(settings), "") << "Serf reads this metadata as role=consul";
+    settings.meta.reset();
+    settings.dialect = "auto";
+    settings.tags = {{"a", std::string(510, 'x')}};
+    EXPECT_NE(errorOf(settings), "") << "the tag fits as text, but not as a Serf tag map";
 }
 
 TEST(Settings, RefuseUnknownDialectsNamesSeedsAndAddresses) {

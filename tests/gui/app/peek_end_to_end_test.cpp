@@ -121,6 +121,21 @@ private Q_SLOTS:
         QCOMPARE(error.error, QJsonParseError::NoError);
     }
 
+    void composerRefusesADirectMessageAfterSerfIsDetected() {
+        ConnectionSettings settings;
+        settings.contact = ContactLevel::Join;
+        settings.name = "scope";
+        settings.bind = anyPort(4);
+        settings.timing = "local";
+        settings.seeds = QStringList{ownHost(1)};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->alive(), 4, kCeiling);
+        m_fixture->find<QAbstractButton>("sendingPill").click();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_fixture->find<QPushButton>("sendButton").toolTip().contains("Serf protocol"),
+            kCeiling);
+    }
+
     void asksOnceBeforeLinksAreMeasured() {
         connectAsAPerson();
         QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kCeiling);

@@ -201,13 +201,16 @@ private Q_SLOTS:
         serf.dialect = "serf";
         QCOMPARE(m_bridge->start(serf), QString());
         QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
-        const PayloadLimits room = m_bridge->status().textLimit();
+        const PayloadLimits room = m_bridge->status().envelopeLimit();
         QVERIFY(room.everyoneIsEvent);
-        QVERIFY2(room.everyone < 512, qPrintable(QString::number(room.everyone)));
-        m_bridge->send({{},
-                        QByteArray(room.everyone, 'x'),
+        QVERIFY(m_bridge->status().rawLimit().bestEffort > room.bestEffort);
+        m_bridge->send({peer(),
+                        QByteArray(room.bestEffort, 'x'),
                         /*reliable=*/false,
-                        /*text=*/true});
+                        /*text=*/true,
+                        {},
+                        /*coalesce=*/false,
+                        /*envelope=*/true});
         QTRY_VERIFY_WITH_TIMEOUT(!lastResult().contains("under way"), kCeiling);
         const auto& log = m_bridge->messages();
         QVERIFY2(!log.index(0, 0).data(MessageLogModel::FailedRole).toBool(),

@@ -38,7 +38,7 @@ private Q_SLOTS:
         QCOMPARE(mapped->timing, swim::Timing::Wan);
         QCOMPARE(mapped->dialect, std::string("serf"));
         QCOMPARE(mapped->tags, (swimscope::dialect::Tags{{"role", "scope"}, {"zone", "a"}}));
-        QCOMPARE(mapped->meta, base::toBytes(std::string_view("h\xc3\xa9llo")));
+        QCOMPARE(mapped->meta.value(), base::toBytes(std::string_view("h\xc3\xa9llo")));
         QCOMPARE(mapped->demoNodes, std::size_t(5));
     }
 
@@ -48,7 +48,7 @@ private Q_SLOTS:
         QCOMPARE(mapped->timing, swim::Timing::Lan);
         QCOMPARE(mapped->dialect, std::string("auto"));
         QCOMPARE(mapped->demoNodes, std::size_t(0));
-        QVERIFY(mapped->seeds.empty() && mapped->keys.empty() && mapped->meta.empty());
+        QVERIFY(mapped->seeds.empty() && mapped->keys.empty() && !mapped->meta);
     }
 
     void mapsWhatAWatcherNeeds() {

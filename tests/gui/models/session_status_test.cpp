@@ -39,18 +39,18 @@ private Q_SLOTS:
         status.starting("me", /*demo=*/false, ContactLevel::Join);
         observe::Started started;
         started.dialect = "serf";
-        started.payloadLimits.text.bestEffort = 1000;
+        started.payloadLimits.raw.bestEffort = 1000;
         Story story;
         status.apply(story.add(started).take());
-        QCOMPARE(status.textLimit().bestEffort, 1000);
-        QVERIFY(status.textLimit().everyoneIsEvent);
+        QCOMPARE(status.rawLimit().bestEffort, 1000);
+        QVERIFY(status.rawLimit().everyoneIsEvent);
         observe::ContactState reads;
         reads.level = ContactLevel::Peek;
         started = {};
         started.dialect = "auto";
         status.apply(story.add(reads).add(started).take());
-        QCOMPARE(status.textLimit().bestEffort, 0);
-        QVERIFY(status.textLimit().everyoneIsEvent);
+        QCOMPARE(status.rawLimit().bestEffort, 0);
+        QVERIFY(status.rawLimit().everyoneIsEvent);
     }
 
     void aWatchingSessionIsInTouchOnceSomebodyHasAnswered() {

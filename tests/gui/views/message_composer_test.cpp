@@ -14,6 +14,7 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
+using swimscope::dialect::Application;
 using swimscope::gui::test::nameless;
 
 class MessageComposerTest : public QObject {
@@ -69,6 +70,43 @@ private Q_SLOTS:
         QCOMPARE(message.payload, QByteArray("hello"));
         QVERIFY(message.reliable);
         QVERIFY(message.text);
+        QVERIFY(!message.envelope);
+    }
+
+    void addsTheEnvelopeOnlyWhenChecked() {
+        m_composer->setPayloadLimits({100, 100, 100}, {60, 60, 60});
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        editor().setPlainText(QString(100, 'x'));
+        QCOMPARE(m_composer->problem(), QString());
+        m_composer->findChild<QCheckBox*>("envelope")->click();
+        QVERIFY(!m_composer->problem().isEmpty());
+        editor().setPlainText(QString(60, 'x'));
+        pressCtrlEnter();
+        QVERIFY(first(sent).envelope);
+    }
+
+    void preservesWhitespace() {
+        for (const QByteArray bytes : {" a\xc2\xa0z\n\t", "a\r\nz"}) {
+            QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+            m_composer->setContent(bytes);
+            pressCtrlEnter();
+            QCOMPARE(first(sent).payload, bytes);
+        }
+    }
+
+    void countsTheConsulEnvelopeAndRefusesEventsForNomad() {
+        speakSerf();
+        toEveryone();
+        eventName().setText("deploy");
+        editor().setPlainText(QString(440, 'x'));
+        QCOMPARE(m_composer->problem(), QString());
+        m_composer->setNodes({"agent"}, {{"agent", Application::Consul}});
+        QVERIFY(text("eventHint").contains("Consul"));
+        QVERIFY(!m_composer->problem().isEmpty());
+        editor().setPlainText("v1");
+        QCOMPARE(m_composer->problem(), QString());
+        m_composer->setNodes({"agent"}, {{"agent", Application::Nomad}});
+        QVERIFY(m_composer->problem().contains("ignore user events"));
     }
 
     void sendsToEveryoneByGossipOnly() {
@@ -78,7 +116,7 @@ private Q_SLOTS:
         sendButton().click();
         QCOMPARE(first(sent).node, QString());
         QVERIFY(!first(sent).reliable);
-        QVERIFY2(text("howHint").contains("only Swimscope"), qPrintable(text("howHint")));
+        QVERIFY2(text("howHint").contains("does not forward"), qPrintable(text("howHint")));
         QVERIFY(!m_composer->findChild<QComboBox*>("targetNode")->isEnabled());
     }
 
@@ -154,7 +192,7 @@ private Q_SLOTS:
 
     void offersAUserEventWhereAMessageWouldBeThrownAway() {
         speakSerf();
-        m_composer->setNodes({"agent", "ours"}, {"agent"});
+        m_composer->setNodes({"agent", "ours"}, {{"agent", Application::Serf}});
         editor().setPlainText("hello");
         m_composer->setTarget("ours");
         QCOMPARE(m_composer->problem(), QString());
@@ -181,18 +219,19 @@ private Q_SLOTS:
     }
 
     void sendsNothingToProgramsThatThrowItAway() {
-        m_composer->setNodes({"alertmanager", "program"}, {"alertmanager"});
+        m_composer->setNodes({"alertmanager", "program"},
+                             {{"alertmanager", Application::Alertmanager}});
         editor().setPlainText("hello");
         m_composer->setTarget("program");
         QCOMPARE(m_composer->problem(), QString());
         m_composer->setTarget("alertmanager");
-        QVERIFY2(m_composer->problem().startsWith("alertmanager reads only"),
+        QVERIFY2(m_composer->problem().contains("Alertmanager discards"),
                  qPrintable(m_composer->problem()));
         QVERIFY(m_composer->findChild<QPushButton*>("unlockButton")->isHidden());
         m_composer->setTarget({});
-        QCOMPARE(m_composer->problem(), QString());
-        m_composer->setNodes({"alertmanager"}, {"alertmanager"});
         QVERIFY(!m_composer->problem().isEmpty());
+        m_composer->setNodes({"program"});
+        QCOMPARE(m_composer->problem(), QString());
     }
 
     void saysWhyItCannotSend() {

@@ -32,7 +32,7 @@ TEST(LabEngine, BeginsByTellingWhoItIsAndWhoIsThere) {
     ASSERT_TRUE(started);
     EXPECT_EQ(eventOf<observe::Started>(*started)->name, "n-0001");
     // Messages can be written by hand at once.
-    EXPECT_GT(eventOf<observe::Started>(*started)->payloadLimits.text.bestEffort, 0u);
+    EXPECT_GT(eventOf<observe::Started>(*started)->payloadLimits.raw.bestEffort, 0u);
     const auto* roster = lab.awaitReport(
         [](const observe::Report& report) { return eventOf<observe::Roster>(report) != nullptr; });
     ASSERT_TRUE(roster);

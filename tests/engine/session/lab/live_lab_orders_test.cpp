@@ -31,12 +31,21 @@ TEST_F(LiveLabOrders, ANodeThatIsAddedJoinsTheOthers) {
 }
 
 TEST_F(LiveLabOrders, ATextForAllIsHeardByTheOthers) {
-    ASSERT_TRUE(lab.intervene(sim::BroadcastText{1, base::toBytes("hello")}).ok);
+    ASSERT_TRUE(lab.intervene(sim::BroadcastText{1, base::toBytes("hello"), /*envelope=*/true}).ok);
     for (const observe::ObserverId observer : {2u, 3u}) {
         EXPECT_TRUE(isSaid([observer](observe::ObserverId by, std::string_view text) {
             return by == observer && text == "hello";
         }));
     }
+}
+
+TEST_F(LiveLabOrders, SendsAMessageWithoutTheEnvelope) {
+    ASSERT_TRUE(lab.intervene(sim::SendText{1, 3, base::toBytes("raw"), /*reliable=*/true}).ok);
+    EXPECT_TRUE(lab.awaitReport([](const observe::Report& report) {
+        const auto* event = std::get_if<dialect::Event>(&report.event);
+        const auto* message = event ? std::get_if<dialect::Message>(event) : nullptr;
+        return message && !message->ours && base::asText(message->bytes) == "raw";
+    }));
 }
 
 TEST_F(LiveLabOrders, ATextForOneIsHeardByIt) {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/dialect/member_role.h"
+#include "engine/dialect/tags.h"
 #include "tests/engine/session/live/watching.h"
 
 namespace swimscope::session {
@@ -86,6 +87,7 @@ struct SerfCommands : testing::Test {
     LiveSettings joining() {
         LiveSettings settings = serf("agent");
         settings.tags = {{std::string(dialect::kSwimscopeTag), ""}};
+        settings.allowServerTags = true;
         settings.seeds = {addressOf(session)};
         return settings;
     }
@@ -98,9 +100,12 @@ TEST_F(SerfCommands, AMessageThatAnAgentThrowsAwayIsNotSent) {
     const swim::Outcome outcome = session.ask(Send{"agent", base::toBytes("hello")});
     EXPECT_FALSE(outcome.ok);
     EXPECT_NE(outcome.text.find("event NAME"), std::string::npos) << outcome.text;
-    Send raw{"agent", base::toBytes("hello")};
-    raw.raw = true;
-    EXPECT_TRUE(session.ask(raw).ok) << "whoever writes the bytes knows why";
+    for (const bool envelope : {false, true}) {
+        const base::Bytes hello = base::toBytes("hello");
+        EXPECT_FALSE(session.ask(Send{"agent", hello, "", /*reliable=*/true, envelope}).ok);
+        EXPECT_FALSE(session.ask(Send{"agent", hello, "", /*reliable=*/false, envelope}).ok);
+        EXPECT_FALSE(session.ask(Broadcast{hello, "", envelope}).ok);
+    }
     EXPECT_TRUE(agent.awaitNode<swim::Joined>("ours"));
     EXPECT_TRUE(agent.ask(Send{"ours", base::toBytes("hello")}).ok) << "nodes of ours read it";
 }
@@ -113,6 +118,23 @@ TEST_F(SerfCommands, AUserEventSaysHowManyItWasSentTo) {
     ASSERT_TRUE(heard);
     EXPECT_EQ(heard->name, "deploy");
     EXPECT_TRUE(heard->coalesce);
+}
+
+TEST_F(SerfCommands, UserEventsFollowTheApplicationOfThePeer) {
+    const auto announce = [this](dialect::Tags tags) {
+        session.forget();
+        ASSERT_TRUE(agent.ask(SetMeta{dialect::encodeTagMap(tags)}).ok);
+        ASSERT_TRUE(session.awaitNode<swim::Updated>("agent"));
+    };
+    announce({{"role", "node"}, {"dc", "dc1"}});
+    EXPECT_TRUE(session.ask(UserEvent{"deploy", base::toBytes("v1")}).ok);
+    const auto* received = agent.awaitEvent<dialect::UserEvent>();
+    ASSERT_TRUE(received);
+    EXPECT_TRUE(received->consul);
+    EXPECT_EQ(received->name, "deploy");
+    EXPECT_EQ(base::asText(received->payload), "v1");
+    announce({{"role", "nomad"}, {"region", "global"}});
+    EXPECT_FALSE(session.ask(UserEvent{"deploy", base::toBytes("v2")}).ok);
 }
 
 TEST_F(Commands, MetadataAndTagsAreAnnounced) {
@@ -129,6 +151,8 @@ TEST_F(Commands, MetadataAndTagsAreAnnounced) {
     const dialect::Tags tags = dialect::readTags(roster->members[0].identity->meta());
     EXPECT_EQ(tags.count("a"), 0u);
     EXPECT_EQ(tags.at("b"), "2");
+    EXPECT_EQ(tags.count("swimscope"), 1u);
+    EXPECT_FALSE(session.ask(SetTags{{{"swimscope", ""}}}).ok);
 }
 
 TEST_F(Commands, KeysAreCountedAndNeverShown) {
@@ -147,19 +171,21 @@ TEST_F(Commands, KeysAreCountedAndNeverShown) {
 TEST_F(Commands, TheRoomThatIsToldIsWhatABroadcastMayTake) {
     const auto* started = session.awaitEvent<observe::Started>();
     ASSERT_TRUE(started);
-    const swim::PayloadLimits room = started->payloadLimits.text;
+    const swim::PayloadLimits room = started->payloadLimits.envelope;
     EXPECT_GT(room.reliable, room.datagram);
     EXPECT_GT(room.datagram, room.bestEffort);
-    EXPECT_EQ(started->payloadLimits.bytes.broadcast +
-                  std::string_view("application/octet-stream").size(),
-              room.broadcast + std::string_view("text/plain").size());
-    EXPECT_FALSE(session.ask(Broadcast{base::Bytes(room.broadcast + 1, 'x')}).ok);
-    // Alone, a broadcast waits in the queue; that it was taken is its first outcome.
-    const swim::CommandId id = session->submit(Broadcast{base::Bytes(room.broadcast, 'x')});
-    const auto* queued =
-        session.awaitEvent<swim::Outcome>([&](const swim::Outcome& o) { return o.id == id; });
-    ASSERT_TRUE(queued);
-    EXPECT_TRUE(queued->ok);
+    const char* const type = "application/octet-stream";
+    const std::size_t raw = started->payloadLimits.raw.broadcast;
+    for (const auto& [limit, envelope] : {std::pair{room.broadcast, true}, std::pair{raw, false}}) {
+        EXPECT_FALSE(session.ask(Broadcast{base::Bytes(limit + 1, 'x'), type, envelope}).ok);
+        // Without peers the broadcast stays queued, so only its first outcome arrives.
+        const swim::CommandId id =
+            session->submit(Broadcast{base::Bytes(limit, 'x'), type, envelope});
+        const auto* queued =
+            session.awaitEvent<swim::Outcome>([&](const swim::Outcome& o) { return o.id == id; });
+        ASSERT_TRUE(queued);
+        EXPECT_TRUE(queued->ok);
+    }
 }
 
 }  // namespace

@@ -166,8 +166,7 @@ TEST(MemberSession, CarriesMessagesBothWaysReliablyBestEffortAndByGossip) {
     const auto* first =
         pair.b.awaitEvent<dialect::Message>([](const auto& m) { return isText(m, "by stream"); });
     ASSERT_TRUE(first);
-    EXPECT_TRUE(first->ours);
-    EXPECT_EQ(first->sender, "one");
+    EXPECT_FALSE(first->ours);
     EXPECT_EQ(first->via, swim::Via::Stream);
 
     EXPECT_TRUE(pair.b.ask(Send{"one", base::toBytes("by packet"), "text/plain", false}).ok);
@@ -189,13 +188,14 @@ TEST(MemberSession, CarriesAMegabyteByStream) {
         [&](const auto& m) { return m.bytes.size() == much.size(); }));
 }
 
-TEST(MemberSession, RawMessagesGoWithoutAnEnvelope) {
+TEST(MemberSession, AddsTheEnvelopeOnRequest) {
     Pair pair;
-    EXPECT_TRUE(pair.a.ask(Send{"two", base::toBytes("bare"), "", true, /*raw=*/true}).ok);
+    EXPECT_TRUE(pair.a.ask(Send{"two", base::toBytes("hello"), "", true, /*envelope=*/true}).ok);
     const auto* message =
-        pair.b.awaitEvent<dialect::Message>([](const auto& m) { return isText(m, "bare"); });
+        pair.b.awaitEvent<dialect::Message>([](const auto& m) { return isText(m, "hello"); });
     ASSERT_TRUE(message);
-    EXPECT_FALSE(message->ours);
+    EXPECT_TRUE(message->ours);
+    EXPECT_EQ(message->sender, "one");
 }
 
 TEST(MemberSession, LeavesSoThatTheOtherSeesItAsLeft) {
