@@ -560,9 +560,9 @@ void ClusterRecord::slept(base::Instant now) {
     m_impl->heardSince = true;
 }
 
-void ClusterRecord::dismiss(std::string_view member) {
-    m_impl->book.dismiss(member);
+bool ClusterRecord::acknowledge(std::string_view member, bool acknowledged) {
     m_impl->heardSince = true;
+    return m_impl->book.acknowledge(member, acknowledged);
 }
 
 ClusterStatusRef ClusterRecord::conclude(base::Instant now) {
@@ -599,7 +599,7 @@ std::vector<SavedMember> ClusterRecord::save() const {
     };
     std::vector<SavedMember> all;
     for (const MemberStatus& member : m_impl->book.members()) {
-        if (!member.swimscope()) {
+        if (!member.swimscope() && !(member.acknowledged() && member.forgottenSince())) {
             all.push_back({std::string(member.name()), member.address(), member.verdict(),
                            wall(member.since()), wall(member.lastAnswer().value_or(member.since())),
                            member.sinceBefore()});

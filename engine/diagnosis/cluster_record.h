@@ -74,8 +74,10 @@ public:
     void wall(base::Instant instant, std::chrono::system_clock::time_point time);
     /// This computer has slept until now: all that was known is past until it is confirmed.
     void slept(base::Instant now);
-    /// The person wants to see the member no more, until somebody lists it again.
-    void dismiss(std::string_view member);
+    /// Sets or clears the acknowledgment of a dead node. The verdict and the findings stay as they
+    /// are; see ClusterStatus::isAcknowledged(). The acknowledgment ends when the node returns or
+    /// leaves. Returns false if the node is not dead or, when clearing, not acknowledged.
+    bool acknowledge(std::string_view member, bool acknowledged);
 
     /// The status of this moment; the same object as before while nothing has changed. Costs what
     /// changed, and an analysis of the whole when anything did.
@@ -89,6 +91,7 @@ public:
     /// last call; nothing when they do not stand any more.
     std::vector<Accused> takeAccused();
 
+    /// Omits Swimscope nodes, and acknowledged nodes that every member list has reaped.
     std::vector<SavedMember> save() const;
     /// Members known from an earlier start; before anything is heard, and after wall().
     void restore(base::Instant now, const std::vector<SavedMember>& members);

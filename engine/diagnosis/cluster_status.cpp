@@ -70,4 +70,15 @@ const MemberStatus* ClusterStatus::find(std::string_view name) const {
     return row ? &members[*row] : nullptr;
 }
 
+bool ClusterStatus::isAcknowledged(const Finding& finding) const {
+    for (std::size_t i = 0; i < finding.nodes.size(); ++i) {
+        const MemberStatus* member = find(finding.nodes[i]);
+        const bool isDead = member != nullptr && member->verdict() == Verdict::Dead;
+        if ((i < finding.culprits || isDead) && (member == nullptr || !member->acknowledged())) {
+            return false;
+        }
+    }
+    return finding.culprits > 0 && !finding.until;
+}
+
 }  // namespace swimscope::diagnosis

@@ -112,6 +112,10 @@ struct ClusterStatus {
     std::optional<base::Instant> undecidedUntil;
 
     const MemberStatus* find(std::string_view name) const;
+    /// Returns true for an active finding whose culprits and dead nodes are all acknowledged. Such
+    /// a finding raises no alert and yields the headline to other findings. It still rules out
+    /// `healthy`.
+    bool isAcknowledged(const Finding& finding) const;
 };
 using ClusterStatusRef = std::shared_ptr<const ClusterStatus>;
 

@@ -1,6 +1,7 @@
 #include "engine/diagnosis/headline.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <string_view>
 
@@ -66,7 +67,8 @@ Headline ofTheDead(const std::vector<Finding>& findings) {
     return headline;
 }
 
-Headline ofFindings(const std::vector<Finding>& findings) {
+/// `total` also counts the warnings and critical findings that are not in `findings`.
+Headline ofFindings(const std::vector<Finding>& findings, std::size_t total) {
     const Finding& gravest = findings.front();
     std::size_t dead = 0;
     for (const Finding& finding : findings) {
@@ -82,7 +84,7 @@ Headline ofFindings(const std::vector<Finding>& findings) {
     } else {
         headline = ofOne(gravest);
     }
-    const std::size_t more = grave(findings) - told;
+    const std::size_t more = total - told;
     if (more > 0) {
         headline.text = plural(more, "{0} (and {1} more finding)", "{0} (and {1} more findings)",
                                headline.text, more);
@@ -188,8 +190,17 @@ Attendance attendanceOf(const ClusterStatus& status) {
 }
 
 Headline headlineOf(const ClusterStatus& status) {
-    if (grave(status.findings) > 0) {
-        Headline headline = ofFindings(status.findings);
+    std::vector<Finding> open;
+    std::copy_if(status.findings.begin(), status.findings.end(), std::back_inserter(open),
+                 [&status](const Finding& finding) { return !status.isAcknowledged(finding); });
+    const std::size_t total = grave(status.findings);
+    const bool allAcknowledged = grave(open) == 0;
+    if (total > 0 && !(allAcknowledged && status.blindSince)) {
+        Headline headline = ofFindings(allAcknowledged ? status.findings : open, total);
+        if (allAcknowledged) {
+            headline.severity = Severity::Info;
+            headline.text = sentence("Acknowledged: {0}", headline.text);
+        }
         const bool lost = std::any_of(headline.nodes.begin(), headline.nodes.end(),
                                       [&status](const std::string& name) {
                                           const MemberStatus* member = status.find(name);

@@ -24,11 +24,6 @@ constexpr std::size_t kManyCalm = 16;
 /// So many who come at once are one change.
 constexpr std::size_t kManyNewcomers = 16;
 
-/// Somebody takes it for a member.
-bool isHeld(Verdict verdict) {
-    return verdict == Verdict::Alive || verdict == Verdict::Suspect;
-}
-
 template <typename T>
 void keepLast(std::vector<T>& all, const T& one, std::size_t most) {
     if (all.size() >= most) {
@@ -331,8 +326,7 @@ void MemberBook::followEnd(const Sources& sources, Look& look) {
         add(Change::Kind::Left, Severity::Info, sources.now, look.name,
             sentence("{0} is gone: it was dead, and no agent remembers it any more", look.name));
     }
-    if (unremembered ||
-        (unlisted && (left || (look.memory.dismissed && now.verdict() != Verdict::Alive)))) {
+    if (unremembered || (unlisted && left)) {
         m_gone.emplace_back(look.name);
     }
 }
@@ -395,10 +389,14 @@ void MemberBook::forget(const std::string& member) {
     }
 }
 
-void MemberBook::dismiss(std::string_view member) {
-    if (const auto row = rowOf(member)) {
-        m_memories[*row].edit().dismissed = !isHeld(m_members[*row].verdict());
+bool MemberBook::acknowledge(std::string_view member, bool acknowledged) {
+    const auto row = rowOf(member);
+    if (!row || !(acknowledged ? m_members[*row].verdict() == Verdict::Dead
+                               : m_memories[*row]->acknowledged)) {
+        return false;
     }
+    m_memories[*row].edit().acknowledged = acknowledged;
+    return true;
 }
 
 void MemberBook::restore(MemberStatus status) {
@@ -502,12 +500,10 @@ void MemberBook::assess(const Sources& sources, Look& look) {
     const bool early =
         sources.asksAgain && !sources.wholeRound && !testimony.answers && !look.contact;
     now.judgement = early ? Judgement() : diagnosis::judge(testimony);
-    // Agents may remember it for a day, and a person misses it no more; whoever is held alive is
-    // listed again.
-    memory.dismissed = memory.dismissed && !isHeld(now.verdict());
-    if (memory.dismissed) {
-        now.judgement = {Verdict::Left};
-    }
+    // An acknowledgment covers one outage. It survives a lost connection, which hides the verdict.
+    memory.acknowledged = memory.acknowledged &&
+                          (now.verdict() == Verdict::Dead || now.verdict() == Verdict::Unknown);
+    now.acknowledged = memory.acknowledged;
     const Assessment* known = look.known ? &*look.known : nullptr;
     const Assessment* last = now.verdict() == Verdict::Unknown ? before : known;
     const bool same = last && last->verdict() == now.verdict() &&
@@ -720,7 +716,7 @@ void MemberBook::tell(base::Instant at, const Look& look, const MemberStatus& no
     if (!before) {
         return tellArrival(at, now);
     }
-    if (look.known && look.known->verdict() != now.verdict() && !look.memory.dismissed) {
+    if (look.known && look.known->verdict() != now.verdict()) {
         tellVerdict(look.known->verdict(), now);
     }
     if (now.judgement().disputed && !before->judgement().disputed) {

@@ -31,7 +31,7 @@ struct StateFacts {
 using StatesRead = std::map<std::string, StateFacts, std::less<>>;
 
 /// What every member is and was: makes the verdicts of a moment, and tells what became of whom.
-/// Whoever was ever seen has a row until it has left and is listed nowhere, or is dismissed. It is
+/// Whoever was ever seen has a row until it has left and is listed nowhere. It is
 /// one class because each verdict rests on all that was known of the same row before.
 class MemberBook {
 public:
@@ -82,7 +82,8 @@ public:
     /// Its row is gone.
     void forget(const std::string& member);
 
-    void dismiss(std::string_view member);
+    /// See ClusterRecord::acknowledge().
+    bool acknowledge(std::string_view member, bool acknowledged);
     /// One that was known at an earlier start; `since` may lie before the clock of this run began.
     void restore(MemberStatus status);
 
@@ -110,7 +111,7 @@ private:
         std::optional<base::Instant> unrememberedSince;
         /// Some of them held it dead or left, and do not merely miss it.
         bool denied = false;
-        bool dismissed = false;
+        bool acknowledged = false;
         /// Of the last look, in the last frame: as isCalm().
         bool calm = false;
         /// Since when its verdict is known without a gap: a change is seen as it happens from then

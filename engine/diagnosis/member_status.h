@@ -72,6 +72,8 @@ struct Assessment {
     /// it: its identity then holds a name, and at most an address.
     bool recorded = false;
     base::Shared<dialect::MemberRole> role;
+    /// The user has acknowledged that the node is dead. The verdict is not affected.
+    bool acknowledged = false;
     /// Another node of ours: never a finding.
     bool swimscope = false;
     /// What Serf's own list says: "alive", "leaving", "left", "failed"; "" where there is none.
@@ -99,8 +101,8 @@ struct Assessment {
     bool operator==(const Assessment&) const;
 };
 
-/// One member, whoever still lists it. A member that was ever seen stays until it has left, was
-/// replaced, or is dismissed. Two words, which refer to what never changes; it is one class because
+/// One member, whoever still lists it. A member that was ever seen stays until it has left or was
+/// replaced. Two words, which refer to what never changes; it is one class because
 /// it only reads them.
 class MemberStatus {
 public:
@@ -128,6 +130,7 @@ public:
     std::uint32_t incarnation() const { return m_assessment->incarnation; }
     bool recorded() const { return m_assessment->recorded; }
     const base::Shared<dialect::MemberRole>& role() const { return m_assessment->role; }
+    bool acknowledged() const { return m_assessment->acknowledged; }
     bool swimscope() const { return m_assessment->swimscope; }
     std::string_view serfStatus() const { return m_assessment->serfStatus; }
     const base::Shared<dialect::Tags>& ring() const { return m_assessment->ring; }

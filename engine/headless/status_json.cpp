@@ -48,6 +48,9 @@ private:
             .add("agree", member.agree())
             .add("of", member.of())
             .add("accusers", member.accusers());
+        if (member.acknowledged()) {
+            json.add("acknowledged", true);
+        }
         addKnown(json, "product", member.role()->product);
         addKnown(json, "role", member.role()->role);
         addKnown(json, "version", member.role()->version);

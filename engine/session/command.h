@@ -85,9 +85,10 @@ struct DemoKill {
 struct DemoRestart {
     std::string node;
 };
-/// Shows a member no more that is dead or gone, until somebody lists it again.
-struct Dismiss {
+/// Sets or clears the acknowledgment of a dead node; see ClusterRecord::acknowledge().
+struct Acknowledge {
     std::string node;
+    bool acknowledged = true;
 };
 /// Asks agents of Serf where those are whom their lists alone remember, from now on. Whoever has a
 /// tap or has joined does so by itself; who only peeks sends no agent a message without this word.
@@ -100,6 +101,6 @@ struct MeasureLinks {
 
 using Command = std::variant<Join, Leave, Members, Send, Broadcast, UserEvent, Ping, SetMeta,
                              SetTags, Health, Keys, Verify, SetContact, DemoKill, DemoRestart,
-                             Dismiss, FindLost, MeasureLinks, watch::Command>;
+                             Acknowledge, FindLost, MeasureLinks, watch::Command>;
 
 }  // namespace swimscope::session

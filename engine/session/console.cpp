@@ -180,9 +180,12 @@ Parsed parseRestart(Arguments& arguments) {
         arguments, base::sentence("restart wants one node of the demo: restart NODE"));
 }
 
-Parsed parseDismiss(Arguments& arguments) {
-    return parseNode<Dismiss>(
-        arguments, base::sentence("dismiss wants one member that is gone: dismiss NODE"));
+Parsed parseAcknowledge(Arguments& arguments) {
+    const bool undo = arguments.takeIf("--undo");
+    if (arguments.left() != 1) {
+        return base::Error{base::sentence("Invalid arguments: expected acknowledge [--undo] NODE")};
+    }
+    return line(Acknowledge{arguments.take(), !undo});
 }
 
 Parsed parseFind(Arguments& arguments) {
@@ -324,8 +327,8 @@ constexpr std::array<Entry, 25> kEntries{{
      parseVerify},
     {"kill", "kill NODE", "Ends a node of the demo without a leave.", parseKill, true},
     {"restart", "restart NODE", "Brings a killed node of the demo back.", parseRestart, true},
-    {"dismiss", "dismiss NODE",
-     "Shows a member no more that is gone, until somebody lists it again.", parseDismiss, true},
+    {"acknowledge", "acknowledge [--undo] NODE",
+     "Mark a dead node as known. Its state and its finding do not change.", parseAcknowledge, true},
     {"find", "find", "Asks agents of Serf where those are whom only their own lists remember.",
      parseFind},
     {"peek", "peek HOST[:PORT]", "Reads one member's table without joining.", watching<parsePeek>},
@@ -367,6 +370,9 @@ std::vector<std::string> optionsOf(std::string_view command) {
     }
     if (command == "event") {
         return {"--coalesce"};
+    }
+    if (command == "acknowledge") {
+        return {"--undo"};
     }
     if (command == "links") {
         return {"--yes"};

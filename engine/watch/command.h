@@ -73,14 +73,10 @@ struct SeekMember {
     std::string name;
     base::Endpoint at;
 };
-/// Somebody who is gone is not missed: sweeps look for it no longer, unless it comes back.
-struct Forget {
-    std::string name;
-};
 /// Ends sweeps, taps, links and pulses.
 struct Stop {};
 
-using Command = std::variant<Peek, Sweep, Tap, MeasureLinks, TakePulses, Diagnose, Enquire,
-                             SeekMember, Forget, Stop>;
+using Command =
+    std::variant<Peek, Sweep, Tap, MeasureLinks, TakePulses, Diagnose, Enquire, SeekMember, Stop>;
 
 }  // namespace swimscope::watch

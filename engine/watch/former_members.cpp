@@ -17,9 +17,6 @@ void FormerMembers::add(base::Instant now, const std::string& name, const base::
 }
 
 void FormerMembers::add(const std::string& name, Former former) {
-    if (m_dismissed.contains(name)) {
-        return;
-    }
     m_all[name] = former;
     if (m_all.size() > kMaxFormer) {
         m_all.erase(std::min_element(m_all.begin(), m_all.end(), [](const auto& a, const auto& b) {
@@ -28,20 +25,9 @@ void FormerMembers::add(const std::string& name, Former former) {
     }
 }
 
-bool FormerMembers::dismiss(const std::string& name) {
-    if (m_dismissed.size() < kMaxFormer) {
-        m_dismissed.insert(name);
-    }
-    return m_all.erase(name) > 0;
-}
-
 void FormerMembers::tidy(base::Instant now, const KnownMembers& contacts) {
     std::erase_if(m_all, [&](const auto& entry) {
         return now - entry.second.since > kFormerKept || contacts.find(entry.first) != nullptr;
-    });
-    std::erase_if(m_dismissed, [&](const std::string& name) {
-        const KnownMember* contact = contacts.find(name);
-        return contact != nullptr && contact->living();
     });
 }
 

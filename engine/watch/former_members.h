@@ -1,7 +1,6 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <span>
 #include <string>
 
@@ -11,7 +10,7 @@ namespace swimscope::watch {
 
 /// Members whom no table names any more. memberlist forgets its dead within a minute, but a host
 /// that comes back, or one that never went, is found only by whoever still asks. They are kept for
-/// kFormerKept, the newest kMaxFormer of them, unless somebody says that they are not missed.
+/// kFormerKept, the newest kMaxFormer of them.
 class FormerMembers {
 public:
     struct Former {
@@ -24,9 +23,6 @@ public:
     void add(base::Instant now, std::span<const KnownMember> forgotten);
     /// Somebody whom no table has named since we look.
     void add(base::Instant now, const std::string& name, const base::Endpoint& address);
-    /// False when nobody knows the name.
-    bool dismiss(const std::string& name);
-    bool dismissed(const std::string& name) const { return m_dismissed.contains(name); }
     /// Drops whoever is named again or has been away too long.
     void tidy(base::Instant now, const KnownMembers& contacts);
     const std::map<std::string, Former>& all() const { return m_all; }
@@ -35,7 +31,6 @@ private:
     void add(const std::string& name, Former former);
 
     std::map<std::string, Former> m_all;
-    std::set<std::string> m_dismissed;
 };
 
 }  // namespace swimscope::watch

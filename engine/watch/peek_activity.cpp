@@ -49,12 +49,6 @@ bool PeekActivity::command(base::Instant now, CommandId id, const Command& comma
         context().settle(
             id, /*ok=*/true,
             base::sentence("{0} is looked for at {1}", seek->name, seek->at.toString()));
-    } else if (const auto* forget = std::get_if<Forget>(&command)) {
-        const bool known =
-            m_former.dismiss(forget->name) || context().contacts.find(forget->name) != nullptr;
-        context().settle(id, known,
-                         known ? base::sentence("{0} is no longer looked for", forget->name)
-                               : base::sentence("nobody knows {0}", forget->name));
     } else {
         return false;
     }
@@ -309,8 +303,7 @@ bool PeekActivity::lookFor(const std::string& name, const base::Endpoint& place)
     const bool dialable =
         (ip.isV4() || ip.isV6()) && !ip.isUnspecified() && (m_local || !ip.isLoopback());
     const bool answered = m_standing && m_standing->round && m_standing->round->answeredAt(place);
-    if (!dialable || answered || m_former.dismissed(name) ||
-        !context().contacts.mayBeAsked(place)) {
+    if (!dialable || answered || !context().contacts.mayBeAsked(place)) {
         return false;
     }
     m_readings.add({{place, name}, std::nullopt, /*heldGone=*/true});

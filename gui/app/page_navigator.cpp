@@ -57,9 +57,12 @@ void PageNavigator::connectPages() {
     connect(&pages.rowMenu(), &RowMenu::beliefsRequested, this,
             [this](const QString& name) { showBelief(name, name); });
     connect(&pages.rowMenu(), &RowMenu::messageRequested, this, &PageNavigator::writeTo);
-    connect(&pages.rowMenu(), &RowMenu::dismissRequested, this, &PageNavigator::dismiss);
-    connect(&pages.findings(), &FindingsView::dismissRequested, this, &PageNavigator::dismiss);
-    connect(m_parts.headline, &HeadlineBar::dismissRequested, this, &PageNavigator::dismiss);
+    connect(&pages.rowMenu(), &RowMenu::acknowledgeRequested, &m_bridge,
+            &SessionBridge::acknowledge);
+    connect(&pages.findings(), &FindingsView::acknowledgeRequested, &m_bridge,
+            &SessionBridge::acknowledge);
+    connect(m_parts.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
+            &SessionBridge::acknowledge);
     connect(m_parts.details, &NodeDetailsView::messageRequested, this, &PageNavigator::writeTo);
     connect(m_parts.details, &NodeDetailsView::beliefRequested, this, &PageNavigator::showBelief);
     connect(m_parts.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadline);
@@ -149,20 +152,6 @@ void PageNavigator::writeTo(const QString& node) {
     showPage(ViewRail::Messages);
     m_parts.pages->messages().composer().setTarget(node);
     m_parts.pages->messages().composer().focusPayload();
-}
-
-void PageNavigator::dismiss(const QStringList& members) {
-    const NodeTableModel& nodes = m_bridge.nodes();
-    int first = nodes.rowCount();
-    for (const QString& name : members) {
-        const int row = nodes.rowOf(name);
-        first = row < 0 ? first : std::min(first, row);
-    }
-    m_bridge.dismiss(members);
-    if (nodes.record(m_node) == nullptr) {
-        const int next = std::min(first, nodes.rowCount() - 1);
-        chooseNode(nodes.index(next, 0).data(NodeTableModel::NodeNameRole).toString());
-    }
 }
 
 void PageNavigator::showHeadline() {

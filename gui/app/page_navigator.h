@@ -31,8 +31,6 @@ public:
     /// What `observer` believes of `node`.
     void showBelief(const QString& node, const QString& observer);
     void writeTo(const QString& node);
-    /// Whoever stands where they stood is chosen next.
-    void dismiss(const QStringList& members);
     /// The page where the headline is best seen, with its members chosen.
     void showHeadline();
     /// By its findingKey(); what is not found any more leads to the headline.

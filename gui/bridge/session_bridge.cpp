@@ -228,10 +228,9 @@ void SessionBridge::setContact(ContactLevel level) {
     submit(session::SetContact{level});
 }
 
-void SessionBridge::dismiss(const QStringList& nodes) {
-    m_nodes.dismiss(nodes);
+void SessionBridge::acknowledge(const QStringList& nodes, bool acknowledged) {
     for (const QString& node : nodes) {
-        submit(session::Dismiss{TextFormat::rawName(node)});
+        submit(session::Acknowledge{TextFormat::rawName(node), acknowledged});
     }
 }
 

@@ -75,8 +75,8 @@ public:
     void sweepNow();
     /// Raises or lowers what may be sent while the session runs; a member asks its seeds once more.
     void setContact(ContactLevel level);
-    /// Shows a forgotten member no more, until somebody lists it again.
-    void dismiss(const QStringList& nodes);
+    /// Sets or clears the acknowledgment of dead nodes.
+    void acknowledge(const QStringList& nodes, bool acknowledged);
     /// Brings a node of the demo up again, or kills it without a leave.
     void runDemoNode(const QString& node, bool running);
     /// One console line; its answers appear in the console model.

@@ -40,7 +40,7 @@ std::vector<AlertPolicy::Concern> AlertPolicy::concernsOf(const diagnosis::Clust
     }
     std::vector<Concern> concerns;
     for (const diagnosis::Finding& finding : status.findings) {
-        if (weighs(finding)) {
+        if (weighs(finding) && !status.isAcknowledged(finding)) {
             concerns.push_back(
                 {findingKey(finding), finding.severity, raisedText(finding.text), finding.since});
         }

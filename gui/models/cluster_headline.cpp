@@ -5,16 +5,18 @@
 
 namespace swimscope::gui {
 
-QStringList forgottenAmong(const std::vector<std::string>& nodes,
-                           const diagnosis::ClusterStatus& status) {
-    QStringList names;
+DeadNodes findDeadNodes(const std::vector<std::string>& nodes,
+                        const diagnosis::ClusterStatus& status) {
+    DeadNodes dead;
     for (const std::string& node : nodes) {
         const diagnosis::MemberStatus* member = status.find(node);
-        if (member != nullptr && member->forgottenSince()) {
-            names << TextFormat::nodeName(node);
+        if (member != nullptr && member->verdict() == diagnosis::Verdict::Dead) {
+            dead.acknowledged =
+                member->acknowledged() && (dead.acknowledged || dead.names.isEmpty());
+            dead.names << TextFormat::nodeName(node);
         }
     }
-    return names;
+    return dead;
 }
 
 ClusterHeadline::Level ClusterHeadline::level() const {
@@ -110,8 +112,8 @@ QStringList ClusterHeadline::nodes() const {
     return names;
 }
 
-QStringList ClusterHeadline::forgotten() const {
-    return isKnown() && !m_isPast ? forgottenAmong(headline().nodes, *m_status) : QStringList();
+DeadNodes ClusterHeadline::deadNodes() const {
+    return isKnown() && !m_isPast ? findDeadNodes(headline().nodes, *m_status) : DeadNodes();
 }
 
 }  // namespace swimscope::gui

@@ -9,9 +9,16 @@
 
 namespace swimscope::gui {
 
-/// Those that no present table lists any more, as names are shown.
-QStringList forgottenAmong(const std::vector<std::string>& nodes,
-                           const diagnosis::ClusterStatus& status);
+/// The nodes to which an Acknowledge button applies.
+struct DeadNodes {
+    /// Display names.
+    QStringList names;
+    /// True if all of them are acknowledged, so that the button undoes the acknowledgment.
+    bool acknowledged = false;
+};
+/// Returns the nodes among `nodes` whose verdict is dead.
+DeadNodes findDeadNodes(const std::vector<std::string>& nodes,
+                        const diagnosis::ClusterStatus& status);
 
 /// The whole cluster in one sentence, for the line under the strip, the title and the tray. Its
 /// words are in the window's language at the moment of asking. A value: copies share the status.
@@ -40,8 +47,8 @@ public:
     QString brief() const;
     diagnosis::Headline::Place place() const;
     QStringList nodes() const;
-    /// Those of them that nobody lists any more.
-    QStringList forgotten() const;
+    /// Returns the dead nodes among nodes(); none after the session has ended.
+    DeadNodes deadNodes() const;
 
 private:
     const diagnosis::Headline& headline() const { return m_status->headline; }

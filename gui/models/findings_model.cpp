@@ -107,8 +107,11 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
                                                      const auto* member = m_status->find(node);
                                                      return member != nullptr && member->lost();
                                                  });
-        case ForgottenRole:
-            return finding.until ? QStringList() : forgottenAmong(finding.nodes, *m_status);
+        case DeadNodesRole:
+            return QVariant::fromValue(finding.until ? DeadNodes()
+                                                     : findDeadNodes(finding.nodes, *m_status));
+        case AcknowledgedRole:
+            return m_status->isAcknowledged(finding);
         case OfLinksRole:
             return diagnosis::placeOf(finding.cause) == diagnosis::Headline::Place::Links;
         case KeyRole:

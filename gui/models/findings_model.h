@@ -28,8 +28,10 @@ public:
         NodesRole,
         /// It lasts, and nobody knows where one of its nodes is to be asked.
         LostRole,
-        /// Those of its nodes that nobody lists any more, while it lasts: they can be dismissed.
-        ForgottenRole,
+        /// DeadNodes of an active finding.
+        DeadNodesRole,
+        /// See ClusterStatus::isAcknowledged().
+        AcknowledgedRole,
         /// Whether it tells of links, which only measuring shows.
         OfLinksRole,
         /// findingKey(), the same while it lasts and when it comes back.

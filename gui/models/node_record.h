@@ -90,7 +90,7 @@ struct NodeRecord {
     std::optional<diagnosis::MemberStatus> told;
     /// Told by a session that only reads.
     bool read = false;
-    /// Since when nobody lists it any more (ms since the epoch); it stays until it is dismissed.
+    /// Since when nobody lists it any more (ms since the epoch).
     std::optional<qint64> forgottenSince;
     bool forgottenBefore = false;
     /// Not known any more: the row goes when this change is shown.
@@ -109,6 +109,7 @@ struct NodeRecord {
     /// and once we have left, since nobody was asked about that.
     int agreeing() const { return isJudged() ? static_cast<int>(told->agree()) : 0; }
     int observers() const { return isJudged() ? static_cast<int>(told->of()) : 0; }
+    bool isAcknowledged() const { return told && told->acknowledged(); }
     /// Observers differ about it.
     bool disagreed() const { return agreeing() < observers(); }
     /// Share of the observers that hold the state shown, 0..100; nothing without observers.

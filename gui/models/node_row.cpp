@@ -103,6 +103,9 @@ QString spokenText(const NodeRecord& record, qint64 now) {
                       .arg(TextFormat::beginning(*record.forgottenSince, record.forgottenBefore))
                 : NodeRow::tr(", forgotten by our member");
     }
+    if (record.isAcknowledged()) {
+        text += NodeRow::tr(", acknowledged");
+    }
     if (record.demo && !record.running) {
         text += NodeRow::tr(", stopped by you");
     }

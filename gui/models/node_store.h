@@ -150,7 +150,7 @@ private:
     QHash<QString, bool> m_demo;
     /// Its members are compared with the next ones by pointer.
     diagnosis::ClusterStatusRef m_status;
-    /// By member of m_status: the index of its record, -1 when it was dismissed.
+    /// By member of m_status: the index of its record, -1 when the record was removed.
     std::vector<int> m_places;
     std::optional<qint64> m_blindSince;
     /// What gossip has against members.

@@ -161,16 +161,6 @@ void NodeTableModel::setOrderFrozen(bool frozen) {
     }
 }
 
-void NodeTableModel::dismiss(const QStringList& names) {
-    std::vector<bool> goes(static_cast<std::size_t>(m_store.size()), false);
-    for (const QString& name : names) {
-        if (const int index = m_store.find(name); index >= 0) {
-            goes[static_cast<std::size_t>(index)] = true;
-        }
-    }
-    remove(goes);
-}
-
 void NodeTableModel::remove(const std::vector<bool>& goes) {
     std::vector<int> wanted = m_order;
     std::erase_if(wanted, [&](int i) { return goes[static_cast<std::size_t>(i)]; });

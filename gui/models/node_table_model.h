@@ -95,8 +95,6 @@ public:
     /// No re-sorting while the pointer is over the table.
     void setOrderFrozen(bool frozen);
 
-    /// Takes nodes off the table until they are heard of again.
-    void dismiss(const QStringList& names);
     /// Since when nobody answers us: everything shown is as of then. Milliseconds since the epoch.
     std::optional<qint64> blindSince() const { return m_store.blindSince(); }
     /// Of the columns from Type to Segment: there are Consul or Nomad members that say it.

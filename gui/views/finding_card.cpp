@@ -46,10 +46,10 @@ QWidget* FindingCard::makeBody() {
     m_advice = makeLabel(body, QStringLiteral("findingAdvice"));
     m_search = makeButton(body, QStringLiteral("findingSearch"), nullptr, QStringLiteral("search"));
     connect(m_search, &QPushButton::clicked, this, &FindingCard::searchRequested);
-    m_dismiss =
-        makeButton(body, QStringLiteral("findingDismiss"), nullptr, QStringLiteral("close"));
-    connect(m_dismiss, &QPushButton::clicked, this,
-            [this] { Q_EMIT dismissRequested(QStringList(m_forgotten)); });
+    m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
+    connect(m_acknowledge, &QPushButton::clicked, this, [this] {
+        Q_EMIT acknowledgeRequested(QStringList(m_deadNodes.names), !m_deadNodes.acknowledged);
+    });
     for (QLabel* label : {m_title, m_evidence, m_advice}) {
         label->setWordWrap(true);
         // What peers say is never taken for markup.
@@ -72,7 +72,7 @@ QWidget* FindingCard::makeBody() {
     column->addWidget(m_adviceTitle);
     column->addWidget(m_advice);
     column->addWidget(m_search, 0, Qt::AlignLeft);
-    column->addWidget(m_dismiss, 0, Qt::AlignLeft);
+    column->addWidget(m_acknowledge, 0, Qt::AlignLeft);
     column->addStretch(1);
     return body;
 }
@@ -132,11 +132,8 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     m_nodes = finding.data(FindingsModel::NodesRole).toStringList();
     // Some are about no single member.
     m_show->setVisible(!m_nodes.isEmpty());
-    m_forgotten = finding.data(FindingsModel::ForgottenRole).toStringList();
-    m_dismiss->setVisible(!m_forgotten.isEmpty());
-    m_dismiss->setText(RowMenu::dismissText(m_forgotten.size()));
-    m_dismiss->setAccessibleName(m_dismiss->text());
-    m_dismiss->setToolTip(RowMenu::dismissTip());
+    m_deadNodes = finding.data(FindingsModel::DeadNodesRole).value<DeadNodes>();
+    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_deadNodes);
     m_isOfLinks = finding.data(FindingsModel::OfLinksRole).toBool();
     nameCheck();
     m_search->setVisible(m_asksBefore && finding.data(FindingsModel::LostRole).toBool());

@@ -3,6 +3,8 @@
 #include <QFrame>
 #include <QModelIndex>
 
+#include "gui/models/cluster_headline.h"
+
 class QLabel;
 class QPushButton;
 
@@ -33,7 +35,7 @@ Q_SIGNALS:
     /// Agents may be asked where the finding's members are.
     void searchRequested();
     void copyRequested();
-    void dismissRequested(const QStringList& members);
+    void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
     void muteRequested(bool mute);
 
 private:
@@ -52,11 +54,11 @@ private:
     QPushButton* m_show;
     QPushButton* m_check;
     QPushButton* m_search;
-    QPushButton* m_dismiss;
+    QPushButton* m_acknowledge;
     QPushButton* m_copy;
     QPushButton* m_mute;
     QStringList m_nodes;
-    QStringList m_forgotten;
+    DeadNodes m_deadNodes;
     bool m_asksBefore = false;
     bool m_isOfLinks = false;
 };

@@ -90,6 +90,9 @@ private:
             TextFormat::beginning(index.data(FindingsModel::SinceRole).toLongLong(),
                                   index.data(FindingsModel::SinceBeforeRole).toBool());
         const QString word = index.siblingAtColumn(FindingsModel::Severity).data().toString();
+        if (index.data(FindingsModel::AcknowledgedRole).toBool()) {
+            return FindingsView::tr("%1, since %2, acknowledged").arg(word, since);
+        }
         return until == 0 ? FindingsView::tr("%1, since %2").arg(word, since)
                           : FindingsView::tr("%1, from %2 to %3")
                                 .arg(word, since, TextFormat::moment(until));
@@ -149,7 +152,7 @@ FindingsView::FindingsView(FindingsModel& model, QWidget* parent)
     connect(m_card, &FindingCard::sweepRequested, this, &FindingsView::sweepRequested);
     connect(m_card, &FindingCard::measureRequested, this, &FindingsView::measureRequested);
     connect(m_card, &FindingCard::searchRequested, this, &FindingsView::searchRequested);
-    connect(m_card, &FindingCard::dismissRequested, this, &FindingsView::dismissRequested);
+    connect(m_card, &FindingCard::acknowledgeRequested, this, &FindingsView::acknowledgeRequested);
     connect(m_card, &FindingCard::copyRequested, this,
             [this] { QApplication::clipboard()->setText(chosenText()); });
     connect(m_card, &FindingCard::muteRequested, this, [this](bool mute) {

@@ -40,7 +40,7 @@ Q_SIGNALS:
     void sweepRequested();
     void measureRequested();
     void searchRequested();
-    void dismissRequested(const QStringList& members);
+    void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
     /// By findingKey().
     void muteRequested(const QString& key, bool mute);
 

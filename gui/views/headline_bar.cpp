@@ -78,10 +78,12 @@ HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
     setAttribute(Qt::WA_Hover);
     setCursor(Qt::PointingHandCursor);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_dismiss = makeButton(this, QStringLiteral("headlineDismiss"), "link");
-    m_dismiss->hide();
-    connect(m_dismiss, &QPushButton::clicked, this,
-            [this] { Q_EMIT dismissRequested(m_model.headline().forgotten()); });
+    m_acknowledge = makeButton(this, QStringLiteral("headlineAcknowledge"), "link");
+    m_acknowledge->hide();
+    connect(m_acknowledge, &QPushButton::clicked, this, [this] {
+        const DeadNodes dead = m_model.headline().deadNodes();
+        Q_EMIT acknowledgeRequested(dead.names, !dead.acknowledged);
+    });
     connect(&model, &FindingsModel::concluded, this, &HeadlineBar::refresh);
     connect(&Zoom::instance(), &Zoom::changed, this, &HeadlineBar::fitHeight);
     followLanguage(*this, [this] { refresh(); });
@@ -115,21 +117,17 @@ void HeadlineBar::refresh() {
             : tr("Nothing is known of the cluster yet"));
     setAccessibleDescription(tr("Press to see it in %1").arg(placeWord()));
     setToolTip(TextFormat::toolTip(said.trimmed() + QLatin1Char('\n') + accessibleDescription()));
-    offerDismissing();
+    placeAcknowledgeButton();
     fitHeight();
     update();
 }
 
-void HeadlineBar::offerDismissing() {
-    const qsizetype forgotten = m_model.headline().forgotten().size();
-    m_dismiss->setVisible(forgotten > 0);
-    m_dismiss->setText(RowMenu::dismissText(forgotten));
-    m_dismiss->setAccessibleName(m_dismiss->text());
-    m_dismiss->setToolTip(RowMenu::dismissTip());
-    const QSize size = m_dismiss->sizeHint();
-    m_dismiss->setGeometry(width() - placeRoom() - size.width(),
-                           (scaled(kHeadlineHeight) - size.height()) / 2, size.width(),
-                           size.height());
+void HeadlineBar::placeAcknowledgeButton() {
+    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_model.headline().deadNodes());
+    const QSize size = m_acknowledge->sizeHint();
+    m_acknowledge->setGeometry(width() - placeRoom() - size.width(),
+                               (scaled(kHeadlineHeight) - size.height()) / 2, size.width(),
+                               size.height());
 }
 
 int HeadlineBar::placeRoom() const {
@@ -141,7 +139,7 @@ QRect HeadlineBar::textLimit() const {
     const QFontMetrics body(typeFont(TypeRole::Body));
     const QString when = m_model.headline().when();
     const int right = placeRoom() +
-                      (m_dismiss->isHidden() ? 0 : m_dismiss->width() + kHeadlineGap) +
+                      (m_acknowledge->isHidden() ? 0 : m_acknowledge->width() + kHeadlineGap) +
                       (when.isEmpty() ? 0 : body.horizontalAdvance(when) + kHeadlineGap);
     return rect().adjusted(kSentenceLeft, 0, -right, 0);
 }
@@ -218,7 +216,7 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
 
 void HeadlineBar::resizeEvent(QResizeEvent* event) {
     QAbstractButton::resizeEvent(event);
-    offerDismissing();
+    placeAcknowledgeButton();
     fitHeight();
 }
 

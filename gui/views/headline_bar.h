@@ -12,7 +12,7 @@ class FindingsModel;
 
 /// The whole cluster in one sentence, below the strip on every page: a mark and a ground that say
 /// how grave it is, the sentence, since when, and where it is best seen. Pressed, it asks to be
-/// shown there; whom it names and nobody lists any more can be dismissed at once. It takes a second
+/// shown there. A button acknowledges the dead nodes that the sentence names. It takes a second
 /// line for a long sentence, and no room while nothing is known.
 class HeadlineBar final : public QAbstractButton {
     Q_OBJECT
@@ -24,7 +24,7 @@ public:
     QStringList lines() const;
 
 Q_SIGNALS:
-    void dismissRequested(const QStringList& members);
+    void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -33,7 +33,7 @@ protected:
 private:
     void refresh();
     void fitHeight();
-    void offerDismissing();
+    void placeAcknowledgeButton();
     /// Room for the sentence, between the mark and what stands at the right.
     QRect textLimit() const;
     QString placeWord() const;
@@ -41,7 +41,7 @@ private:
     int placeRoom() const;
 
     const FindingsModel& m_model;
-    QPushButton* m_dismiss;
+    QPushButton* m_acknowledge;
 };
 
 }  // namespace swimscope::gui

@@ -33,7 +33,7 @@ constexpr double kPastRowOpacity = 0.75;
 using Record = const NodeRecord&;
 
 bool isFaded(Record record) {
-    return record.forgottenSince || record.state() == MemberState::Left;
+    return record.forgottenSince || record.isAcknowledged() || record.state() == MemberState::Left;
 }
 
 QColor bodyColour(Record record) {

@@ -101,7 +101,10 @@ QString stateSentence(const NodeRecord& record, qint64 now) {
 }  // namespace
 
 QString nodeSentence(const NodeRecord& record, qint64 now) {
-    const QString sentence = stateSentence(record, now);
+    QString sentence = stateSentence(record, now);
+    if (record.isAcknowledged()) {
+        sentence = sentence.trimmed() + QLatin1Char(' ') + NodeSentence::tr("Acknowledged.");
+    }
     if (!record.forgottenSince) {
         return sentence;
     }

@@ -1,5 +1,6 @@
 #include "gui/views/row_menu.h"
 
+#include <QAbstractButton>
 #include <QAbstractScrollArea>
 #include <QClipboard>
 #include <QGuiApplication>
@@ -8,6 +9,7 @@
 #include <algorithm>
 
 #include "gui/models/beliefs_model.h"
+#include "gui/models/cluster_headline.h"
 #include "gui/models/node_table_model.h"
 #include "gui/models/session_status.h"
 #include "gui/models/text_format.h"
@@ -86,13 +88,13 @@ void RowMenu::open(QAbstractScrollArea& view, TablePage& page, ViewRail::View pl
     for (qsizetype i = 0; members.size() > 1 && i < std::min(members.size(), kMostMembers); ++i) {
         QMenu& inner = *addMenu(menu, members[i]);
         addMember(inner, members[i], place);
-        addDismiss(inner, {members[i]});
+        addAcknowledge(inner, {members[i]});
     }
     if (members.size() > kMostMembers) {
         menu.addAction(tr("and %n more", nullptr, static_cast<int>(members.size() - kMostMembers)))
             ->setEnabled(false);
     }
-    addDismiss(menu, page.chosenMembers());
+    addAcknowledge(menu, page.chosenMembers());
     menu.addSeparator();
     addRow(menu, page);
     const QRect inside = view.viewport()->rect();
@@ -136,28 +138,35 @@ void RowMenu::addMember(QMenu& menu, const QString& member, ViewRail::View place
     }
 }
 
-void RowMenu::addDismiss(QMenu& menu, const QStringList& members) {
-    QStringList gone = members;
-    gone.removeIf([this](const QString& member) {
-        const NodeRecord* node = m_nodes.record(member);
-        return node == nullptr || !node->forgottenSince;
-    });
-    if (!gone.isEmpty()) {
-        const int count = static_cast<int>(gone.size());
-        menu.addAction(icon(QStringLiteral("close")),
-                       count == 1 ? tr("&Dismiss") : tr("&Dismiss %n members", nullptr, count),
-                       this, [this, gone] { Q_EMIT dismissRequested(gone); })
-            ->setToolTip(dismissTip());
+void RowMenu::addAcknowledge(QMenu& menu, const QStringList& members) {
+    for (const bool acknowledge : {true, false}) {
+        QStringList nodes = members;
+        nodes.removeIf([this, acknowledge](const QString& member) {
+            const NodeRecord* node = m_nodes.record(member);
+            return node == nullptr || !node->told ||
+                   node->told->verdict() != diagnosis::Verdict::Dead ||
+                   node->isAcknowledged() == acknowledge;
+        });
+        if (nodes.isEmpty()) {
+            continue;
+        }
+        QAction* action = menu.addAction(
+            icon(acknowledge ? QStringLiteral("check") : QStringLiteral("undo")),
+            acknowledge ? tr("Ackn&owledge") : tr("&Undo acknowledgment"), this,
+            [this, nodes, acknowledge] { Q_EMIT acknowledgeRequested(nodes, acknowledge); });
+        action->setToolTip(acknowledgeTip());
     }
 }
 
-QString RowMenu::dismissText(qsizetype members) {
-    return members == 1 ? tr("Dismiss")
-                        : tr("Dismiss %n members", nullptr, static_cast<int>(members));
+void RowMenu::updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes) {
+    button.setVisible(!nodes.names.isEmpty());
+    button.setText(nodes.acknowledged ? tr("Undo acknowledgment") : tr("Acknowledge"));
+    button.setAccessibleName(button.text());
+    button.setToolTip(acknowledgeTip());
 }
 
-QString RowMenu::dismissTip() {
-    return tr("Shows what is gone no more, until somebody lists it again");
+QString RowMenu::acknowledgeTip() {
+    return tr("An acknowledged node is still shown as dead, but raises no alert.");
 }
 
 void RowMenu::addRow(QMenu& menu, TablePage& page) const {

@@ -6,6 +6,7 @@
 
 #include "gui/views/view_rail.h"
 
+class QAbstractButton;
 class QAbstractScrollArea;
 class QMenu;
 
@@ -15,6 +16,7 @@ class BeliefsModel;
 class NodeTableModel;
 class SessionStatus;
 class TablePage;
+struct DeadNodes;
 struct NodeRecord;
 
 /// The menu of a row, the same on every page: what can be done with the members that the row is
@@ -31,9 +33,8 @@ public:
     enum class Form { Text, Json };
     /// The chosen rows into the clipboard; it stays as it is when there are none.
     static void copyRows(const TablePage& page, Form form);
-    /// What dismissing so many members is called on a button, and what it does.
-    static QString dismissText(qsizetype members);
-    static QString dismissTip();
+    /// Sets the text and tooltip of an Acknowledge button. Hides it if `nodes` is empty.
+    static void updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes);
 
 Q_SIGNALS:
     void detailsRequested(const QString& member);
@@ -45,16 +46,16 @@ Q_SIGNALS:
     void messageRequested(const QString& member);
     void killRequested(const QString& member);
     void restartRequested(const QString& member);
-    /// To see forgotten members no more.
-    void dismissRequested(const QStringList& members);
+    void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
 
 private:
     using Request = void (RowMenu::*)(const QString&);
 
     void open(QAbstractScrollArea& view, TablePage& page, ViewRail::View place, const QPoint& at);
     void addMember(QMenu& menu, const QString& member, ViewRail::View place);
-    /// For those of them that can be dismissed; nothing when none can.
-    void addDismiss(QMenu& menu, const QStringList& members);
+    /// Adds Acknowledge and its undo for the dead nodes among `members`, where they apply.
+    void addAcknowledge(QMenu& menu, const QStringList& members);
+    static QString acknowledgeTip();
     void addRow(QMenu& menu, TablePage& page) const;
     static QString noAddress();
     QString noSession() const;

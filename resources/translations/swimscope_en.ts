@@ -482,20 +482,6 @@
                 <numerusform>and %n more</numerusform>
             </translation>
         </message>
-        <message numerus="yes">
-            <source>&amp;Dismiss %n members</source>
-            <translation>
-                <numerusform>&amp;Dismiss %n member</numerusform>
-                <numerusform>&amp;Dismiss %n members</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Dismiss %n members</source>
-            <translation>
-                <numerusform>Dismiss %n member</numerusform>
-                <numerusform>Dismiss %n members</numerusform>
-            </translation>
-        </message>
     </context>
     <context>
         <name>ClusterTitle</name>

@@ -3378,10 +3378,6 @@
             <translation>请检查是否有地址被重复使用。如果这些节点应属于不同的集群，请为每个集群设置各自的标签或 gossip 密钥。</translation>
         </message>
         <message>
-            <source>dismiss wants one member that is gone: dismiss NODE</source>
-            <translation>dismiss 需要一个已不在的成员：dismiss NODE</translation>
-        </message>
-        <message>
             <source>Still alone, and asking again: {0} {1}</source>
             <translation>仍然孤立，正在重新询问：{0}{1}</translation>
         </message>
@@ -3416,10 +3412,6 @@
         <message>
             <source>it is no record of members that this program can read</source>
             <translation>它不是本程序能读取的成员记录</translation>
-        </message>
-        <message>
-            <source>{0} is shown again when somebody lists it</source>
-            <translation>有成员列出 {0} 时会重新显示</translation>
         </message>
         <message>
             <source>the record of members in {0} cannot be kept: {1}</source>
@@ -3476,14 +3468,6 @@
         <message>
             <source>its answer stands still: not a byte within {0}</source>
             <translation>其应答停滞：{0}内没有一个字节</translation>
-        </message>
-        <message>
-            <source>{0} is no longer looked for</source>
-            <translation>不再查找 {0}</translation>
-        </message>
-        <message>
-            <source>nobody knows {0}</source>
-            <translation>没有成员知道 {0}</translation>
         </message>
         <message>
             <source>the cluster is falling apart: {0} answer us, and most others doubt them</source>
@@ -4646,6 +4630,10 @@
             <translation>未发送离开消息：集群没有列出此节点</translation>
         </message>
         <message>
+            <source>Acknowledged: {0}</source>
+            <translation>已确认：{0}</translation>
+        </message>
+        <message>
             <source>Cannot send: Serf and Consul agents parse every message as Serf protocol. Send a user event instead (event NAME [PAYLOAD]).</source>
             <translation>无法发送：Serf 和 Consul agent 会把每条消息按 Serf 协议解析。请改发用户事件（event NAME [PAYLOAD]）。</translation>
         </message>
@@ -4678,6 +4666,10 @@
             <translation>选项 {0} 无效：运行 help 查看选项，或给文本加上引号。</translation>
         </message>
         <message>
+            <source>Invalid arguments: expected acknowledge [--undo] NODE</source>
+            <translation>参数无效：应为 acknowledge [--undo] NODE</translation>
+        </message>
+        <message>
             <source>Cannot send: simulated nodes do not support the envelope.</source>
             <translation>无法发送：模拟节点不支持信封。</translation>
         </message>
@@ -4692,6 +4684,22 @@
         <message>
             <source>Cannot remove the swimscope tag. Run meta TEXT to replace the whole metadata.</source>
             <translation>无法删除 swimscope 标签。运行 meta TEXT 可替换全部元数据。</translation>
+        </message>
+        <message>
+            <source>Acknowledged that {0} is dead</source>
+            <translation>已确认 {0} 失效</translation>
+        </message>
+        <message>
+            <source>Cannot acknowledge {0}: no dead node has this name</source>
+            <translation>无法确认 {0}：没有使用此名称的失效节点</translation>
+        </message>
+        <message>
+            <source>Removed the acknowledgment of {0}</source>
+            <translation>已撤销对 {0} 的确认</translation>
+        </message>
+        <message>
+            <source>Cannot undo: {0} is not acknowledged</source>
+            <translation>无法撤销：{0} 未被确认</translation>
         </message>
     </context>
     <context>
@@ -6028,6 +6036,10 @@
         <message>
             <source>, forgotten by the cluster since %1</source>
             <translation>，自 %1 起已被集群遗忘</translation>
+        </message>
+        <message>
+            <source>, acknowledged</source>
+            <translation>，已确认</translation>
         </message>
     </context>
     <context>
@@ -7503,6 +7515,10 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         <message>
             <source>checked %1 ago</source>
             <translation>%1前检查过</translation>
+        </message>
+        <message>
+            <source>%1, since %2, acknowledged</source>
+            <translation>%1，自 %2 起，已确认</translation>
         </message>
     </context>
     <context>
@@ -11076,10 +11092,6 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>已读取的成员表中都没有它</translation>
         </message>
         <message>
-            <source>Dismiss</source>
-            <translation>不再显示</translation>
-        </message>
-        <message>
             <source>No filter can say what stands here</source>
             <translation>此处的内容无法写成过滤条件</translation>
         </message>
@@ -11144,26 +11156,6 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>重启此节点(&amp;R)</translation>
         </message>
         <message>
-            <source>&amp;Dismiss</source>
-            <translation>不再显示(&amp;D)</translation>
-        </message>
-        <message numerus="yes">
-            <source>&amp;Dismiss %n members</source>
-            <translation>
-                <numerusform>不再显示 %n 个成员(&amp;D)</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Dismiss %n members</source>
-            <translation>
-                <numerusform>不再显示 %n 个成员</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Shows what is gone no more, until somebody lists it again</source>
-            <translation>不再显示已消失的成员，直到有成员重新列出它们</translation>
-        </message>
-        <message>
             <source>&amp;Filter by this</source>
             <translation>按此过滤(&amp;F)</translation>
         </message>
@@ -11178,6 +11170,26 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         <message>
             <source>Copy rows as &amp;JSON</source>
             <translation>以 JSON 复制行(&amp;J)</translation>
+        </message>
+        <message>
+            <source>Ackn&amp;owledge</source>
+            <translation>确认(&amp;O)</translation>
+        </message>
+        <message>
+            <source>&amp;Undo acknowledgment</source>
+            <translation>撤销确认(&amp;U)</translation>
+        </message>
+        <message>
+            <source>Undo acknowledgment</source>
+            <translation>撤销确认</translation>
+        </message>
+        <message>
+            <source>Acknowledge</source>
+            <translation>确认</translation>
+        </message>
+        <message>
+            <source>An acknowledged node is still shown as dead, but raises no alert.</source>
+            <translation>已确认的节点仍显示为失效，但不再触发提醒。</translation>
         </message>
     </context>
     <context>
@@ -12033,6 +12045,10 @@ last of %4 own pings %5 ago</source>
         <message>
             <source>In no member&apos;s table since %1; the list of &apos;serf members&apos; keeps it as %2.</source>
             <translation>自 %1 起不在任何成员的成员表中；“serf members”的列表仍将其记为 %2。</translation>
+        </message>
+        <message>
+            <source>Acknowledged.</source>
+            <translation>已确认。</translation>
         </message>
     </context>
     <context>

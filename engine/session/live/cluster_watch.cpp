@@ -416,11 +416,6 @@ void ClusterWatch::useOtherKey() {
     }
 }
 
-void ClusterWatch::dismiss(const std::string& member) {
-    m_record.dismiss(member);
-    askMyself(watch::Forget{member});
-}
-
 void ClusterWatch::onOutcome(const watch::Outcome& outcome) {
     if (m_examinations.erase(outcome.id) > 0 && m_examinations.empty() && m_otherKey) {
         useOtherKey();

@@ -75,7 +75,6 @@ public:
     LiveRecord& record() { return m_record; }
     const LiveRecord& record() const { return m_record; }
     /// Somebody who is gone is neither shown nor looked for, until somebody lists it again.
-    void dismiss(const std::string& member);
     /// As FindLost; the answer is one sentence.
     base::Sentence findLost();
     /// Asks nobody any more.

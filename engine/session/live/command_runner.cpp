@@ -367,9 +367,16 @@ void CommandRunner::operator()(const DemoRestart& restart) {
            base::sentence("{0} is up again under the same address", restart.node));
 }
 
-void CommandRunner::operator()(const Dismiss& dismiss) {
-    m_engine.m_watch->dismiss(dismiss.node);
-    answer(true, base::sentence("{0} is shown again when somebody lists it", dismiss.node));
+void CommandRunner::operator()(const Acknowledge& command) {
+    const std::string& name = command.node;
+    const bool ok = m_engine.m_watch->record().acknowledge(name, command.acknowledged);
+    if (command.acknowledged) {
+        answer(ok, ok ? base::sentence("Acknowledged that {0} is dead", name)
+                      : base::sentence("Cannot acknowledge {0}: no dead node has this name", name));
+    } else {
+        answer(ok, ok ? base::sentence("Removed the acknowledgment of {0}", name)
+                      : base::sentence("Cannot undo: {0} is not acknowledged", name));
+    }
 }
 
 void CommandRunner::operator()(const FindLost&) {

@@ -34,7 +34,7 @@ public:
     void operator()(const SetContact& set);
     void operator()(const DemoKill& kill);
     void operator()(const DemoRestart& restart);
-    void operator()(const Dismiss& dismiss);
+    void operator()(const Acknowledge& command);
     void operator()(const FindLost&);
     void operator()(const MeasureLinks& measure);
     void operator()(const watch::Command& command);

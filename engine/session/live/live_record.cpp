@@ -30,9 +30,10 @@ void LiveRecord::restore() {
     }
 }
 
-void LiveRecord::dismiss(const std::string& member) {
-    m_record.dismiss(member);
+bool LiveRecord::acknowledge(const std::string& member, bool acknowledged) {
+    const bool accepted = m_record.acknowledge(member, acknowledged);
     judge();
+    return accepted;
 }
 
 void LiveRecord::judgeSoon() {

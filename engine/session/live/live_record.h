@@ -47,7 +47,8 @@ public:
     void endedUnheard(std::vector<diagnosis::UnheardNode> nodes) {
         m_record.endedUnheard(std::move(nodes));
     }
-    void dismiss(const std::string& member);
+    /// See ClusterRecord::acknowledge(). Reports the new status at once.
+    bool acknowledge(const std::string& member, bool acknowledged);
     /// Tells now what follows from everything that was heard.
     void judge();
     /// The same, when anything was heard since.

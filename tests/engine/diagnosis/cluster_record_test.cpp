@@ -1146,7 +1146,7 @@ TEST(ClusterRecord, WhoAnswersWhereTheOthersKnowItIsNoNewMachine) {
     EXPECT_EQ(story.all().find("refuse it there"), std::string::npos) << story.all();
 }
 
-TEST(ClusterRecord, WhoIsDismissedWhileItLivesIsMissedWhenItDies) {
+TEST(ClusterRecord, RefusesToAcknowledgeALiveNode) {
     Story story;
     const auto all = memberNames("a", 3);
     const auto rounds = [&](watch::Belief belief) {
@@ -1156,9 +1156,41 @@ TEST(ClusterRecord, WhoIsDismissedWhileItLivesIsMissedWhenItDies) {
         }
     };
     rounds(watch::Belief::Alive);
-    story.record().dismiss("x");
+    EXPECT_FALSE(story.record().acknowledge("x", true));
+    EXPECT_FALSE(story.record().acknowledge("unknown", true));
     rounds(watch::Belief::Dead);
+    EXPECT_FALSE(story.status().find("x")->acknowledged());
     EXPECT_EQ(story.count(CauseCode::Dead), 1u) << story.all();
+}
+
+TEST(ClusterRecord, FindingIsAcknowledgedOnlyWithAllItsDeadNodes) {
+    Story story;
+    const auto all = memberNames("a", 5);
+    for (int i = 0; i < 6; ++i) {
+        story.wait(5s).round(all, [](ViewBuilder& view) { view.dead("x", 1).dead("y", 1); });
+        story.status();
+    }
+    ASSERT_EQ(story.findings().size(), 1u) << story.all();
+    ASSERT_TRUE(story.record().acknowledge("x", true));
+    EXPECT_FALSE(story.status().isAcknowledged(story.findings()[0]));
+    ASSERT_TRUE(story.record().acknowledge("y", true));
+    EXPECT_TRUE(story.status().isAcknowledged(story.findings()[0]));
+}
+
+TEST(ClusterRecord, UnacknowledgedFindingTakesTheHeadline) {
+    Story story;
+    const auto all = memberNames("a", 5);
+    for (int i = 0; i < 6; ++i) {
+        story.wait(5s).silent("x", watch::NoAnswer::Refused);
+        story.silent("y", watch::NoAnswer::Refused);
+        story.round(all, [](ViewBuilder& view) { view.dead("x", 1).dead("y", 1); });
+        story.status();
+    }
+    ASSERT_TRUE(story.record().acknowledge("x", true));
+    const Headline headline = story.status().headline;
+    EXPECT_EQ(headline.severity, Severity::Critical);
+    EXPECT_EQ(headline.nodes, std::vector<std::string>{"y"});
+    EXPECT_NE(headline.text.english().find("1 more finding"), std::string::npos);
 }
 
 TEST(ClusterRecord, ARestartThatTakesLongIsAWarning) {

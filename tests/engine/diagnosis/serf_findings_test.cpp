@@ -93,7 +93,7 @@ TEST(SerfFindings, WhoIsRememberedByNobodyIsNoMoreTrouble) {
     EXPECT_TRUE(story.status().headline.healthy) << story.status().headline.text.english();
 }
 
-TEST(SerfFindings, WhoIsDismissedIsMissedNoMoreThoughAgentsRememberIt) {
+TEST(SerfFindings, AcknowledgedNodeStaysDeadUntilItReturns) {
     Story story;
     const auto all = memberNames("s", 3);
     const auto rounds = [&](int count) {
@@ -105,9 +105,18 @@ TEST(SerfFindings, WhoIsDismissedIsMissedNoMoreThoughAgentsRememberIt) {
         return story.count(CauseCode::Dead);
     };
     ASSERT_EQ(rounds(10), 1u) << story.all();
-    story.record().dismiss("db-3");
-    EXPECT_EQ(rounds(10), 0u) << story.all();
-    EXPECT_TRUE(story.status().headline.healthy) << story.status().headline.text.english();
+    const auto saved = story.record().save().size();
+    ASSERT_TRUE(story.record().acknowledge("db-3", true));
+    EXPECT_EQ(rounds(10), 1u) << story.all();
+    EXPECT_EQ(story.status().find("db-3")->verdict(), Verdict::Dead);
+    EXPECT_EQ(story.status().counts.left, 0u);
+    EXPECT_FALSE(story.status().headline.healthy);
+    EXPECT_TRUE(story.status().headline.text.english().starts_with("Acknowledged: db-3 is dead"));
+    EXPECT_EQ(story.record().save().size(), saved - 1);
+    ASSERT_TRUE(story.record().acknowledge("db-3", false));
+    EXPECT_EQ(story.status().headline.severity, Severity::Critical);
+    EXPECT_FALSE(story.record().acknowledge("db-3", false));
+    ASSERT_TRUE(story.record().acknowledge("db-3", true));
     // It is a member again, and is missed when it dies anew.
     const std::vector<std::string> four{"db-3", "s-01", "s-02", "s-03"};
     for (int i = 0; i < 3; ++i) {
@@ -117,6 +126,7 @@ TEST(SerfFindings, WhoIsDismissedIsMissedNoMoreThoughAgentsRememberIt) {
         story.wait(5s).silent("db-3", watch::NoAnswer::Refused);
         story.round(all, [](test::ViewBuilder& view) { view.dead("db-3", 2); }).status();
     }
+    EXPECT_FALSE(story.status().find("db-3")->acknowledged());
     EXPECT_EQ(story.count(CauseCode::Dead), 1u) << story.all();
 }
 

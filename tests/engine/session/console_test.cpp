@@ -30,7 +30,8 @@ TEST(Console, ReadsEveryCommand) {
     EXPECT_TRUE(parsed<SetMeta>("meta").meta.empty());
     EXPECT_EQ(parsed<DemoKill>("kill demo-1").node, "demo-1");
     EXPECT_EQ(parsed<DemoRestart>("restart demo-1").node, "demo-1");
-    EXPECT_EQ(parsed<Dismiss>("dismiss db-1").node, "db-1");
+    EXPECT_EQ(parsed<Acknowledge>("acknowledge db-1").node, "db-1");
+    EXPECT_FALSE(parsed<Acknowledge>("acknowledge --undo db-1").acknowledged);
     EXPECT_EQ(parsed<SetTags>("tag a=1 b= c=x=y").tags,
               (dialect::Tags{{"a", "1"}, {"b", ""}, {"c", "x=y"}}));
     const UserEvent event = parsed<UserEvent>("event deploy 1.2 now");
@@ -131,7 +132,7 @@ TEST(Console, AnswersABadLineWithWhatItExpected) {
                             "send --hex n zz",
                             "kill",
                             "restart",
-                            "dismiss"}) {
+                            "acknowledge"}) {
         const auto result = parseConsoleLine(bad);
         ASSERT_FALSE(result) << bad;
         EXPECT_FALSE(result.error().empty());
@@ -142,9 +143,9 @@ TEST(Console, AnswersABadLineWithWhatItExpected) {
 TEST(Console, HelpNamesEveryCommand) {
     const std::string help = helpText();
     for (const char* name :
-         {"members", "join",   "leave", "send", "broadcast", "event",   "ping",  "meta",
-          "tag",     "health", "keys",  "kill", "restart",   "peek",    "sweep", "tap",
-          "links",   "doctor", "stop",  "help", "quit",      "dismiss", "find"}) {
+         {"members", "join",   "leave", "send", "broadcast", "event",       "ping",  "meta",
+          "tag",     "health", "keys",  "kill", "restart",   "peek",        "sweep", "tap",
+          "links",   "doctor", "stop",  "help", "quit",      "acknowledge", "find"}) {
         EXPECT_NE(help.find(name), std::string::npos) << name;
     }
 }

@@ -76,22 +76,6 @@ private Q_SLOTS:
         QVERIFY(!m_it->find<QDockWidget>("detailsDock").isVisible());
     }
 
-    void whoeverStandsNextIsChosenAfterADismissal() {
-        Story story;
-        NodeTableModel& nodes = m_it->bridge->nodes();
-        nodes.apply(
-            answered(story, {Table("a").holds("a").holds("b").holds("x").holds("y")}).take());
-        nodes.apply(answered(story.after(1000), {Table("a").holds("a").holds("b")}).take());
-        nodes.sort(NodeTableModel::Name, Qt::AscendingOrder);
-        auto& table = m_it->find<NodeTableView>("nodeTable");
-        table.selectRow(nodes.rowOf("y"));
-        auto* menu = m_it->window->findChild<RowMenu*>();
-        Q_EMIT menu->dismissRequested({"x", "y"});
-        QCOMPARE(nodes.nodeNames(), (QStringList{"a", "b"}));
-        QCOMPARE(table.selectedNode(), QStringLiteral("b"));
-        QCOMPARE(table.selectionModel()->selectedRows().size(), 1);
-    }
-
     void neverWritesKeysToTheSettings() {
         ConnectionSettings settings;
         settings.contact = ContactLevel::Peek;

@@ -37,6 +37,10 @@ private Q_SLOTS:
         QCOMPARE(told(StatusBuilder().dead("a"), 600), QStringList{"The member a is gone"});
     }
 
+    void raisesNoAlertForAnAcknowledgedNode() {
+        QCOMPARE(told(StatusBuilder().forgotten({"a"}).acknowledged(), 60), QStringList());
+    }
+
     void tellsNothingToWhoLooks() {
         QCOMPARE(told(StatusBuilder().dead("a"), 5, /*attentive=*/true), QStringList());
         QCOMPARE(told(StatusBuilder().dead("a"), 60), QStringList());

@@ -251,7 +251,7 @@ private Q_SLOTS:
         QCOMPARE(node("x").since, kStart + 500);
     }
 
-    void whoeverIsForgottenStaysUntilItIsDismissed() {
+    void keepsAReapedNodeUntilTheEngineDropsIt() {
         Story story;
         tell(answered(story, {Table("a").holds("a").holds("x", watch::Belief::Dead)}));
         tell(answered(story.after(1000), {Table("a").holds("a")}));

@@ -91,7 +91,7 @@ private Q_SLOTS:
         m_model->setFilter("state:alive");
         m_model->sort(NodeTableModel::Name, Qt::DescendingOrder);
         m_model->setFilter("");
-        m_model->dismiss({"a"});
+        tell(answered(story, {Table("b").holds("b")}));
         QCOMPARE(resets.count(), 0);
         QCOMPARE(table(), (QStringList{"alive b"}));
     }
@@ -118,7 +118,8 @@ private Q_SLOTS:
         m_model->setFilter("");
         QCOMPARE(selected(), QStringLiteral("c"));
         tell(story.left("a").reaped("a"));
-        m_model->dismiss({"a"});
+        tell(answered(story, {Table("b").holds("b").holds("c").holds("d")}));
+        QCOMPARE(m_model->rowOf("a"), -1);
         QCOMPARE(selected(), QStringLiteral("c"));
         m_model->setFilter("name:b");
         QCOMPARE(selected(), QStringLiteral("nothing"));

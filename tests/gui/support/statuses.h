@@ -47,6 +47,16 @@ public:
         m_status.findings.back().nodes.push_back("a");
         return *this;
     }
+    /// Acknowledges every node added so far, and makes them the culprits of the last finding.
+    StatusBuilder& acknowledged() {
+        for (std::size_t row = 0; row < m_status.members.size(); ++row) {
+            diagnosis::Assessment member = *m_status.members[row].assessment();
+            member.acknowledged = true;
+            m_status.members.edit(row) = {m_status.members[row].identity(), std::move(member)};
+        }
+        m_status.findings.back().culprits = m_status.members.size();
+        return *this;
+    }
     /// It answers again, and links of it that failed until then say nothing of now.
     StatusBuilder& back(const std::string& name, base::Instant linksFrom) {
         diagnosis::Assessment member;

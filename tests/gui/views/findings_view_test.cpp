@@ -87,7 +87,7 @@ private Q_SLOTS:
         QVERIFY(!search.isVisible());
     }
 
-    void dismissesAllThatTheFindingNamesAndNobodyLists() {
+    void acknowledgesTheDeadNodesOfAFinding() {
         FindingsModel model;
         FindingsView view(model);
         view.resize(900, 500);
@@ -95,13 +95,22 @@ private Q_SLOTS:
         Story story;
         model.apply(
             story.add(observe::Concluded{StatusBuilder().forgotten({"g", "h"}).dead("i")}).take());
-        auto& dismiss = find<QPushButton>(view, "findingDismiss");
-        QVERIFY(dismiss.isVisible());
-        QSignalSpy wanted(&view, &FindingsView::dismissRequested);
-        dismiss.click();
+        auto& button = find<QPushButton>(view, "findingAcknowledge");
+        QVERIFY(button.isVisible());
+        QSignalSpy wanted(&view, &FindingsView::acknowledgeRequested);
+        button.click();
         QCOMPARE(wanted.at(0).at(0).toStringList(), (QStringList{"g", "h"}));
+        QVERIFY(wanted.at(0).at(1).toBool());
+        model.apply(story
+                        .add(observe::Concluded{
+                            StatusBuilder().forgotten({"g", "h"}).acknowledged().dead("i")})
+                        .take());
+        QVERIFY(model.index(0, 0).data(FindingsModel::AcknowledgedRole).toBool());
+        QCOMPARE(button.text(), QStringLiteral("Undo acknowledgment"));
+        button.click();
+        QVERIFY(!wanted.at(1).at(1).toBool());
         view.select(1);
-        QVERIFY(!dismiss.isVisible());
+        QVERIFY(!button.isVisible());
     }
 
     void namesTheMemberToTheEndWhileTheCardIsFilledAnew() {

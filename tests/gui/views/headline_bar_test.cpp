@@ -57,24 +57,24 @@ private Q_SLOTS:
         QVERIFY(warning != grey());
     }
 
-    void offersToDismissAllThatItNamesAndNobodyLists() {
+    void offersToAcknowledgeTheDeadNodes() {
         using Place = diagnosis::Headline::Place;
-        const auto& dismiss = *m_bar->findChild<QPushButton*>("headlineDismiss");
+        const auto& button = *m_bar->findChild<QPushButton*>("headlineAcknowledge");
         const auto sentence = base::sentence("2 members are dead");
         conclude(StatusBuilder()
-                     .lost("g")
+                     .back("g", {})
                      .headline(Severity::Critical, sentence)
                      .place(Place::Nodes, {"g"}));
-        QVERIFY(!dismiss.isVisible());
+        QVERIFY(!button.isVisible());
         conclude(StatusBuilder()
                      .forgotten({"g", "h"})
                      .headline(Severity::Critical, sentence)
                      .place(Place::Nodes, {"g", "h", "a"}));
-        QVERIFY(dismiss.isVisible());
-        QVERIFY(m_bar->rect().contains(dismiss.geometry()));
+        QVERIFY(button.isVisible());
+        QVERIFY(m_bar->rect().contains(button.geometry()));
         QSignalSpy pressed(m_bar, &QAbstractButton::clicked);
-        QSignalSpy wanted(m_bar, &HeadlineBar::dismissRequested);
-        QTest::mouseClick(m_bar->findChild<QPushButton*>("headlineDismiss"), Qt::LeftButton);
+        QSignalSpy wanted(m_bar, &HeadlineBar::acknowledgeRequested);
+        QTest::mouseClick(m_bar->findChild<QPushButton*>("headlineAcknowledge"), Qt::LeftButton);
         QCOMPARE(wanted.at(0).at(0).toStringList(), (QStringList{"g", "h"}));
         QCOMPARE(pressed.count(), 0);
     }

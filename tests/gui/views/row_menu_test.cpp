@@ -123,20 +123,20 @@ private Q_SLOTS:
         QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("10.0.0.1:7946"));
     }
 
-    void dismissesAllChosenRowsThatAreGone() {
+    void acknowledgesAllSelectedDeadNodes() {
         tell(answered(m_story, {Table("a").holds("a").holds("x").holds("y").holds("z")}));
         tell(answered(m_story.after(1000), {Table("a").holds("a").holds("z")}));
         NodeTableView& table = m_it->pages.nodes().table();
         table.selectAll();
-        QSignalSpy dismissed(&m_it->pages.rowMenu(), &RowMenu::dismissRequested);
-        QVERIFY(
-            withMenu(rightClick(table), [](QMenu& menu) { actionOf(menu, "Dismiss")->trigger(); }));
-        QStringList names = dismissed.at(0).at(0).toStringList();
+        QSignalSpy requested(&m_it->pages.rowMenu(), &RowMenu::acknowledgeRequested);
+        QVERIFY(withMenu(rightClick(table),
+                         [](QMenu& menu) { actionOf(menu, "Acknowledge")->trigger(); }));
+        QStringList names = requested.at(0).at(0).toStringList();
         names.sort();
         QCOMPARE(names, (QStringList{"x", "y"}));
         table.selectNode("z");
         QVERIFY(withMenu(rightClick(table),
-                         [](QMenu& menu) { QVERIFY(actionOf(menu, "Dismiss") == nullptr); }));
+                         [](QMenu& menu) { QVERIFY(actionOf(menu, "Acknowledge") == nullptr); }));
     }
 
     void eachThingHasItsKey() {

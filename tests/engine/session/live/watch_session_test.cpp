@@ -72,20 +72,25 @@ struct EarlierRecord {
                              ("known-" + std::to_string(std::random_device()()));
 };
 
-TEST(WatchSession, KnowsWhoWasThereBeforeUntilTheyAreDismissed) {
+TEST(WatchSession, AcknowledgesADeadNodeFromTheStateFile) {
     const EarlierRecord record("gone", "127.0.0.1:1");
     Watched stays(member("stays"));
     LiveSettings settings = watcher(addressOf(stays));
     settings.recordFile = record.path;
     Watched watching(settings);
-    const auto knows = [](bool gone) {
+    const auto isDead = [](bool acknowledged) {
         return [=](const observe::Concluded& now) {
-            return now.status->find("stays") && (now.status->find("gone") != nullptr) == gone;
+            const diagnosis::MemberStatus* gone = now.status->find("gone");
+            return now.status->find("stays") && gone &&
+                   gone->verdict() == diagnosis::Verdict::Dead &&
+                   gone->acknowledged() == acknowledged;
         };
     };
-    EXPECT_TRUE(watching.awaitEvent<observe::Concluded>(knows(true)));
-    EXPECT_TRUE(watching.ask(Dismiss{"gone"}).ok);
-    EXPECT_TRUE(watching.awaitEvent<observe::Concluded>(knows(false)));
+    EXPECT_TRUE(watching.awaitEvent<observe::Concluded>(isDead(false)));
+    EXPECT_FALSE(watching.ask(Acknowledge{"stays"}).ok);
+    EXPECT_TRUE(watching.ask(Acknowledge{"gone"}).ok);
+    EXPECT_TRUE(watching.awaitEvent<observe::Concluded>(isDead(true)));
+    EXPECT_TRUE(watching.ask(Acknowledge{"gone", /*acknowledged=*/false}).ok);
     watching.end();
 }
 
