@@ -23,8 +23,7 @@ public:
     /// Runs until stop().
     void run();
     /// Runs on the calling thread until `done` returns true or `timeout` has passed. Call it only
-    /// before
-    /// run().
+    /// before run().
     void runUntil(const std::function<bool()>& done, base::Duration timeout);
     void stop();
     void post(std::function<void()> work);

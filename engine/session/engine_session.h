@@ -46,8 +46,7 @@ public:
     bool take(observe::Batch& batch) override { return m_mailbox.take(batch); }
 
     /// Creates a session of type `Self`, binds its sockets and starts its thread. Fails if an
-    /// address
-    /// cannot be bound or the system lacks file descriptors, threads or entropy.
+    /// address cannot be bound or the system lacks file descriptors, threads or entropy.
     template <typename Self = EngineSession>
     static base::Result<std::unique_ptr<Facade>> run(Settings settings,
                                                      std::function<void()> onWake) {

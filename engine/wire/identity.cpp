@@ -39,8 +39,7 @@ base::IpAddress Identity::wideIp() const {
     std::uint32_t link = 0;
     std::memcpy(&link, meta().data() + m_metaSize, sizeof link);
     // Go sends IPv4 in 4 or 16 bytes, depending on how the address was configured. address()
-    // returns
-    // one form so that it can be compared and used as a key. The protocol uses ipBytes().
+    // returns one form so that it can be compared and used as a key. The protocol uses ipBytes().
     return base::IpAddress::fromBytes(ipBytes())->on(link).unmapped();
 }
 

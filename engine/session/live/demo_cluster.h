@@ -20,8 +20,7 @@ public:
     DemoCluster(net::Loop& loop, const LiveSettings& settings, OnChange onChange);
 
     /// Starts the nodes and runs the loop until the seed lists all of them. Call it before the
-    /// engine
-    /// thread starts. Fails if a port cannot be bound.
+    /// engine thread starts. Fails if a port cannot be bound.
     base::Status form();
     /// Reports every node to the `onChange` callback.
     void reportNodes();
