@@ -214,7 +214,7 @@ void ScreenshotTour::shootTheme(const QString& theme) {
     // selection.
     QCursor::setPos(0, 0);
     m_window.activateWindow();
-    QApplication::setActiveWindow(&m_window);
+    settle();
     if (m_bridge.status().lab() != LabKind::None) {
         shootLab(theme);
     }

@@ -22,7 +22,7 @@ QStringList namesOf(const std::vector<std::string>& nodes) {
 }
 
 QString isoTime(qint64 milliseconds) {
-    return QDateTime::fromMSecsSinceEpoch(milliseconds, Qt::UTC).toString(Qt::ISODate);
+    return QDateTime::fromMSecsSinceEpoch(milliseconds).toUTC().toString(Qt::ISODate);
 }
 
 /// Whether both show the same findings in the same rows.

@@ -87,7 +87,7 @@ QVariant plainText(const QString& text) {
 }
 
 QVariant plainTime(qint64 milliseconds) {
-    return milliseconds == 0 ? QVariant() : QDateTime::fromMSecsSinceEpoch(milliseconds, Qt::UTC);
+    return milliseconds == 0 ? QVariant() : QDateTime::fromMSecsSinceEpoch(milliseconds).toUTC();
 }
 
 QVariant plainNumber(std::optional<double> value) {

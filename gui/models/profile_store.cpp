@@ -172,7 +172,7 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
     profile.name = read.text("name").simplified().left(kMaxNameChars);
     read.expect(!profile.name.isEmpty(), "name");
     profile.colour = read.text("colour");
-    read.expect(profile.colour.isEmpty() || QColor::isValidColor(profile.colour), "colour");
+    read.expect(profile.colour.isEmpty() || QColor::isValidColorName(profile.colour), "colour");
     profile.production = read.flag("production");
     ConnectionSettings& s = profile.settings;
     const QStringList contacts{QStringLiteral("peek"), QStringLiteral("tap"),

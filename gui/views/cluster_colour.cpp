@@ -26,8 +26,7 @@ const QStringList& clusterColours() {
 }
 
 QColor clusterColour(const QString& stored) {
-    QColor colour;
-    colour.setNamedColor(stored);
+    const QColor colour = QColor::fromString(stored);
     const auto place = clusterColours().indexOf(colour.name());
     if (stored.isEmpty() || !colour.isValid()) {
         return theme().suspF;

@@ -104,7 +104,8 @@ private Q_SLOTS:
         m_it->status.apply(m_story.started("me").take());
         m_it->pages.resize(1100, 500);
         m_it->pages.show();
-        QApplication::setActiveWindow(&m_it->pages);
+        m_it->pages.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&m_it->pages));
     }
     void cleanup() { m_it.reset(); }
 
