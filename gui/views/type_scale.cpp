@@ -137,7 +137,9 @@ QString elideText(const QString& text, const QFont& font, int width) {
             --names;
         }
     }
-    return metrics.elidedText(words.join(QString()), Qt::ElideRight, width);
+    // The cut may directly follow the ellipsis of a name.
+    return metrics.elidedText(words.join(QString()), Qt::ElideRight, width)
+        .replace(QString(2, QChar(0x2026)), QChar(0x2026));
 }
 
 }  // namespace swimscope::gui

@@ -72,6 +72,19 @@ protected:
     }
 };
 
+/// A label for secondary text that is drawn in full or not at all.
+class OptionalLabel final : public QLabel {
+public:
+    using QLabel::QLabel;
+
+protected:
+    void paintEvent(QPaintEvent* event) override {
+        if (sizeHint().width() <= width()) {
+            QLabel::paintEvent(event);
+        }
+    }
+};
+
 QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QString& last) {
     auto* row = new QWidget(parent);
     row->setObjectName(QStringLiteral("recentRow"));
@@ -84,7 +97,11 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     name->setFont(typeFont(TypeRole::BodyStrong));
     name->setTextFormat(Qt::PlainText);
     name->setText(recent.name);
-    QLabel* place = makeLabel(row, QStringLiteral("recentPlace"), TypeRole::Small, "secondary");
+    auto* place = new OptionalLabel(row);
+    place->setObjectName(QStringLiteral("recentPlace"));
+    place->setFont(typeFont(TypeRole::Small));
+    place->setTextFormat(Qt::PlainText);
+    place->setProperty("tone", "secondary");
     const QString seed = recent.settings.seeds.value(0);
     place->setText(seed == recent.name ? QString() : seed);
     place->setAccessibleName(seed);

@@ -54,7 +54,7 @@ foreach(folder models bridge views lab app)
     # The default font of the tests is DejaVu Sans. Noto Sans is narrower and has taller lines.
     if(folder MATCHES "^(views|lab|app)$")
       set(labels gui full)
-      if(name STREQUAL nothing_cut_off)
+      if(name MATCHES "^(nothing_cut_off|welcome_view|safety_strip)$")
         set(labels gui)
       endif()
       add_test(NAME gui.noto.${folder}.${name} COMMAND ${command})
@@ -70,4 +70,7 @@ if(TARGET gui_app_test)
   set_tests_properties(gui.app.nothing_cut_off_dense PROPERTIES
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=1.5" LABELS gui
     TIMEOUT 300)
+  # These take longest, so they start first.
+  set_tests_properties(gui.app.nothing_cut_off gui.app.nothing_cut_off_dense
+    gui.noto.app.nothing_cut_off PROPERTIES COST 100)
 endif()

@@ -193,7 +193,8 @@ private Q_SLOTS:
     }
 
     void aLongNameIsShortenedAndNotTheSentence() {
-        const QString name = "operator-laptop-of-the-night-shift-in-frankfurt-04";
+        const QString name =
+            "operator-laptop-of-the-night-shift-in-the-data-center-at-frankfurt-04";
         m_strip->resize(1024, m_strip->height());
         Story story;
         m_status->apply(story.started(name.toStdString()).take());
