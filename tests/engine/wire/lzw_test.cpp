@@ -50,10 +50,10 @@ TEST_P(LzwVectors, StreamsAreWrittenByteForByteAndInflateAgain) {
     for (const Json& vector : test::vectorsIn(GetParam() + "/lzw.json")) {
         SCOPED_TRACE(vector.at("name").get<std::string>());
         const base::Bytes input = inputOf(vector);
-        ASSERT_EQ(test::sha256Hex(input), vector.at("input_sha256"));
+        ASSERT_EQ(test::sha256Hex(input), vector.at("input_sha256").get<std::string>());
         const base::Bytes stream = compressed(input);
         EXPECT_EQ(stream.size(), vector.at("lzw_len").get<std::size_t>());
-        EXPECT_EQ(test::sha256Hex(stream), vector.at("lzw_sha256"));
+        EXPECT_EQ(test::sha256Hex(stream), vector.at("lzw_sha256").get<std::string>());
         base::Bytes back;
         EXPECT_EQ(lzwDecompress(stream, kMaxInflated, back), LzwResult::Ok);
         EXPECT_EQ(back, input);
