@@ -15,7 +15,9 @@ set(default_tests
   go_messages.packets_to_us go_messages.packets_from_us go_messages.streams_to_us
   go_messages.streams_from_us go_messages.encrypted_messages_both_ways
   alertmanager.we_join_and_its_status_lists_us alertmanager.silences_arrive_as_messages
-  watch.an_alertmanagers_silence_is_read doctor.nothing_listens)
+  watch.an_alertmanagers_silence_is_read doctor.nothing_listens
+  descriptors.a_node_starts_or_reports_the_limit descriptors.a_lab_starts_or_reports_the_limit
+  descriptors.a_poll_succeeds_or_reports_the_limit)
 
 find_program(SWIMSCOPE_PYTHON NAMES python3 HINTS /usr/bin REQUIRED)
 file(GLOB gopeer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/gopeer/*)
