@@ -31,6 +31,7 @@ public:
     }
     ~Ref() {
         if (m_held != nullptr) {
+            // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDelete): the use count is not modeled.
             release(m_held);
         }
     }

@@ -503,9 +503,9 @@ ContactWords sayHealthy(const Chart& chart) {
     const std::string who = watch::namingOf(chart).who;
     Sentence rows = base::counted(chart.rows, "{0} member", "{0} members");
     return {who.empty() ? sentence("The member at {0} answers by TCP and by UDP and lists {1}.",
-                                   placeOf(chart), std::move(rows))
+                                   placeOf(chart), rows)
                         : sentence("{0} at {1} answers by TCP and by UDP and lists {2}.",
-                                   inQuotes(who), placeOf(chart), std::move(rows)),
+                                   inQuotes(who), placeOf(chart), rows),
             sentence("Nothing to do."), &firstOf(chart)};
 }
 

@@ -40,13 +40,12 @@ std::string printable(std::string_view text) {
 }
 
 /// An empty one for what is not said.
-Sentence inBrackets(Sentence said, const std::string& detail) {
-    return detail.empty() ? said : sentence("{0} ({1})", std::move(said), detail);
+Sentence inBrackets(const Sentence& said, const std::string& detail) {
+    return detail.empty() ? said : sentence("{0} ({1})", said, detail);
 }
 
-Sentence pushPull(Sentence what, const Chart& chart) {
-    return chart.keys > 0 ? sentence("{0}, encrypted", std::move(what))
-                          : sentence("{0}, in the clear", std::move(what));
+Sentence pushPull(const Sentence& what, const Chart& chart) {
+    return chart.keys > 0 ? sentence("{0}, encrypted", what) : sentence("{0}, in the clear", what);
 }
 
 Sentence openingText(const watch::Experiment& tried, const Chart& chart) {
@@ -95,14 +94,14 @@ Sentence cameBack(const Reaction& reaction) {
                     base::inMilliseconds(reaction.took), base::toHex(shown));
 }
 
-void tellPings(const PingsReading& pings, Sentence whom, std::vector<Sentence>& out) {
+void tellPings(const PingsReading& pings, const Sentence& whom, std::vector<Sentence>& out) {
     if (pings.sent == 0) {
         return;
     }
     Sentence came = pings.rtt ? sentence("ack after {0}", base::inMilliseconds(*pings.rtt))
                               : inBrackets(sentence("no ack to {0}", pings.sent),
                                            pings.failed ? pings.failed->why.text() : "");
-    out.push_back(sentence("UDP: ping for {0}: {1}", std::move(whom), std::move(came)));
+    out.push_back(sentence("UDP: ping for {0}: {1}", whom, came));
 }
 
 Sentence namesOf(const std::vector<std::string>& names) {
@@ -141,9 +140,8 @@ std::vector<Sentence> evidenceOf(const Chart& chart) {
         Sentence rows = base::counted(chart.rows, "{0} row", "{0} rows");
         out.push_back(
             chart.here.empty()
-                ? sentence("its table has {0}, none of them at this address", std::move(rows))
-                : sentence("its table has {0}, {1} at this address", std::move(rows),
-                           namesOf(chart.here)));
+                ? sentence("its table has {0}, none of them at this address", rows)
+                : sentence("its table has {0}, {1} at this address", rows, namesOf(chart.here)));
     }
     return out;
 }

@@ -387,8 +387,9 @@ void LinkFindings::tellPair(const Situation& situation, const Link& bad,
     }
 }
 
-FindingBuilder LinkFindings::builder(CauseCode kind, const Link& link, std::string subject) const {
-    FindingBuilder finding(kind, Severity::Warning, std::move(subject));
+FindingBuilder LinkFindings::builder(CauseCode kind, const Link& link,
+                                     const std::string& subject) const {
+    FindingBuilder finding(kind, Severity::Warning, subject);
     finding.node(m_names[link.from])
         .node(m_names[link.to])
         .since(link.firstFailure)

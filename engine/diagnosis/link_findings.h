@@ -60,7 +60,7 @@ private:
     void tellDirection(const Link& cut, std::vector<Finding>& out) const;
     void tellUnanswered(const Link& bad, std::vector<Finding>& out) const;
     void tellBroken(const Link& bad, const Link* back, std::vector<Finding>& out) const;
-    FindingBuilder builder(CauseCode kind, const Link& link, std::string subject) const;
+    FindingBuilder builder(CauseCode kind, const Link& link, const std::string& subject) const;
     base::Sentence askedText(const Link& link) const;
 
     std::vector<std::string> m_names;

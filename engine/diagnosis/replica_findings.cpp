@@ -331,7 +331,7 @@ void ReplicaFindings::tellRecord(const Situation& situation, const Kind& kind, c
         const Sentence words = formInWords(situation, kind, forms, holders);
         text = text.empty()
                    ? sentence("{0} is {1} at {2}", forms.record->what, words, listed(holders))
-                   : sentence("{0}, {1} at {2}", std::move(text), words, listed(holders));
+                   : sentence("{0}, {1} at {2}", text, words, listed(holders));
         finding.evidence(sentence("{0}: {1}", listed(holders, 16), words)).nodes(holders);
     }
     finding.text(std::move(text)).advice(sentence(kind.advice));

@@ -49,13 +49,16 @@ bool isUsual(std::size_t alike, std::size_t all) {
 }
 
 std::optional<Split> splitBy(const std::map<std::string, std::vector<std::string>>& groups) {
+    if (groups.size() < 2) {
+        return std::nullopt;
+    }
     std::size_t all = 0;
-    const auto* largest = groups.empty() ? nullptr : &*groups.begin();
+    const auto* largest = &*groups.begin();
     for (const auto& group : groups) {
         all += group.second.size();
         largest = group.second.size() > largest->second.size() ? &group : largest;
     }
-    if (groups.size() < 2 || !isUsual(largest->second.size(), all)) {
+    if (!isUsual(largest->second.size(), all)) {
         return std::nullopt;
     }
     Split split{largest->first, largest->second.size(), groups};

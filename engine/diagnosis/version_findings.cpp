@@ -163,14 +163,13 @@ std::vector<std::string> findKind(const std::vector<Speaker>& all, const Kind& k
                           ? sentence(kind.none)
                           : sentence(kind.some, range.lowest, range.highest);
     FindingBuilder finding(CauseCode::VersionDiffers, Severity::Critical, kind.name);
-    finding.text(sentence("table exchanges are refused: {0}, and {1}", std::move(bounds),
+    finding.text(sentence("table exchanges are refused: {0}, and {1}", bounds,
                           culprits.size() == 1 ? takes(*culprits[0], kind)
                           : narrowed           ? sentence("{0} narrow the range", listed(names))
                                                : sentence("{0} speak another", listed(names))));
     for (const Speaker* speaker : culprits) {
         Sentence said = takes(*speaker, kind);
-        finding.evidence(speaker->alive ? said
-                                        : sentence("{0} (not alive: it counts)", std::move(said)));
+        finding.evidence(speaker->alive ? said : sentence("{0} (not alive: it counts)", said));
     }
     for (const Speaker* speaker : narrowed ? misfits : narrowing) {
         finding.evidence(takes(*speaker, kind));

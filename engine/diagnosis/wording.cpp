@@ -49,21 +49,21 @@ Sentence heldAt(const std::vector<std::string>& holders, watch::Belief belief,
                   incarnation);
 }
 
-Sentence ofWhom(Sentence what, const std::vector<std::string>& names) {
-    return sentence("{0}: {1}", std::move(what), listed(names, 16));
+Sentence ofWhom(const Sentence& what, const std::vector<std::string>& names) {
+    return sentence("{0}: {1}", what, listed(names, 16));
 }
 
 Sentence splitInWords(const std::vector<std::vector<std::string>>& groups) {
     constexpr std::size_t kShown = 6;
     Sentence all = listed(groups[0], 4);
     for (std::size_t i = 1; i < groups.size() && i < kShown; ++i) {
-        all = sentence("{0} | {1}", std::move(all), listed(groups[i], 4));
+        all = sentence("{0} | {1}", all, listed(groups[i], 4));
     }
     if (groups.size() > kShown) {
-        all = sentence("{0} | {1}", std::move(all), sentence("{0} more", groups.size() - kShown));
+        all = sentence("{0} | {1}", all, sentence("{0} more", groups.size() - kShown));
     }
-    return groups.size() == 2 ? sentence("split in two: {0}", std::move(all))
-                              : sentence("split in {0}: {1}", groups.size(), std::move(all));
+    return groups.size() == 2 ? sentence("split in two: {0}", all)
+                              : sentence("split in {0}: {1}", groups.size(), all);
 }
 
 Sentence observers(std::size_t count) {

@@ -27,7 +27,7 @@ Sentence heldAt(const std::string& holder, const watch::Row& row);
 Sentence heldAt(const std::vector<std::string>& holders, watch::Belief belief,
                 std::uint32_t incarnation);
 /// "a" and what is said of it: "dead: a and b".
-Sentence ofWhom(Sentence what, const std::vector<std::string>& names);
+Sentence ofWhom(const Sentence& what, const std::vector<std::string>& names);
 /// "split in two: a and b | c".
 Sentence splitInWords(const std::vector<std::vector<std::string>>& groups);
 /// "3 observers".

@@ -321,7 +321,7 @@ void WatchProgram::onOutcome(const swim::Outcome& outcome, const observe::Report
         if (m_options.verb == WatchVerb::Links && m_went) {
             return;
         }
-    } else if (!outcome.final) {
+    } else if (!outcome.final) {  // NOLINT(bugprone-branch-clone): the order of the tests matters.
         return;
     } else if (const auto peek = m_peeks.find(outcome.id); peek != m_peeks.end()) {
         if (outcome.ok) {

@@ -143,7 +143,7 @@ void MemoryNetwork::Impl::step() {
         pending.pop();
         (*what)();
     }
-    // Owners may attach others meanwhile.
+    // NOLINTNEXTLINE(modernize-loop-convert): a callback can attach more hosts.
     for (std::size_t i = 0; i < hosts.size(); ++i) {
         Host& host = *hosts[i];
         const auto deadline = host.machine != nullptr ? host.machine->deadline() : std::nullopt;

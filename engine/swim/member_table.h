@@ -128,6 +128,7 @@ public:
     template <typename Gone, typename Removed>
     void reap(Gone gone, Removed removed) {
         std::size_t kept = 0;
+        // NOLINTNEXTLINE(modernize-loop-convert): the loop modifies m_order and runs callbacks.
         for (std::size_t i = 0; i < m_order.size(); ++i) {
             const Slot slot = m_order[i];
             if (gone(slot)) {

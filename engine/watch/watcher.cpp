@@ -110,7 +110,7 @@ void Watcher::setSecurity(wire::Security security) {
 
 void Watcher::setSelf(const base::Endpoint& self, std::optional<base::Endpoint> other) {
     m_impl->context.options.self = self;
-    m_impl->context.options.otherSelf = std::move(other);
+    m_impl->context.options.otherSelf = other;
 }
 
 void Watcher::setOwnNode(const base::Endpoint& at, std::function<ViewRef(base::Instant)> read) {

@@ -49,7 +49,7 @@ QString ConnectionFlow::start(const ClusterProfile& cluster) {
         cluster.id.isEmpty() ? QString() : m_store.recordFile(cluster.id);
     m_cluster.settings.unheardFolder = m_remembers ? ProfileStore::unheardDirectory() : QString();
     m_measuringAgreed = false;
-    const QString error = m_bridge.start(m_cluster.settings);
+    QString error = m_bridge.start(m_cluster.settings);
     if (!error.isEmpty()) {
         if (m_bridge.isRunning()) {
             m_cluster = before;

@@ -211,7 +211,7 @@ QString MainWindow::startSession(const ConnectionSettings& settings) {
     }
     ClusterProfile cluster;
     cluster.settings = settings;
-    const QString error = m_connections.start(cluster);
+    QString error = m_connections.start(cluster);
     refresh();
     return error;
 }

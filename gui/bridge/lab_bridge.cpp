@@ -56,7 +56,7 @@ void LabBridge::hear(const swim::Outcome& outcome) {
 }
 
 void LabBridge::save() {
-    control(sim::SaveRun{[self = QPointer<LabBridge>(this)](std::string text) {
+    control(sim::SaveRun{[self = QPointer<LabBridge>(this)](const std::string& text) {
         // On the engine thread, which ends before this does.
         QMetaObject::invokeMethod(
             self.data(),

@@ -136,7 +136,7 @@ bool SessionBridge::isRunning() const {
 
 QString SessionBridge::start(const ConnectionSettings& settings) {
     // Nobody shall lose a running session to a slip of the pen.
-    if (const QString wrong = trouble(settings); !wrong.isEmpty()) {
+    if (QString wrong = trouble(settings); !wrong.isEmpty()) {
         return wrong;
     }
     stop();

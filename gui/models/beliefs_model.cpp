@@ -107,7 +107,7 @@ void BeliefsModel::apply(const std::vector<observe::Report>& reports) {
     }
 }
 
-void BeliefsModel::applyLab(std::shared_ptr<const sim::LabFrame> frame) {
+void BeliefsModel::applyLab(const std::shared_ptr<const sim::LabFrame>& frame) {
     if (frame->nodes.empty() || (m_labSeen != nullptr && showsTheSame(*frame, *m_labSeen))) {
         return;
     }

@@ -60,7 +60,7 @@ public:
     void apply(const std::vector<observe::Report>& reports);
     /// The same of a lab, whose nodes need not be asked; a picture in which nobody's belief is
     /// another one changes nothing.
-    void applyLab(std::shared_ptr<const sim::LabFrame> frame);
+    void applyLab(const std::shared_ptr<const sim::LabFrame>& frame);
     /// What is shown comes from a lab.
     bool fromLab() const { return m_digest->nodes > 0; }
     /// Of a lab: only the part where somebody disagrees is shown, because of so many nodes.

@@ -275,7 +275,7 @@ private:
             tr("message"), nameOf(event.sender), Log::Info, sender,
             tr("%1, %2: %3")
                 .arg(what,
-                     TextFormat::size(static_cast<qint64>(event.bytes.size() + event.omitted)),
+                     TextFormat::size(std::ssize(event.bytes) + static_cast<qint64>(event.omitted)),
                      TextFormat::preview(event.bytes, kEventPreviewChars)));
     }
     bool on(const dialect::UserEvent& event) {

@@ -113,7 +113,7 @@ private:
             m_at = m_text.size();
             return {};
         }
-        const QString value = m_text.mid(m_at + 1, end - m_at - 1);
+        QString value = m_text.mid(m_at + 1, end - m_at - 1);
         m_at = end + 1;
         return value;
     }
@@ -137,7 +137,7 @@ FilterTokens cutFilter(const QString& text) {
 
 QString filterTerm(const QString& field, const QString& comparison, const QString& value) {
     for (const QString& mark : {QString(), QStringLiteral("\"")}) {
-        const QString term = field + comparison + mark + value + mark;
+        QString term = field + comparison + mark + value + mark;
         const std::vector<FilterToken> cut = cutFilter(term).tokens;
         if (cut.size() == 1 && cut[0].field == field && cut[0].comparison == comparison &&
             cut[0].value == value) {

@@ -19,7 +19,7 @@ constexpr int kPreviewChars = 200;
 
 void MessageLogModel::Message::setPayload(base::BytesView whole, std::size_t omitted) {
     const auto kept = std::min(whole.size(), static_cast<std::size_t>(kMaxPayload));
-    size = static_cast<qsizetype>(whole.size() + omitted);
+    size = std::ssize(whole) + static_cast<qsizetype>(omitted);
     payload = byteArrayOf(whole.first(kept));
 }
 

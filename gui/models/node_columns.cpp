@@ -297,8 +297,8 @@ constexpr bool standInOrder() {
 static_assert(standInOrder());
 
 int alignmentOf(const NodeColumn& column) {
-    return Qt::Alignment((column.isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter)
-        .toInt();
+    return static_cast<int>(
+        ((column.isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter).toInt());
 }
 
 }  // namespace

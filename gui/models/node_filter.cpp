@@ -33,7 +33,8 @@ Predicate freeText(const QString& value) {
 }
 
 /// Empty when the comparison is none for texts.
-Predicate textTerm(const FilterToken& token, std::function<QString(const NodeRecord&)> read) {
+Predicate textTerm(const FilterToken& token,
+                   const std::function<QString(const NodeRecord&)>& read) {
     const QString value = token.value;
     if (token.comparison == QLatin1String("~")) {
         return [=](const NodeRecord& record, qint64) { return contains(read(record), value); };
@@ -304,7 +305,7 @@ private:
         };
     }
 
-    Predicate checked(const FilterToken& token, Predicate predicate) {
+    Predicate checked(const FilterToken& token, const Predicate& predicate) {
         return predicate ? predicate
                          : fail(FilterText::tr("%1 cannot be compared with %2")
                                     .arg(token.field, token.comparison));

@@ -78,7 +78,7 @@ QString NodeTableModel::setFilter(const QString& text) {
     if (!parsed.error.isEmpty()) {
         return parsed.error;
     }
-    if (const QString hint = fieldHint(m_store, text, parsed.filter); !hint.isEmpty()) {
+    if (QString hint = fieldHint(m_store, text, parsed.filter); !hint.isEmpty()) {
         m_filterIncomplete = true;
         return hint;
     }

@@ -50,7 +50,7 @@ public:
         if (value.isUndefined() || !expect(value.isArray(), field)) {
             return texts;
         }
-        for (const QJsonValue& item : value.toArray()) {
+        for (const QJsonValue item : value.toArray()) {
             if (expect(item.isString(), field)) {
                 texts << item.toString();
             }
@@ -259,7 +259,7 @@ QString ProfileStore::save(ClusterProfile& profile) {
     }
     profile.settings.dropKeys();
     profile.settings.demoNodes = 0;
-    const QString error = writeAll(pathOf(profile.id), profileAsJson(profile));
+    QString error = writeAll(pathOf(profile.id), profileAsJson(profile));
     if (!error.isEmpty()) {
         if (isNew) {
             profile.id.clear();
@@ -288,7 +288,7 @@ QString ProfileStore::copy(const QString& id, QString& newId) {
     ClusterProfile profile = *found;
     profile.id.clear();
     profile.name = freeName(profile.name);
-    const QString error = save(profile);
+    QString error = save(profile);
     newId = profile.id;
     return error;
 }

@@ -35,7 +35,8 @@ QString TextFormat::duration(qint64 milliseconds) {
     const qint64 age = std::max<qint64>(milliseconds, 0);
     if (age < kMinute) {
         // Cut, not rounded: "60.0 s" would be a minute.
-        return tr("%1 s").arg(oneDecimal(static_cast<double>(age / 100) / 10));
+        const qint64 tenths = age / 100;
+        return tr("%1 s").arg(oneDecimal(static_cast<double>(tenths) / 10));
     }
     if (age < kHour) {
         return tr("%1 min %2 s").arg(age / kMinute).arg(twoDigits(age % kMinute / kSecond));

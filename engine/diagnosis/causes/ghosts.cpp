@@ -55,12 +55,11 @@ Sentence goneFor(const Ghost& ghost, const Sides& sides) {
     const std::size_t gone = ghost.gone.size();
     Sentence all = observers(sides.all());
     if (sides.dead.size() >= sides.left.size() && sides.dead.size() >= sides.absent.size()) {
-        return sentence("{0} is held dead by {1} of {2}", ghost.name, gone, std::move(all));
+        return sentence("{0} is held dead by {1} of {2}", ghost.name, gone, all);
     }
     return sides.left.size() >= sides.absent.size()
-               ? sentence("{0} has left for {1} of {2}", ghost.name, gone, std::move(all))
-               : sentence("{0} is not listed any more by {1} of {2}", ghost.name, gone,
-                          std::move(all));
+               ? sentence("{0} has left for {1} of {2}", ghost.name, gone, all)
+               : sentence("{0} is not listed any more by {1} of {2}", ghost.name, gone, all);
 }
 
 Sentence stillHolds(const Ghost& ghost) {
@@ -75,7 +74,7 @@ Sentence stillHolds(const Ghost& ghost) {
     }
     return others.empty() ? said
                           : plural(others.size(), "{0}, and so does {1}", "{0}, and so do {1}",
-                                   std::move(said), listed(others));
+                                   said, listed(others));
 }
 
 Sentence whoBringsItBack(const Ghost& ghost) {

@@ -221,7 +221,7 @@ void atOnePlace(const Evidence& evidence, const std::set<base::Endpoint>& shared
         const base::Endpoint address = status.address();
         const bool placed = address.ip.isV4() || address.ip.isV6();
         if (placed && !status.swimscope() && status.verdict() != Verdict::Left) {
-            places.push_back({address, &status});
+            places.emplace_back(address, &status);
         }
     }
     const auto byPlace = [](const auto& a, const auto& b) { return a.first < b.first; };

@@ -24,9 +24,9 @@ public:
     }
     Sentence text() const {
         std::vector<Sentence> parts;
-        const auto part = [&parts](std::size_t count, Sentence what) {
+        const auto part = [&parts](std::size_t count, const Sentence& what) {
             if (count > 0) {
-                parts.push_back(sentence("{0} ({1})", std::move(what), count));
+                parts.push_back(sentence("{0} ({1})", what, count));
             }
         };
         part(times(watch::Belief::Dead) + times(watch::Belief::Unknown), sentence("dead"));
@@ -68,8 +68,8 @@ Sentence evidenceOf(const Evidence& evidence, std::size_t group) {
                   listed(situation.names(members), 8), crossing.text());
 }
 
-FindingBuilder aboutSplit(CauseCode cause, std::string subject) {
-    FindingBuilder finding(cause, Severity::Critical, std::move(subject));
+FindingBuilder aboutSplit(CauseCode cause, const std::string& subject) {
+    FindingBuilder finding(cause, Severity::Critical, subject);
     finding.advice(
         sentence("Check the network between the groups. If they belong in one cluster and stay "
                  "apart after the repair, join one node of each group to another group. Do not "
