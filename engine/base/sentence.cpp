@@ -124,8 +124,8 @@ bool Sentence::operator==(const Sentence& other) const {
             count() == other.count() && arguments() == other.arguments());
 }
 
-Sentence verbatim(std::string text) {
-    return text.empty() ? Sentence() : sentence("{0}", std::move(text));
+Sentence verbatim(const std::string& text) {
+    return text.empty() ? Sentence() : sentence("{0}", text);
 }
 
 Sentence listed(const std::vector<std::string>& names, std::size_t most, std::size_t of) {

@@ -153,7 +153,7 @@ inline Sentence counted(std::uint64_t count, Template<1> one, Template<1> many) 
 }
 
 /// Words of a peer, of the system or of a person: said as they are in every language.
-Sentence verbatim(std::string text);
+Sentence verbatim(const std::string& text);
 
 /// "a", "a and b", "a, b and c", "a, b, c and 9 more"; empty when there are no names. `of` is how
 /// many there are in all, where `names` are only the first.

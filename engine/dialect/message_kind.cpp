@@ -37,7 +37,7 @@ bool isSerf(base::BytesView bytes) {
 }
 
 std::string kindOfPart(const proto::AlertmanagerKey& key) {
-    const std::string product = key.organisation.empty() ? "Alertmanager " : "Grafana ";
+    std::string product = key.organisation.empty() ? "Alertmanager " : "Grafana ";
     switch (key.holds) {
         case proto::AlertmanagerKey::Holds::Silences:
             return product + "silence";

@@ -339,9 +339,9 @@ void Serf::sendLeaveIntent() {
     for (std::string& name : m_members.livingOthers(kMaxToldOfLeaving)) {
         if (byStream > 0) {
             --byStream;
-            m_deferred.commands.push_back(swim::SendReliable{name, intent});
+            m_deferred.commands.emplace_back(swim::SendReliable{name, intent});
         }
-        m_deferred.commands.push_back(swim::SendBestEffort{std::move(name), intent});
+        m_deferred.commands.emplace_back(swim::SendBestEffort{std::move(name), intent});
     }
 }
 

@@ -78,7 +78,7 @@ private:
     void printReport(const observe::Report& report);
     void print(const std::string& text);
     /// Whatever room there is.
-    void tellLoss(const observe::Report& at, std::string what);
+    void tellLoss(const observe::Report& at, const std::string& what);
     void flush();
     bool backlogged() const { return m_output.pending() >= kHighWater; }
     bool done() const;
@@ -310,10 +310,10 @@ void NodeProgram::print(const std::string& text) {
     }
 }
 
-void NodeProgram::tellLoss(const observe::Report& at, std::string what) {
+void NodeProgram::tellLoss(const observe::Report& at, const std::string& what) {
     const observe::Report notice{
         0, at.instant, at.wall,
-        observe::Notice{observe::Notice::Severity::Warning, base::verbatim(std::move(what))}};
+        observe::Notice{observe::Notice::Severity::Warning, base::verbatim(what)}};
     m_output.append(m_json ? reportJson(notice, m_name) : reportText(notice));
 }
 

@@ -31,7 +31,7 @@ base::IpAddress fromAsio(const asio::ip::address& address) {
 }
 
 std::optional<asio::ip::address> forFamily(const base::IpAddress& ip, bool socketIsV6) {
-    const auto address = toAsio(ip);
+    auto address = toAsio(ip);
     if (!address) {
         return std::nullopt;
     }

@@ -116,7 +116,7 @@ bool Claims::vetoed(const AliveClaim& claim, const base::Endpoint& source) {
     if (claim.vsn.size() < 6) {
         why = base::sentence("it announces no versions");
     } else if (auto veto = m_core.delegate.vetoAlive(peer)) {
-        why = base::verbatim(*std::move(veto));
+        why = base::verbatim(*veto);
     }
     if (why) {
         m_core.reject(source, base::sentence("'{0}' was refused: {1}", claim.node, *why));

@@ -117,7 +117,7 @@ base::Status StateExchange::askApplication(std::span<const wire::PushNodeState> 
                          row.incarnation, known ? static_cast<State>(row.state) : State::Dead});
     }
     if (auto why = m_core.delegate.vetoMerge(peers)) {
-        return base::Error{base::verbatim(std::move(*why))};
+        return base::Error{base::verbatim(*why)};
     }
     return {};
 }

@@ -124,10 +124,10 @@ void OfferedActions::refreshNode() {
         offerLabNode();
     } else {
         const QString foreign =
-            !nobody.isEmpty() ? nobody
-            : !record->demo   ? tr("Only nodes of the demo and the lab are ours to stop and start")
-                              : QString();
-        const bool runs = foreign.isEmpty() && record->running;
+            record == nullptr || !nobody.isEmpty() ? nobody
+            : !record->demo ? tr("Only nodes of the demo and the lab are ours to stop and start")
+                            : QString();
+        const bool runs = record != nullptr && foreign.isEmpty() && record->running;
         offerPower(foreign, runs, !runs);
     }
     const QString noRows = !m_layout.isOpen()                  ? tr("There is no session")

@@ -25,7 +25,7 @@ constexpr char kHoverRow[] = "hoverRow";
 bool isHovered(const QStyleOptionViewItem& option) {
     const auto* table = qobject_cast<const QTableView*>(option.widget);
     const QVariant row = table != nullptr ? table->property(kHoverRow) : QVariant();
-    return row.isValid() && row.toInt() >= 0 &&
+    return table != nullptr && row.isValid() && row.toInt() >= 0 &&
            row.toInt() == table->rowAt(option.rect.center().y());
 }
 

@@ -58,7 +58,7 @@ protected:
         TextRun run{text, theme().text2, typeFont(TypeRole::Body)};
         if (index.column() == EventLogModel::Kind) {
             paintGlyph(painter,
-                       QRectF(content.left(), content.center().y() - kEventGlyphSize / 2 + 1,
+                       QRectF(content.left(), content.center().y() - kEventGlyphSize / 2.0 + 1,
                               kEventGlyphSize, kEventGlyphSize),
                        glyphOfRow(index));
             room.adjust(kEventGlyphSize + 6, 0, 0, 0);

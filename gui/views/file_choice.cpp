@@ -28,7 +28,7 @@ QString choose(QFileDialog& dialog, const QStringList& kinds) {
     if (dialog.exec() != QDialog::Accepted) {
         return {};
     }
-    const QString path = dialog.selectedFiles().value(0);
+    QString path = dialog.selectedFiles().value(0);
     settings.setValue(key, QFileInfo(path).absolutePath());
     return path;
 }

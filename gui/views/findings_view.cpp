@@ -249,7 +249,7 @@ void FindingsView::refresh() {
     }
     const diagnosis::Severity severities[] = {
         diagnosis::Severity::Critical, diagnosis::Severity::Warning, diagnosis::Severity::Info};
-    for (int i = 0; i < m_counts.size(); ++i) {
+    for (int i = 0; i < std::ssize(severities); ++i) {
         const int count = m_model.countOf(severities[i]);
         m_counts[i]->setText(TextFormat::number(count));
         m_counts[i]->setAccessibleName(

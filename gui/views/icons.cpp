@@ -41,7 +41,7 @@ public:
 
     QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State) override {
         const int side = qMin(size.width(), size.height());
-        const QPixmap drawn = iconPixmap(m_name, colourFor(mode), side, 1.0);
+        QPixmap drawn = iconPixmap(m_name, colourFor(mode), side, 1.0);
         if (size.width() <= side) {
             return drawn;
         }

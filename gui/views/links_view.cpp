@@ -61,7 +61,7 @@ protected:
 
 private:
     void paintHeat(QPainter& painter) const {
-        const int steps = static_cast<int>(theme().heat.size());
+        constexpr int steps = std::tuple_size_v<decltype(Theme::heat)>;
         for (int i = 0; i < steps; ++i) {
             const int left = width() * i / steps;
             painter.fillRect(QRect(left, 0, width() * (i + 1) / steps - left - 1, 10),

@@ -64,7 +64,7 @@ private:
             return paintRuns(painter, content, {{text, theme().text2, typeFont(TypeRole::Body)}});
         }
         paintGlyph(painter,
-                   QRectF(content.left(), content.center().y() - kMessageGlyphSize / 2 + 1,
+                   QRectF(content.left(), content.center().y() - kMessageGlyphSize / 2.0 + 1,
                           kMessageGlyphSize, kMessageGlyphSize),
                    Glyph::Error);
         paintRuns(painter, content.adjusted(kMessageGlyphSize + 6, 0, 0, 0),

@@ -57,7 +57,7 @@ void paintName(QPainter& painter, const QRect& content, Record record) {
     if (record.self) {
         const int left = content.left() + QFontMetrics(font).horizontalAdvance(text) + kGlyphGap;
         paintGlyph(painter,
-                   QRectF(left, content.center().y() - kGlyphSize / 2, kGlyphSize, kGlyphSize),
+                   QRectF(left, content.center().y() - kGlyphSize / 2.0, kGlyphSize, kGlyphSize),
                    Glyph::Self);
     }
 }

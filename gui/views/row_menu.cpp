@@ -29,7 +29,7 @@ constexpr qsizetype kMostMembers = 12;
 constexpr int kMostWords = 280;
 
 /// A peer's words as a menu shows them: no mnemonic, and not wider than a menu may be.
-QString menuWords(const QMenu& menu, QString text) {
+QString menuWords(const QMenu& menu, const QString& text) {
     return elideMiddle(text.simplified(), menu.font(), scaled(kMostWords))
         .replace(QLatin1Char('&'), QLatin1String("&&"));
 }

@@ -20,7 +20,7 @@ constexpr int kSummaryHeight = 34;
 
 /// The sentence of the details; a healthy node has none, so its facts stand in.
 QString summaryOf(const NodeRecord& record, qint64 now) {
-    const QString sentence = nodeSentence(record, now);
+    QString sentence = nodeSentence(record, now);
     if (!sentence.isEmpty()) {
         return sentence;
     }

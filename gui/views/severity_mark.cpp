@@ -36,7 +36,7 @@ Glyph glyphOf(diagnosis::Severity severity) {
 }
 
 QIcon markedIcon(Level level) {
-    const QIcon plain = applicationIcon();
+    QIcon plain = applicationIcon();
     if (level != ClusterHeadline::Level::Critical && level != ClusterHeadline::Level::Warning) {
         return plain;
     }

@@ -132,6 +132,7 @@ QString elideText(const QString& text, const QFont& font, int width) {
         if (isName(word)) {
             const int least =
                 (names > 1 ? kNameLetters : kLeastLetters) * metrics.averageCharWidth();
+            // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): names includes this word.
             word = elideMiddle(word, font, std::max(left / static_cast<int>(names), least));
             left -= metrics.horizontalAdvance(word);
             --names;

@@ -45,7 +45,7 @@ public:
         const MemberState state = word->listed ? memberState(word->belief) : MemberState::Unknown;
         const QRect row = option.rect.adjusted(1, 0, -1, 0);
         paintGlyph(*painter,
-                   QRectF(row.left(), row.center().y() - kWordGlyph / 2, kWordGlyph, kWordGlyph),
+                   QRectF(row.left(), row.center().y() - kWordGlyph / 2.0, kWordGlyph, kWordGlyph),
                    glyphOf(state), /*past=*/!word->present);
         const QFont body = typeFont(TypeRole::Body);
         const QFont small = typeFont(TypeRole::Small);

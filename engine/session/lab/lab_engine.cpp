@@ -77,7 +77,7 @@ base::Status LabEngine::bind() {
     empty->script = m_settings.script;
     empty->why = m_why.steps();
     m_shown.put(std::move(empty), {}, {});
-    const base::Status status = m_run->bind();
+    base::Status status = m_run->bind();
     if (status && m_run->isLive()) {
         picture();
     }
@@ -104,7 +104,7 @@ void LabEngine::execute(swim::CommandId id, const LabCommand& command) {
     wake();
 }
 
-void LabEngine::finish(std::function<void()> done) {
+void LabEngine::finish(const std::function<void()>& done) {
     report(observe::Ended{base::sentence("the lab was closed")});
     m_self.reset();
     m_run->close();

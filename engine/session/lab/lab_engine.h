@@ -33,7 +33,7 @@ public:
     void execute(swim::CommandId id, const Command& command);
     void execute(swim::CommandId id, const LabCommand& command);
     /// Ends at once, live nodes as if killed: calls `done`.
-    void finish(std::function<void()> done);
+    void finish(const std::function<void()>& done);
     observe::Roster roster() const;
     void countDropped(std::function<std::uint64_t()> dropped) { m_dropped = std::move(dropped); }
     /// Any thread.

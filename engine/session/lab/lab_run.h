@@ -20,7 +20,8 @@ public:
     virtual void report(observe::Event event) = 0;
     virtual void answer(swim::CommandId id, bool ok, base::Words text) = 0;
     void answer(swim::CommandId id, const base::Status& status, base::Words done) {
-        answer(id, static_cast<bool>(status), status ? std::move(done) : status.error());
+        answer(id, static_cast<bool>(status),
+               status ? std::move(done) : base::Words(status.error()));
     }
     /// The world is another one. What was told to have happened at `undoneFrom` or later did not
     /// happen in it.

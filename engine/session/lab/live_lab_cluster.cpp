@@ -66,7 +66,7 @@ base::Status LiveCluster::bindSomewhere(LiveHost& host) {
             return {};
         }
     }
-    const base::Status status = host.bind({m_options.address, 0});
+    base::Status status = host.bind({m_options.address, 0});
     if (status) {
         m_wires.place(host.id(), host.address(), /*outside=*/false);
     }

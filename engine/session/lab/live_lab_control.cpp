@@ -53,7 +53,7 @@ base::Result<sim::HostId> LiveCluster::addHost(const std::string& name, const st
 
 base::Status LiveCluster::renew(const sim::Restart& how) {
     LiveHost& host = *ours(how.host);
-    const base::Status bound = how.newAddress ? bindSomewhere(host) : host.bind(host.address());
+    base::Status bound = how.newAddress ? bindSomewhere(host) : host.bind(host.address());
     if (bound && how.meta) {
         host.setMeta(*how.meta);
     }
@@ -126,7 +126,7 @@ void LiveCluster::heal(sim::HostId id) {
 }
 
 base::Status LiveCluster::setMeta(sim::HostId id, const base::Bytes& meta) {
-    const base::Status status = ours(id)->dialectNode().dialect().setMeta(meta);
+    base::Status status = ours(id)->dialectNode().dialect().setMeta(meta);
     if (status) {
         ours(id)->setMeta(meta);
     }

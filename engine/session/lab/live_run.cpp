@@ -57,7 +57,7 @@ LiveRun::LiveRun(net::Loop& loop, const CheckedLab& settings, LabAudience& audie
 LiveRun::~LiveRun() = default;
 
 base::Status LiveRun::bind() {
-    if (const base::Status bound = m_cluster.bind(); !bound) {
+    if (base::Status bound = m_cluster.bind(); !bound) {
         return bound;
     }
     LabInvitation invitation;

@@ -48,7 +48,7 @@ std::chrono::system_clock::time_point SimulatedRun::date() const {
 
 base::Status SimulatedRun::intervene(const sim::Intervention& intervention) {
     abandon();
-    const base::Status status = m_timeline->intervene(intervention);
+    base::Status status = m_timeline->intervene(intervention);
     branchesChanged();
     return status;
 }

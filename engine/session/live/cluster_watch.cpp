@@ -85,8 +85,7 @@ base::Status ClusterWatch::bind() {
     if (m_settings.given.tuneWatch) {
         m_settings.given.tuneWatch(options);
     }
-    m_watcher =
-        std::make_unique<watch::Watcher>(std::move(options), *std::move(security), drawSeed());
+    m_watcher = std::make_unique<watch::Watcher>(options, *std::move(security), drawSeed());
     const std::string& dns = m_settings.given.dnsConfig;
     m_driver = std::make_unique<net::Driver>(
         m_loop, *std::move(sockets), *m_watcher, [this](base::Instant now) { drain(now); },

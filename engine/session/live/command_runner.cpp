@@ -416,7 +416,7 @@ void CommandRunner::answer(bool ok, base::Words text) {
 }
 
 void CommandRunner::answer(const base::Status& status, base::Words done) {
-    answer(static_cast<bool>(status), status ? std::move(done) : status.error());
+    answer(static_cast<bool>(status), status ? std::move(done) : base::Words(status.error()));
 }
 
 dialect::Dialect& CommandRunner::dialect() {

@@ -112,7 +112,7 @@ Adversary::Adversary(std::uint64_t seed) : m_random(seed ^ 0xad5e75a1u) {
     // other's refutation: then neither asks the other any more, and no bound holds.
     m_options.node.retransmitMult = m_calm ? 40 : 8;
     if (m_random.below(4) == 0) {
-        m_options.secrets.keys.push_back(base::Bytes(16, static_cast<std::uint8_t>(seed)));
+        m_options.secrets.keys.emplace_back(16, static_cast<std::uint8_t>(seed));
     }
     if (m_random.below(4) == 0) {
         m_options.secrets.label = "adversary";

@@ -54,7 +54,8 @@ void LegalChanges::see(const Happening& happening, Violations& findings) {
     bool legal = true;
     if (std::holds_alternative<swim::Joined>(happening.event)) {
         legal = absent || ended;
-    } else if (std::holds_alternative<swim::Suspected>(happening.event)) {
+    } else if (std::holds_alternative<swim::Suspected>(happening.event) ||
+               std::holds_alternative<swim::Updated>(happening.event)) {
         legal = alive;
     } else if (std::holds_alternative<swim::SuspicionConfirmed>(happening.event) ||
                std::holds_alternative<swim::Refuted>(happening.event)) {
@@ -62,8 +63,6 @@ void LegalChanges::see(const Happening& happening, Violations& findings) {
     } else if (std::holds_alternative<swim::Died>(happening.event) ||
                std::holds_alternative<swim::Left>(happening.event)) {
         legal = alive || suspect;
-    } else if (std::holds_alternative<swim::Updated>(happening.event)) {
-        legal = alive;
     } else if (std::holds_alternative<swim::Reaped>(happening.event)) {
         legal = ended;
     }

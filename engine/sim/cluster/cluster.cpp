@@ -72,7 +72,8 @@ void Cluster::landed(const Moment& moment) {
         return;
     }
     if (!isOutside(flight->to)) {
-        return m_hosts.runner().landed(m_hosts.at(flight->to), *std::move(flight));
+        Host& receiver = m_hosts.at(flight->to);
+        return m_hosts.runner().landed(receiver, *std::move(flight));
     }
     if (flight->dropped) {
         return m_wires.noteLost(*flight);

@@ -9,7 +9,7 @@ base::Status FaultApplier::apply(const Fault& fault) {
     if (auto status = m_hosts.allows(fault); !status) {
         return status;
     }
-    const base::Status status = std::visit([this](const auto& one) { return (*this)(one); }, fault);
+    base::Status status = std::visit([this](const auto& one) { return (*this)(one); }, fault);
     if (status) {
         m_hosts.applied(fault);
     }

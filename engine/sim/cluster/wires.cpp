@@ -119,11 +119,12 @@ void Wires::operator()(HostId from, machine::Resolve& action) {
 }
 
 void Wires::deliverLater(HostId to, base::Duration after, Input input) {
-    m_clock.at(m_clock.now() + after, [this, to, life = m_ends.lifeOf(to), input] {
-        if (m_ends.lifeOf(to) == life) {
-            m_ends.deliver(to, input);
-        }
-    });
+    m_clock.at(m_clock.now() + after,
+               [this, to, life = m_ends.lifeOf(to), input = std::move(input)] {
+                   if (m_ends.lifeOf(to) == life) {
+                       m_ends.deliver(to, input);
+                   }
+               });
 }
 
 bool Wires::getsOut(HostId from, const machine::Action& action) {

@@ -1,5 +1,6 @@
 #include "engine/sim/script/script_line.h"
 
+#include <cmath>
 #include <utility>
 
 #include "engine/sim/script/script_words.h"
@@ -16,8 +17,8 @@ constexpr char kAtLine[] = "line {0}: {1}";
 
 }  // namespace
 
-base::Sentence atLine(std::size_t line, base::Sentence what) {
-    return base::sentence("line {0}: {1}", line, std::move(what));
+base::Sentence atLine(std::size_t line, const base::Sentence& what) {
+    return base::sentence("line {0}: {1}", line, what);
 }
 
 base::Sentence withoutLine(const base::Sentence& error) {
@@ -124,7 +125,8 @@ Latency LineReader::latency() {
         const auto median = readDuration(text.substr(0, wave));
         const auto sigma = readShare(text.substr(wave + 1));
         if (median && sigma) {
-            return Latency::lognormal(*median, static_cast<std::uint32_t>(*sigma * 100 + 0.5));
+            return Latency::lognormal(*median,
+                                      static_cast<std::uint32_t>(std::lround(*sigma * 100)));
         }
     } else if (const auto always = readDuration(text)) {
         return Latency::constant(*always);

@@ -30,7 +30,7 @@ private:
 };
 
 /// "line 12: there is no node "n-0900"".
-base::Sentence atLine(std::size_t line, base::Sentence what);
+base::Sentence atLine(std::size_t line, const base::Sentence& what);
 /// What went wrong, for whoever sees no lines.
 base::Sentence withoutLine(const base::Sentence& error);
 

@@ -62,8 +62,7 @@ struct Explainer {
                                "{0} suspects {1}: no ack within {2}, none by way of {3} helper",
                                "{0} suspects {1}: no ack within {2}, none by way of {3} helpers",
                                by.name, node, timeout, *by.helpers);
-        return by.options.disableTcpPings ? silence
-                                          : sentence("{0}, no answer by TCP", std::move(silence));
+        return by.options.disableTcpPings ? silence : sentence("{0}, no answer by TCP", silence);
     }
 
     Explained operator()(const swim::Suspected& event) const {
@@ -71,8 +70,7 @@ struct Explainer {
         Sentence cause = isSelf(event.from) ? ownReason(node)
                                             : sentence("{0} suspects {1}, because {2} accuses it",
                                                        by.name, node, event.from);
-        return Explanation{Rule::Suspicion,
-                           sentence("{0}; {1}", std::move(cause), outlook(event.deadline)),
+        return Explanation{Rule::Suspicion, sentence("{0}; {1}", cause, outlook(event.deadline)),
                            event.deadline};
     }
     Explained operator()(const swim::SuspicionConfirmed& event) const {
@@ -83,7 +81,7 @@ struct Explainer {
                 : sentence("{0} hears that {1} suspects {2} too", by.name, event.from, node);
         return Explanation{Rule::Confirmation,
                            sentence("{0}; unless that is refuted, it will be declared dead in {1}",
-                                    std::move(cause), inWords(event.deadline - by.now)),
+                                    cause, inWords(event.deadline - by.now)),
                            event.deadline};
     }
     Explained operator()(const swim::Refuted& event) const {

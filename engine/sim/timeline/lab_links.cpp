@@ -44,12 +44,12 @@ LabLinks linksOf(const Network& network, const Link& atTheStart, std::size_t hos
     const Link& usual = network.everywhere();
     for (const auto& entry : network.ownLinks()) {
         if (!(entry.second == usual)) {
-            links.ofHost.push_back(entry);
+            links.ofHost.emplace_back(entry);
         }
     }
     for (const auto& entry : network.pairLinks()) {
         if (!(entry.second == usual)) {
-            links.between.push_back(entry);
+            links.between.emplace_back(entry);
         }
     }
     return links;

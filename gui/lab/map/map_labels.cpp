@@ -128,11 +128,11 @@ void paintWords(QPainter& painter, const MapScene& scene, int node, const QRectF
         painter.drawText(box, Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine, words.note);
         return;
     }
-    painter.drawText(box, side | Qt::AlignTop | Qt::TextSingleLine, name);
+    const auto flags = static_cast<int>(side | Qt::AlignTop | Qt::TextSingleLine);
+    painter.drawText(box, flags, name);
     painter.setFont(typeFont(TypeRole::Tiny));
     painter.setPen(noteInk);
-    painter.drawText(box.adjusted(0, sizeOf(words.name, font).height(), 0, 0),
-                     side | Qt::AlignTop | Qt::TextSingleLine, words.note);
+    painter.drawText(box.adjusted(0, sizeOf(words.name, font).height(), 0, 0), flags, words.note);
 }
 
 }  // namespace

@@ -181,7 +181,8 @@ void MapLayout::arrangeZones(const std::vector<MapZone>& zones, const QSizeF& ro
     QRectF taken;
     for (std::size_t z = 0; z < zones.size(); ++z) {
         const auto place = static_cast<int>(z);
-        const QPointF corner((place % plan.across) * wide, (place / plan.across) * high);
+        const int zoneRow = place / plan.across;
+        const QPointF corner((place % plan.across) * wide, zoneRow * high);
         m_titles.push_back({zones[z].title, corner + QPointF(0, titleHeight * 0.7)});
         taken |= QRectF(corner, QSizeF(wide, high));
         for (std::size_t i = 0; i < zones[z].nodes.size(); ++i) {
@@ -209,8 +210,9 @@ void MapLayout::arrangeMatrix(int count, const QSizeF& room) {
     m_ownCell = m_pitch;
     m_radius = std::min(0.42 * m_pitch, 10.0);
     for (int node = 0; node < count; ++node) {
+        const int row = node / columns;
         m_at[static_cast<std::size_t>(node)] =
-            QPointF((node % columns + 0.5) * m_pitch, (node / columns + 0.5) * m_pitch);
+            QPointF((node % columns + 0.5) * m_pitch, (row + 0.5) * m_pitch);
     }
     m_bounds = QRectF(0, 0, columns * m_pitch, rows * m_pitch)
                    .adjusted(-kMargin, -kMargin, kMargin, kMargin);

@@ -63,7 +63,8 @@ void MapLayout::fillGrid() {
 std::size_t MapLayout::cellOf(const QPointF& place) const {
     const int column = clampedCell(place.x() - m_extent.left(), m_cell, m_columns);
     const int row = clampedCell(place.y() - m_extent.top(), m_cell, m_rows);
-    return static_cast<std::size_t>(row * m_columns + column);
+    const int cell = row * m_columns + column;
+    return static_cast<std::size_t>(cell);
 }
 
 template <typename Take>
@@ -76,8 +77,9 @@ void MapLayout::eachNear(const QRectF& box, const Take& take) const {
     const int top = clampedCell(box.top() - m_extent.top(), m_cell, m_rows);
     const int bottom = clampedCell(box.bottom() - m_extent.top(), m_cell, m_rows);
     for (int row = top; row <= bottom; ++row) {
-        const auto first = static_cast<std::size_t>(row * m_columns + left);
-        const auto last = static_cast<std::size_t>(row * m_columns + right);
+        const int rowStart = row * m_columns;
+        const auto first = static_cast<std::size_t>(rowStart) + static_cast<std::size_t>(left);
+        const auto last = static_cast<std::size_t>(rowStart) + static_cast<std::size_t>(right);
         for (int i = m_begins[first]; i < m_begins[last + 1]; ++i) {
             take(m_sorted[static_cast<std::size_t>(i)]);
         }

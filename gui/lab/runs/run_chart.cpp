@@ -289,8 +289,9 @@ void RunChart::paintAxes(QPainter& painter) const {
         const QString text = QLocale().toString(at, 'g', 4);
         const bool last = at + tick > m_to + tick / 100;
         const QRectF kept = foot.translated(std::min(0.0, width() - 2 - foot.right()), 0);
-        painter.drawText(last ? kept : foot,
-                         (last && kept != foot ? Qt::AlignRight : Qt::AlignHCenter) | Qt::AlignTop,
+        const Qt::Alignment alignment =
+            (last && kept != foot ? Qt::AlignRight : Qt::AlignHCenter) | Qt::AlignTop;
+        painter.drawText(last ? kept : foot, static_cast<int>(alignment),
                          last ? tr("%1 s").arg(text) : text);
     }
 }

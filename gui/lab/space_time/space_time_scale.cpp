@@ -55,7 +55,7 @@ std::vector<base::Instant> SpaceTimeScale::ticks(double room) const {
     const double begin = secondsOf(from.time_since_epoch());
     const double end = begin + secondsOf(width);
     for (double at = std::ceil(begin / one - 1e-9) * one; at <= end + 1e-9; at += one) {
-        ticks.push_back(base::Instant{durationOf(at)});
+        ticks.emplace_back(durationOf(at));
     }
     return ticks;
 }

@@ -123,7 +123,7 @@ QTreeWidgetItem* BranchList::itemOf(sim::BranchId branch) const {
 /// Names that nobody gave are made of what was done; a person's own stay as they are.
 QString BranchList::nameOf(const sim::LabBranch& branch) {
     static const QRegularExpression made(QStringLiteral("^(without )?(.+) at ([0-9.]+) s$"));
-    const QString name = QString::fromStdString(branch.name);
+    QString name = QString::fromStdString(branch.name);
     if (name == QLatin1String("main")) {
         return tr("main");
     }

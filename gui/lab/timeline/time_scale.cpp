@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace swimscope::gui {
 
@@ -64,8 +65,7 @@ std::vector<base::Instant> TimeScale::ticks(double room) const {
     const double step = roundStep(base::toSeconds(m_span) * room / m_width);
     std::vector<base::Instant> found;
     for (double at = 0; at <= base::toSeconds(m_span) * 1.000001; at += step) {
-        found.push_back(
-            base::Instant(std::chrono::milliseconds(static_cast<std::int64_t>(at * 1000 + 0.5))));
+        found.emplace_back(std::chrono::milliseconds(std::llround(at * 1000)));
     }
     return found;
 }

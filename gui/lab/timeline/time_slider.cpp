@@ -168,7 +168,7 @@ void TimeSlider::paintTicks(QPainter& painter) const {
             way = Qt::AlignRight;
         }
         painter.setPen(theme().text3);
-        painter.drawText(place, way | Qt::AlignVCenter, text);
+        painter.drawText(place, static_cast<int>(way | Qt::AlignVCenter), text);
     }
 }
 

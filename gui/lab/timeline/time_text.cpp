@@ -38,7 +38,7 @@ QString TimeText::mark(const LabModel& model, const sim::Mark& mark) {
         case sim::MarkKind::Leaving:
             return tr("%1 is told to leave").arg(host);
         case sim::MarkKind::Touched:
-            if (const QString done = FaultWords::doneAt(model, mark.at); !done.isEmpty()) {
+            if (QString done = FaultWords::doneAt(model, mark.at); !done.isEmpty()) {
                 return done;
             }
             return host.isEmpty() ? tr("the network changes")
@@ -54,7 +54,7 @@ QString TimeText::mark(const LabModel& model, const sim::Mark& mark) {
         case sim::MarkKind::Message:
             break;
     }
-    if (const QString done = FaultWords::doneAt(model, mark.at); !done.isEmpty()) {
+    if (QString done = FaultWords::doneAt(model, mark.at); !done.isEmpty()) {
         return done;
     }
     return tr("a message is dropped or delayed by hand");
