@@ -48,9 +48,13 @@ foreach(folder models bridge views lab app)
       set(display ${SWIMSCOPE_XVFB_RUN} -a -s "-screen 0 1280x1024x24")
     endif()
     set(command ${display} $<TARGET_FILE:${program}> ${name})
+    if(name STREQUAL go_cluster_end_to_end AND NOT TARGET swimscope_gopeer)
+      set(command ${CMAKE_COMMAND} -E echo "case ${name}: not run: the Go peer was not built")
+    endif()
     add_test(NAME gui.${folder}.${name} COMMAND ${command})
     set_tests_properties(gui.${folder}.${name} PROPERTIES
-      ENVIRONMENT QT_QPA_PLATFORM=${platform} LABELS gui TIMEOUT 300)
+      ENVIRONMENT QT_QPA_PLATFORM=${platform} LABELS gui TIMEOUT 300
+      SKIP_REGULAR_EXPRESSION ": not run: ")
     # The default font of the tests is DejaVu Sans. Noto Sans is narrower and has taller lines.
     if(folder MATCHES "^(views|lab|app)$")
       set(labels gui full)
@@ -59,10 +63,15 @@ foreach(folder models bridge views lab app)
       endif()
       add_test(NAME gui.noto.${folder}.${name} COMMAND ${command})
       set_tests_properties(gui.noto.${folder}.${name} PROPERTIES LABELS "${labels}" TIMEOUT 300
+        SKIP_REGULAR_EXPRESSION ": not run: "
         ENVIRONMENT "QT_QPA_PLATFORM=${platform};FONTCONFIG_FILE=${PROJECT_BINARY_DIR}/tests/fonts-noto.conf")
     endif()
   endforeach()
 endforeach()
+
+if(TARGET gui_app_test AND TARGET swimscope_gopeer)
+  add_dependencies(gui_app_test swimscope_gopeer)
+endif()
 
 # A dense screen lays all texts out anew.
 if(TARGET gui_app_test)

@@ -13,7 +13,7 @@ set(default_tests
   serf_keys.a_key_of_32_bytes
   go.we_join_them go.they_join_us go.metadata_changes_are_seen_both_ways
   go_messages.packets_to_us go_messages.packets_from_us go_messages.streams_to_us
-  go_messages.streams_from_us go_messages.encrypted_messages_both_ways
+  go_messages.streams_from_us go_messages.encrypted_messages_both_ways go_messages.exact_payload
   alertmanager.we_join_and_its_status_lists_us alertmanager.silences_arrive_as_messages
   watch.an_alertmanagers_silence_is_read doctor.nothing_listens
   descriptors.a_node_starts_or_reports_the_limit descriptors.a_lab_starts_or_reports_the_limit
