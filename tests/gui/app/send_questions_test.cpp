@@ -65,7 +65,7 @@ private Q_SLOTS:
         };
         whenAsked(answer);
         QVERIFY(!mayBroadcast(cluster("lab", false, 240), nullptr));
-        QVERIFY2(detail.contains("only nodes of Swimscope"), qPrintable(detail));
+        QVERIFY2(detail.contains("does not forward user messages"), qPrintable(detail));
         AskedCluster serf = cluster("lab", false, 240);
         serf.serf = true;
         whenAsked(answer);
