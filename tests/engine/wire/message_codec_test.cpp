@@ -87,7 +87,7 @@ TEST(MessageCodec, EveryMessageIsWrittenAsBothGenerationsWriteIt) {
                 EXPECT_EQ(bytes, hasEmptyMeta(fields) ? withNilMeta(listed) : listed);
             } else {
                 EXPECT_EQ(bytes.size(), vector.at("hex_len").get<std::size_t>());
-                EXPECT_EQ(test::sha256Hex(bytes), vector.at("sha256"));
+                EXPECT_EQ(test::sha256Hex(bytes), vector.at("sha256").get<std::string>());
             }
             ++compared;
         }
