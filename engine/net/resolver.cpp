@@ -87,6 +87,10 @@ struct Resolver::Question : std::enable_shared_from_this<Question> {
     void fallBack();
     void askFor(const std::vector<ServicePlace>& places);
     void answer(std::vector<base::Endpoint> addresses, base::Words why) {
+        // The IPv4-mapped form of an address must not count as a second address.
+        for (base::Endpoint& address : addresses) {
+            address.ip = address.ip.unmapped();
+        }
         if (!state->gone) {
             done(std::move(addresses), std::move(why));
         }

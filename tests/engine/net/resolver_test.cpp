@@ -102,6 +102,12 @@ TEST_F(Resolving, TakesLiteralsAsTheyAre) {
     EXPECT_EQ(addresses[0].toString(), "127.0.0.9:7946");
 }
 
+TEST_F(Resolving, NormalizesAnIpv4MappedLiteral) {
+    ask(withoutDns, "::ffff:127.0.0.9");
+    ASSERT_EQ(addresses.size(), 1u);
+    EXPECT_EQ(addresses[0].ip, base::IpAddress::v4(127, 0, 0, 9));
+}
+
 TEST_F(Resolving, AsksTheSystemForNamesWithoutADot) {
     ask(withoutDns, "localhost");
     ASSERT_FALSE(addresses.empty()) << why;
