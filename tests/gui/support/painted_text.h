@@ -129,8 +129,9 @@ protected:
                 return 32;
             case PdmDevicePixelRatio:
                 return 1;
+            default:
+                return 0;
         }
-        return 0;
     }
 
 private:
