@@ -65,6 +65,20 @@ class NameConflictTest(Case):
         restarted = SerfAgent("db", host, [a.address])
         wait_agreement([a, restarted], {"a", "b", "db"})
 
+    def test_quitting_after_a_refused_join_command_contacts_no_agent(self):
+        a, _, db = self.cluster()
+        db.rpc("leave")
+        wait_left([a], "db")
+        ours = SwimscopeNode("db", self.network.address(), dialect="serf")
+        self.assertFalse(ours.ask(f"join {a.address}")["ok"])
+        ours.wait_event("verdict", node="a")
+        since = ours.mark()
+        ours.say("quit")
+        ours.wait_exit()
+        ours.end()
+        self.assertFalse(ours.events("pushPull", since))
+        self.assertFalse(ours.seen(lambda e: "have been told" in e.get("text", ""), since))
+
     def test_the_name_of_an_earlier_swimscope_node_is_reused(self):
         agents = self.cluster()
         earlier = self.node("ours", agents[0])

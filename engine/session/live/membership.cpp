@@ -481,7 +481,11 @@ bool Membership::leave(swim::CommandId id, const diagnosis::ClusterStatus& statu
     // would then remove that node, or be a second intent for the same leave (protocol.md 8.5).
     leave.silent =
         othersAlive() > 0 && m_state.state().kind == observe::ContactState::Kind::Refused;
-    const bool mayBeListed = !m_state.isOutside() && (m_announced || othersAlive() > 0);
+    // A node without seeds counts as announced from the start, even if every join was refused.
+    const bool hasContacts =
+        (!m_seeds.empty() || !m_lastKnown.empty()) && !m_nameCheck.blocksJoin();
+    const bool mayBeListed =
+        !m_state.isOutside() && ((m_announced && hasContacts) || othersAlive() > 0);
     // Our node's table may name thousands who never were; and whoever never took us in is told
     // nothing.
     for (const diagnosis::MemberStatus& member : status.members) {
