@@ -302,7 +302,9 @@ constexpr std::array<Entry, 25> kEntries{{
     {"leave", "leave", "Leaves the cluster, so that the others see us as left.", parseLeave},
     {"send", "send [--best-effort] [--envelope] [--hex] NODE TEXT",
      "Send TEXT byte for byte over TCP, or UDP with --best-effort. --envelope adds the sender, the "
-     "time and an ID, which only Swimscope nodes decode. Quotes around the whole TEXT are removed.",
+     "time and an ID, which only Swimscope nodes decode. To keep leading or trailing whitespace, "
+     "put the whole TEXT in double quotes; inside them, a backslash escapes a quote or a "
+     "backslash.",
      parseSend, true},
     {"broadcast", "broadcast [--envelope] [--hex] TEXT",
      "Gossip TEXT byte for byte. With --envelope, Swimscope nodes also retransmit it.",
