@@ -215,15 +215,16 @@ std::optional<base::Sentence> serverTags(const LiveSettings& settings, const dia
 }
 
 std::optional<base::Sentence> catalogWarning(const LiveSettings& settings) {
-    const auto role = settings.tags.find("role");
-    if (role == settings.tags.end() || role->second != "node" ||
-        spokenDialect(settings, "serf") != "serf") {
+    const dialect::Tags tags =
+        settings.meta ? dialect::readTagsAsSerf(*settings.meta) : settings.tags;
+    const auto role = tags.find("role");
+    if (role == tags.end() || role->second != "node" || spokenDialect(settings, "serf") != "serf") {
         return std::nullopt;
     }
     return base::sentence(
         "Consul registers a node with the tag role=node in its catalog. If Swimscope crashes, the "
-        "entry stays there with a critical serfHealth check. Joining Consul does not require this "
-        "tag.");
+        "entry stays there with a critical serfHealth check. Without a matching dc tag, Consul "
+        "rejects the node and its tag updates. Joining Consul does not require the role tag.");
 }
 
 std::string spokenDialect(const LiveSettings& settings, const std::string& recognised) {

@@ -3808,6 +3808,10 @@
             <translation>{1}中有 {0} 个把我们列为存活。</translation>
         </message>
         <message>
+            <source>Consul rejects the local node. Check its tags: a node with a role tag needs a matching dc tag, and the WAN pool admits only servers.</source>
+            <translation>Consul 拒绝了本地节点。请检查其标签：带有 role 标签的节点需要匹配的 dc 标签，而 WAN 池只接纳服务器。</translation>
+        </message>
+        <message>
             <source>Members answer, and none lists us: {0} takes in only its own servers and agents. Read this cluster without joining it.</source>
             <translation>成员有应答，但没有谁列出我们：{0} 只接纳自己的服务器和 agent。请只读取该集群，不要加入。</translation>
         </message>
@@ -4622,8 +4626,8 @@
             <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称，或再次选择“加入”以确认（命令行：“contact join”或 --reuse-name）。</translation>
         </message>
         <message>
-            <source>Consul registers a node with the tag role=node in its catalog. If Swimscope crashes, the entry stays there with a critical serfHealth check. Joining Consul does not require this tag.</source>
-            <translation>Consul 会把带有 role=node 标签的节点注册到服务目录中。如果 Swimscope 崩溃，该条目会保留，其 serfHealth 检查为 critical。加入 Consul 不需要此标签。</translation>
+            <source>Consul registers a node with the tag role=node in its catalog. If Swimscope crashes, the entry stays there with a critical serfHealth check. Without a matching dc tag, Consul rejects the node and its tag updates. Joining Consul does not require the role tag.</source>
+            <translation>Consul 会把带有 role=node 标签的节点注册到服务目录中。如果 Swimscope 崩溃，该条目会保留，其 serfHealth 检查为 critical。如果没有匹配的 dc 标签，Consul 会拒绝该节点及其标签更新。加入 Consul 不需要 role 标签。</translation>
         </message>
         <message>
             <source>no leave was sent: the cluster does not list this node</source>

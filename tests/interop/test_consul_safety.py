@@ -56,6 +56,14 @@ class ConsulSafetyTest(Case):
             wait_left(agents, "watcher")
             poll(lambda: queued() == 0, "the intent queues are empty")
 
+    def test_role_node_without_a_datacenter_is_rejected_with_the_reason(self):
+        server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
+        ours = SwimscopeNode("watcher", self.network.address(), [server.address], "auto", "lan",
+                             meta="node")
+        ours.wait(lambda e: "serfHealth" in e.get("text", ""), "the catalog warning")
+        self.assertIn("matching dc tag", ours.wait_event("contact", state="refused")[1]["text"])
+        self.assertEqual(server.status("watcher"), "unknown")
+
     def test_role_node_is_registered_in_the_catalog_after_a_warning(self):
         server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
         server.wait_leader()

@@ -265,6 +265,7 @@ void CommandRunner::operator()(const SetMeta& set) {
         answer(status, {});
     } else {
         keepMetadata({}, set.meta);
+        m_engine.warnAboutTags();
         announce();
     }
 }

@@ -116,7 +116,12 @@ base::Sentence JoinState::words(Kind kind, const JoinFacts& facts) const {
                 return base::sentence("The name {0} is taken by {1}. Join under another name.",
                                       facts.name, facts.heldFor->toString());
             }
-            if (facts.product == "Nomad" || facts.product == "Consul") {
+            if (facts.product == "Consul") {
+                return base::sentence(
+                    "Consul rejects the local node. Check its tags: a node with a role tag needs "
+                    "a matching dc tag, and the WAN pool admits only servers.");
+            }
+            if (facts.product == "Nomad") {
                 return base::sentence(
                     "Members answer, and none lists us: {0} takes in only its own servers and "
                     "agents. Read this cluster without joining it.",
