@@ -162,10 +162,14 @@ class Process:
         return time.monotonic()
 
     def wait_exit(self, ceiling=CEILING):
+        """Returns the exit status after the process has ended and all its output has been read."""
         try:
-            return self._child.wait(ceiling)
+            status = self._child.wait(ceiling)
         except subprocess.TimeoutExpired:
             raise AssertionError(f"{self.title} did not end within {ceiling:.0f} s") from None
+        for reader in self._readers:
+            reader.join(ceiling)
+        return status
 
     def running(self):
         return self._child.poll() is None

@@ -75,7 +75,6 @@ class NameConflictTest(Case):
         since = ours.mark()
         ours.say("quit")
         ours.wait_exit()
-        ours.end()
         self.assertFalse(ours.events("pushPull", since))
         self.assertFalse(ours.seen(lambda e: "have been told" in e.get("text", ""), since))
 
