@@ -7,7 +7,7 @@ import signal
 
 from harness import Case, JsonProcess, built, poll
 from hashicorp import ConsulAgent
-from peers import wait_agreement, wait_left
+from peers import SwimscopeNode, wait_agreement, wait_left
 from watching import Once
 
 REAP_CEILING = 180
