@@ -43,7 +43,9 @@ foreach(folder models bridge views lab app)
     string(REGEX REPLACE "_test$" "" name ${name})
     set(platform offscreen)
     set(display "")
-    if(SWIMSCOPE_XVFB_RUN AND folder MATCHES "^(views|lab|app)$")
+    # desktop_alerts starts a private D-Bus daemon. On X11, Qt 6.8 would connect to the session bus
+    # before that.
+    if(SWIMSCOPE_XVFB_RUN AND folder MATCHES "^(views|lab|app)$" AND NOT name STREQUAL desktop_alerts)
       set(platform xcb)
       set(display ${SWIMSCOPE_XVFB_RUN} -a -s "-screen 0 1280x1024x24")
     endif()
