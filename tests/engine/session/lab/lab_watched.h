@@ -39,6 +39,9 @@ public:
         }
     }
 
+    /// Stops the engine thread first, because its callback uses the mutex and condition variable.
+    ~WatchedLab() { lab.reset(); }
+
     /// Waits for the outcome of a command.
     swim::Outcome tell(LabCommand command) { return await(lab->control(std::move(command))); }
     swim::Outcome ask(Command command) { return await(lab->submit(std::move(command))); }
