@@ -81,7 +81,8 @@ if(TARGET gui_app_test)
   set_tests_properties(gui.app.nothing_cut_off_dense PROPERTIES
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=1.5" LABELS gui
     TIMEOUT 300)
-  # These take longest, so they start first.
+  # These take longest (about 40 s of CPU time each), so they start first. Their timeout allows for
+  # a heavily loaded machine.
   set_tests_properties(gui.app.nothing_cut_off gui.app.nothing_cut_off_dense
-    gui.noto.app.nothing_cut_off PROPERTIES COST 100)
+    gui.noto.app.nothing_cut_off PROPERTIES COST 100 TIMEOUT 900)
 endif()
