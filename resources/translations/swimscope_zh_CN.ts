@@ -4618,11 +4618,15 @@
             <translation>名称冲突：位于 {1} 的 agent 也在使用名称 {0}。本地节点将以 {2} 的名称重新加入。请检查该 agent：如果它已停止 Gossip，请在 {0} 被列为失效约一分钟后将其重启。</translation>
         </message>
         <message>
-            <source>Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent restarts, it loses the name conflict and stops gossiping. Set another name, or confirm with Join (CLI: &quot;contact join&quot; or --reuse-name).</source>
+            <source>Cannot set the tags: Consul discards role=node without dc={0}.</source>
+            <translation>无法设置标签：缺少 dc={0} 时，Consul 会丢弃 role=node。</translation>
+        </message>
+        <message>
+            <source>Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent restarts, it loses the name conflict and stops gossiping. Set another name, or join again to confirm (CLI: &quot;contact join&quot; or --reuse-name).</source>
             <translation>无法以 {0} 的名称加入：该名称属于最后出现在 {1} 的 agent。该 agent 重启后会在名称冲突中落败并停止 Gossip。请设置其他名称，或再次选择“加入”以确认（命令行：“contact join”或 --reuse-name）。</translation>
         </message>
         <message>
-            <source>Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query for its owner timed out. Set another name, or confirm with Join (CLI: &quot;contact join&quot; or --reuse-name).</source>
+            <source>Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query for its owner timed out. Set another name, or join again to confirm (CLI: &quot;contact join&quot; or --reuse-name).</source>
             <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称，或再次选择“加入”以确认（命令行：“contact join”或 --reuse-name）。</translation>
         </message>
         <message>

@@ -64,6 +64,15 @@ class ConsulSafetyTest(Case):
         self.assertIn("matching dc tag", ours.wait_event("contact", state="refused")[1]["text"])
         self.assertEqual(server.status("watcher"), "unknown")
 
+    def test_a_tag_update_that_consul_would_discard_is_refused(self):
+        server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
+        ours = SwimscopeNode("watcher", self.network.address(), [server.address], "auto", "lan")
+        ours.wait_event("contact", state="joined")
+        for line in ("tag role=node", "tag role=node dc=dc2", "meta node"):
+            self.assertIn("without dc=dc1", ours.ask(line)["text"])
+        ours.do("tag role=node dc=dc1")
+        poll(lambda: server.api("health/node/watcher"), "the catalog has the node")
+
     def test_role_node_is_registered_in_the_catalog_after_a_warning(self):
         server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
         server.wait_leader()

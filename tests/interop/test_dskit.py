@@ -2,7 +2,7 @@
 # runs: loopback
 
 from harness import Case, poll
-from peers import DskitPeer
+from peers import DskitPeer, SwimscopeNode
 from watching import Once, Watcher
 
 
@@ -66,6 +66,12 @@ class DskitTest(Case):
     def test_doctor_exits_0_for_a_node_that_it_can_read(self):
         read = Once("doctor", DskitPeer("ingester-0", self.network.address()).address)
         self.assertEqual(read.status, 0, read.objects)
+
+    def test_a_broadcast_is_refused_after_a_refused_join(self):
+        peer = DskitPeer("ingester-0", self.network.address())
+        ours = SwimscopeNode("watcher", self.network.address(), [peer.address], "auto")
+        ours.wait_event("contact", state="refused")
+        self.assertIn("dskit discards", ours.ask("broadcast hello")["text"])
 
     def test_a_label_is_read(self):
         peers = self.ingesters("-memberlist.cluster-label=loki")

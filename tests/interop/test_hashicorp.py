@@ -3,6 +3,7 @@
 
 from harness import Case
 from hashicorp import ConsulAgent, NomadAgent
+from peers import SwimscopeNode
 from watching import Once
 
 
@@ -23,3 +24,11 @@ class HashicorpTest(Case):
         first = NomadAgent("n1", self.network.address(), self.scratch, expect=2)
         NomadAgent("n2", self.network.address(), self.scratch, join=[first.address], expect=2)
         self.check_member_list(first, ["n1.global", "n2.global"])
+
+    def test_messages_and_events_to_nomad_are_refused(self):
+        server = NomadAgent("n1", self.network.address(), self.scratch, expect=1)
+        ours = SwimscopeNode("watcher", self.network.address(), [server.address], "auto", "lan",
+                             more=["--allow-server-tags"])
+        ours.wait_event("joined", node="n1.global")
+        for line in ("send n1.global hello", "broadcast hello", "event deploy"):
+            self.assertIn("Cannot send: Nomad servers", ours.ask(line)["text"])

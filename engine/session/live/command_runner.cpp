@@ -99,9 +99,12 @@ void CommandRunner::operator()(const Members&) {
     answer(true, text);
 }
 
+std::string_view CommandRunner::stateName() {
+    return dialect().name() == "serf" ? "serf" : member().stateName();
+}
+
 std::set<dialect::Application> CommandRunner::findApplications(
     const std::optional<std::string>& recipient) {
-    const std::string_view stateName = dialect().name() == "serf" ? "serf" : member().stateName();
     std::set<dialect::Application> applications;
     for (const swim::Member& peer : std::as_const(member()).host().dialectNode().node().members()) {
         const std::string name(peer.name());
@@ -117,7 +120,7 @@ std::set<dialect::Application> CommandRunner::findApplications(
             // Alertmanager has no metadata; only its polled state identifies it.
             role = *polled->role();
         }
-        applications.insert(dialect::detectApplication(name, role, stateName));
+        applications.insert(dialect::detectApplication(name, role, stateName()));
     }
     return applications;
 }
@@ -143,10 +146,11 @@ void CommandRunner::operator()(const Send& send) {
 
 void CommandRunner::operator()(const Broadcast& broadcast) {
     using dialect::Application;
-    std::set<Application> applications = findApplications();
+    const std::set<Application> applications = findApplications();
+    std::vector<Application> recipients(applications.begin(), applications.end());
     // The broadcast stays queued, so it can also reach a node that joins later.
-    applications.insert(dialect().name() == "serf" ? Application::Serf : Application::Unknown);
-    for (const Application application : applications) {
+    recipients.push_back(dialect::detectApplication({}, {}, stateName()));
+    for (const Application application : recipients) {
         if (auto status = dialect::checkMessage(application, broadcast.payload, broadcast.envelope);
             !status) {
             return answer(false, status.error());
@@ -256,8 +260,27 @@ void CommandRunner::keepMetadata(dialect::Tags tags, base::Bytes meta) {
     member().keepMetadata(given);
 }
 
+std::optional<base::Sentence> CommandRunner::findTagRefusal(const dialect::Tags& tags) {
+    const auto valueOf = [&tags](const char* key) {
+        const auto tag = tags.find(key);
+        return tag == tags.end() ? std::string() : tag->second;
+    };
+    if (valueOf("role") != "node") {
+        return serverTags(m_engine.m_settings.given, tags);
+    }
+    // Consul's merge delegate also filters alive messages (protocol.md 8.6).
+    for (const swim::Member& peer : std::as_const(member()).host().dialectNode().node().members()) {
+        const dialect::MemberRole role = dialect::describeMember(peer.identity->meta());
+        if (role.product == "Consul" && role.datacenter != valueOf("dc")) {
+            return base::sentence("Cannot set the tags: Consul discards role=node without dc={0}.",
+                                  role.datacenter);
+        }
+    }
+    return std::nullopt;
+}
+
 void CommandRunner::operator()(const SetMeta& set) {
-    if (auto why = serverTags(m_engine.m_settings.given, dialect::readTagsAsSerf(set.meta))) {
+    if (auto why = findTagRefusal(dialect::readTagsAsSerf(set.meta))) {
         return answer(false, *std::move(why));
     }
     const base::Status status = dialect().setMeta(set.meta);
@@ -283,7 +306,7 @@ void CommandRunner::operator()(const SetTags& set) {
             tags[key] = value;
         }
     }
-    if (auto why = serverTags(m_engine.m_settings.given, tags)) {
+    if (auto why = findTagRefusal(tags)) {
         return answer(false, *std::move(why));
     }
     const base::Status status = dialect().setTags(tags);

@@ -50,6 +50,10 @@ private:
     /// Returns the application of `recipient`, or by default of every peer that has not left.
     std::set<dialect::Application> findApplications(
         const std::optional<std::string>& recipient = std::nullopt);
+    /// Returns the cluster's state format, for dialect::detectApplication().
+    std::string_view stateName();
+    /// Returns why the local node must not announce `tags`, if there is a reason.
+    std::optional<base::Sentence> findTagRefusal(const dialect::Tags& tags);
     void reportProgress(base::Sentence text);
     void answer(bool ok, base::Words text);
     void answer(const base::Status& status, base::Words done);
