@@ -157,12 +157,28 @@ void NodeStore::on(const observe::Report& report, const observe::Started& event)
     m_self = event.name.empty() ? QString() : TextFormat::nodeName(event.name);
     m_hasLeft = false;
     for (NodeRecord& record : m_records) {
-        record.self = isSelf(record.name);
+        record.self = isLocalNode(record);
     }
     if (NodeRecord* record = known(event.name); record && record->state() == MemberState::Left) {
         // An earlier node of ours has left under this name, and this one runs.
         enter(*record, judgementOf(swim::State::Alive), wallTime(report));
     }
+}
+
+void NodeStore::on(const observe::Report&, const observe::ContactState& event) {
+    m_isRefused = event.kind == observe::ContactState::Kind::Refused;
+    if (const int index = find(m_self); index >= 0) {
+        NodeRecord& record = m_records[static_cast<std::size_t>(index)];
+        if (record.self != isLocalNode(record)) {
+            record.self = !record.self;
+            touch(index);
+        }
+    }
+}
+
+/// After a refused join, a node with the local node's name is usually the owner of that name.
+bool NodeStore::isLocalNode(const NodeRecord& record) const {
+    return isSelf(record.name) && !(m_isRefused && record.told && !record.told->swimscope());
 }
 
 qint64 NodeStore::wallOf(base::Instant instant) const {
@@ -485,6 +501,7 @@ void NodeStore::on(const observe::Report&, const observe::Concluded& event) {
 void NodeStore::show(NodeRecord& record, const diagnosis::MemberStatus& told) {
     const std::optional<diagnosis::MemberStatus> before = std::exchange(record.told, told);
     record.read = m_self.isEmpty();
+    record.self = isLocalNode(record);
     record.status = TextFormat::text(std::string(told.serfStatus()));
     const bool same = before && before->identity() == told.identity() &&
                       before->incarnation() == told.incarnation();

@@ -91,7 +91,9 @@ private:
     void on(const observe::Report&, const T&) {}
     void on(const observe::Report& report, const swim::Event& event);
     void on(const observe::Report& report, const dialect::Event& event);
+    bool isLocalNode(const NodeRecord& record) const;
     void on(const observe::Report& report, const observe::Started& event);
+    void on(const observe::Report& report, const observe::ContactState& event);
     void on(const observe::Report& report, const observe::Roster& event);
     void on(const observe::Report& report, const observe::ViewpointChanged& event);
     void on(const observe::Report& report, const observe::DemoNode& event);
@@ -142,6 +144,7 @@ private:
     std::vector<bool> m_touchedFlags;
     Changes m_changes;
     QString m_self;
+    bool m_isRefused = false;
     /// Our node has said goodbye.
     bool m_hasLeft = false;
     /// The table that comes next tells everything there is.

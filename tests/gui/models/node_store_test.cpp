@@ -65,6 +65,18 @@ private Q_SLOTS:
         QVERIFY(node("me").self);
     }
 
+    void ownerOfARefusedNameIsNotTheLocalNode() {
+        Story story;
+        tell(answered(story.started("db"), {Table("a").holds("a").holds("db")}));
+        observe::ContactState state;
+        state.kind = observe::ContactState::Kind::Refused;
+        tell(story.add(state));
+        QVERIFY(!node("db").self);
+        state.kind = observe::ContactState::Kind::Joined;
+        tell(story.add(state));
+        QVERIFY(node("db").self);
+    }
+
     void aNodeOfOursThatRunsAgainHasNotLeft() {
         Story story;
         tell(story.started("me").joined("me").left("me").started("me"));
