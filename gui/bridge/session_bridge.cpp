@@ -1,5 +1,6 @@
 #include "gui/bridge/session_bridge.h"
 
+#include <system_error>
 #include <utility>
 #include <variant>
 
@@ -377,14 +378,25 @@ void SessionBridge::retire() {
     m_labBridge.detach();
     m_leaving = false;
     fill();
-    m_retirement = std::thread([this, ending = std::move(m_session)]() mutable {
-        ending.reset();
+    const auto notify = [this] {
         QMetaObject::invokeMethod(this, &SessionBridge::retired, Qt::QueuedConnection);
-    });
+    };
+    try {
+        m_retirement = std::thread([notify, ending = std::move(m_session)]() mutable {
+            ending.reset();
+            notify();
+        });
+    } catch (const std::system_error& error) {
+        // The discarded closure has already destroyed the session, blocking the GUI thread.
+        qWarning("Cannot start the shutdown thread: %s", error.what());
+        notify();
+    }
 }
 
 void SessionBridge::retired() {
-    m_retirement.join();
+    if (m_retirement.joinable()) {
+        m_retirement.join();
+    }
     Q_EMIT gone();
     settle();
 }
