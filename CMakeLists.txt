@@ -37,21 +37,21 @@ target_include_directories(swimscope_options INTERFACE ${PROJECT_SOURCE_DIR})
 
 # For a target that mostly calls others and waits: what -O2 adds to -O1 takes a fifth of the time of
 # compiling it, and nobody could feel it.
-function(swimscope_optimise_lightly target)
-  if(NOT CMAKE_BUILD_TYPE STREQUAL Debug OR engine_is_optimised)
+function(swimscope_use_light_optimization target)
+  if(NOT CMAKE_BUILD_TYPE STREQUAL Debug OR engine_is_optimized)
     target_compile_options(${target} PRIVATE -O1 $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
   endif()
 endfunction()
 
-# One static library per floor; the link line states what the floor may know.
-function(swimscope_floor name)
-  cmake_parse_arguments(FLOOR "" "" "LINKS" ${ARGN})
+# One static library per layer; the link line states what the layer may know.
+function(swimscope_add_layer name)
+  cmake_parse_arguments(LAYER "" "" "LINKS" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
   add_library(swimscope_${name} STATIC ${sources})
-  # In a unity build a floor is one unit: its headers are read once, and their templates made once.
+  # In a unity build a layer is one unit: its headers are read once, and their templates made once.
   set_target_properties(swimscope_${name} PROPERTIES LINKER_LANGUAGE CXX UNITY_BUILD_BATCH_SIZE 0)
-  target_link_libraries(swimscope_${name} PUBLIC swimscope_options ${FLOOR_LINKS})
+  target_link_libraries(swimscope_${name} PUBLIC swimscope_options ${LAYER_LINKS})
 endfunction()
 
 add_subdirectory(engine)

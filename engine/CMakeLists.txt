@@ -4,22 +4,22 @@ find_package(ZLIB REQUIRED)
 
 if(SWIMSCOPE_FAST_ENGINE)
   # As in a release build, with the same false alarm of GCC 12 switched off.
-  set(engine_is_optimised ON)
+  set(engine_is_optimized ON)
   add_compile_options(-O2 $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
 endif()
 
 # Floors from the ground up; the first ones are the library. What each may include stands in
-# tests/house/rules.py.
-set(floors base wire machine swim net cluster)
+# tests/lint/rules.py.
+set(layers base wire machine swim net cluster)
 if(SWIMSCOPE_PROGRAMS)
-  list(APPEND floors watch proto dialect diagnosis observe sim session headless)
+  list(APPEND layers watch proto dialect diagnosis observe sim session headless)
 endif()
-foreach(floor ${floors})
+foreach(layer ${layers})
   # From here on fuzz targets only read files, and optimising that takes longer than running it.
-  if(SWIMSCOPE_FUZZ AND floor STREQUAL "diagnosis")
+  if(SWIMSCOPE_FUZZ AND layer STREQUAL "diagnosis")
     add_compile_options(-O0)
   endif()
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${floor}/CMakeLists.txt)
-    add_subdirectory(${floor})
+  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${layer}/CMakeLists.txt)
+    add_subdirectory(${layer})
   endif()
 endforeach()

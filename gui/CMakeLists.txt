@@ -3,20 +3,20 @@ set(CMAKE_AUTORCC ON)
 # moc reads headers alone, and need not wait for the libraries below.
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 
-# As swimscope_floor, for Qt: keywords off, so that `emit` cannot break the standard library.
-function(swimscope_gui_floor name)
-  cmake_parse_arguments(FLOOR "" "" "LINKS" ${ARGN})
+# As swimscope_add_layer, for Qt: keywords off, so that `emit` cannot break the standard library.
+function(swimscope_add_gui_layer name)
+  cmake_parse_arguments(LAYER "" "" "LINKS" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS
     ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
   add_library(swimscope_${name} STATIC ${sources})
   set_target_properties(swimscope_${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
   target_compile_definitions(swimscope_${name} PUBLIC QT_NO_KEYWORDS)
-  target_link_libraries(swimscope_${name} PUBLIC swimscope_options Qt6::Widgets ${FLOOR_LINKS})
+  target_link_libraries(swimscope_${name} PUBLIC swimscope_options Qt6::Widgets ${LAYER_LINKS})
 endfunction()
 
-foreach(floor models bridge views lab app)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${floor}/CMakeLists.txt)
-    add_subdirectory(${floor})
+foreach(layer models bridge views lab app)
+  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${layer}/CMakeLists.txt)
+    add_subdirectory(${layer})
   endif()
 endforeach()

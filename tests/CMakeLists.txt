@@ -15,26 +15,26 @@ set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
 # window and live peers are not wanted.
 add_custom_target(unit_tests)
 
-# One test program per engine floor, from every *_test.cpp below tests/engine/<floor>.
-foreach(floor base wire machine swim watch proto dialect diagnosis observe net cluster sim session headless)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${floor}/*_test.cpp)
-  if(sources AND TARGET swimscope_${floor})
-    add_executable(${floor}_test ${sources})
-    target_link_libraries(${floor}_test PRIVATE swimscope_${floor} GTest::gtest_main)
-    set_target_properties(${floor}_test PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
-    target_compile_definitions(${floor}_test PRIVATE
+# One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
+foreach(layer base wire machine swim watch proto dialect diagnosis observe net cluster sim session headless)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${layer}/*_test.cpp)
+  if(sources AND TARGET swimscope_${layer})
+    add_executable(${layer}_test ${sources})
+    target_link_libraries(${layer}_test PRIVATE swimscope_${layer} GTest::gtest_main)
+    set_target_properties(${layer}_test PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+    target_compile_definitions(${layer}_test PRIVATE
       SWIMSCOPE_VECTORS="${CMAKE_CURRENT_SOURCE_DIR}/vectors"
       SWIMSCOPE_DEMOS="${CMAKE_SOURCE_DIR}/resources/demos")
     if(TARGET swimscope_test_support)
-      target_link_libraries(${floor}_test PRIVATE swimscope_test_support)
+      target_link_libraries(${layer}_test PRIVATE swimscope_test_support)
     endif()
-    add_dependencies(unit_tests ${floor}_test)
-    gtest_discover_tests(${floor}_test TEST_PREFIX "${floor}." DISCOVERY_TIMEOUT 60
+    add_dependencies(unit_tests ${layer}_test)
+    gtest_discover_tests(${layer}_test TEST_PREFIX "${layer}." DISCOVERY_TIMEOUT 60
       PROPERTIES LABELS unit TIMEOUT 900)
   endif()
 endforeach()
 
-# Watchers, and what follows from what they hear, are tried on simulated clusters, which their floors
+# Watchers, and what follows from what they hear, are tried on simulated clusters, which their layers
 # know nothing of.
 target_link_libraries(watch_test PRIVATE swimscope_sim)
 target_link_libraries(diagnosis_test PRIVATE swimscope_sim)
@@ -66,12 +66,12 @@ endforeach()
 set_tests_properties(sim.diagnosis_fixed_seeds PROPERTIES LABELS study TIMEOUT 1200 COST 100)
 set_tests_properties(sim.diagnosis_random_seeds PROPERTIES LABELS "study;full" TIMEOUT 1200)
 
-set(rooms house library fuzz interop bench)
+set(suites lint library fuzz interop bench)
 if(SWIMSCOPE_GUI)
-  list(APPEND rooms gui packaging)
+  list(APPEND suites gui packaging)
 endif()
-foreach(room ${rooms})
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)
-    add_subdirectory(${room})
+foreach(suite ${suites})
+  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${suite}/CMakeLists.txt)
+    add_subdirectory(${suite})
   endif()
 endforeach()

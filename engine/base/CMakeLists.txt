@@ -1,1 +1,1 @@
-swimscope_floor(base)
+swimscope_add_layer(base)

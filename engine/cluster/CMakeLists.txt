@@ -1,1 +1,1 @@
-swimscope_floor(cluster LINKS swimscope_net swimscope_swim)
+swimscope_add_layer(cluster LINKS swimscope_net swimscope_swim)

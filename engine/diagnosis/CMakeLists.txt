@@ -1,1 +1,1 @@
-swimscope_floor(diagnosis LINKS swimscope_dialect swimscope_swim swimscope_watch)
+swimscope_add_layer(diagnosis LINKS swimscope_dialect swimscope_swim swimscope_watch)

@@ -1,1 +1,1 @@
-swimscope_floor(dialect LINKS swimscope_swim swimscope_proto)
+swimscope_add_layer(dialect LINKS swimscope_swim swimscope_proto)

@@ -1,1 +1,1 @@
-swimscope_floor(machine LINKS swimscope_base)
+swimscope_add_layer(machine LINKS swimscope_base)

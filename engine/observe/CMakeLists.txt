@@ -1,1 +1,1 @@
-swimscope_floor(observe LINKS swimscope_diagnosis)
+swimscope_add_layer(observe LINKS swimscope_diagnosis)

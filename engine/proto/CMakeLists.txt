@@ -1,5 +1,5 @@
 # Generated code is a library of its own: it is not held to our warnings, and linking it privately
-# keeps its headers out of every other floor.
+# keeps its headers out of every other layer.
 find_package(Protobuf REQUIRED)
 file(GLOB protos CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.proto)
 add_library(swimscope_protobuf STATIC ${protos})
@@ -7,5 +7,5 @@ target_link_libraries(swimscope_protobuf PUBLIC protobuf::libprotobuf-lite)
 target_include_directories(swimscope_protobuf SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
 protobuf_generate(TARGET swimscope_protobuf LANGUAGE cpp)
 
-swimscope_floor(proto LINKS swimscope_base)
+swimscope_add_layer(proto LINKS swimscope_base)
 target_link_libraries(swimscope_proto PRIVATE swimscope_protobuf)

@@ -1,6 +1,6 @@
-swimscope_floor(session LINKS swimscope_net swimscope_observe swimscope_dialect swimscope_watch
+swimscope_add_layer(session LINKS swimscope_net swimscope_observe swimscope_dialect swimscope_watch
                 swimscope_sim)
-swimscope_optimise_lightly(swimscope_session)
+swimscope_use_light_optimization(swimscope_session)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 
 # The programs that a live lab offers to its guests are the files that the tests run.

@@ -1,1 +1,1 @@
-swimscope_floor(watch LINKS swimscope_wire swimscope_machine)
+swimscope_add_layer(watch LINKS swimscope_wire swimscope_machine)

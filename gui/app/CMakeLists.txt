@@ -1,8 +1,8 @@
-swimscope_gui_floor(app LINKS swimscope_lab swimscope_views swimscope_bridge Qt6::DBus)
-swimscope_optimise_lightly(swimscope_app)
+swimscope_add_gui_layer(app LINKS swimscope_lab swimscope_views swimscope_bridge Qt6::DBus)
+swimscope_use_light_optimization(swimscope_app)
 
 add_executable(swimscope main.cpp)
-swimscope_optimise_lightly(swimscope)
+swimscope_use_light_optimization(swimscope)
 target_link_libraries(swimscope PRIVATE swimscope_app)
 target_compile_definitions(swimscope PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 # The table of relocations is read at every start and stays in memory. Packing it takes a linker and a

@@ -1,5 +1,5 @@
-swimscope_gui_floor(bridge LINKS swimscope_models swimscope_session)
-swimscope_optimise_lightly(swimscope_bridge)
+swimscope_add_gui_layer(bridge LINKS swimscope_models swimscope_session)
+swimscope_use_light_optimization(swimscope_bridge)
 
 # The lessons travel inside the program; the simulator's own tests play the same files.
 file(GLOB lessons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.demo)

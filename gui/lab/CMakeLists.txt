@@ -1,2 +1,2 @@
-swimscope_gui_floor(lab LINKS swimscope_views)
-swimscope_optimise_lightly(swimscope_lab)
+swimscope_add_gui_layer(lab LINKS swimscope_views)
+swimscope_use_light_optimization(swimscope_lab)

@@ -1,5 +1,5 @@
-swimscope_gui_floor(views LINKS swimscope_models Qt6::Svg)
-swimscope_optimise_lightly(swimscope_views)
+swimscope_add_gui_layer(views LINKS swimscope_models Qt6::Svg)
+swimscope_use_light_optimization(swimscope_views)
 
 # The icons and the style sheet travel inside the library, so that tests of a single view see them.
 file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)

@@ -1,4 +1,4 @@
-# The library that other programs build on: the objects of its floors in one file, and the headers
+# The library that other programs build on: the objects of its layers in one file, and the headers
 # of its two doors (engine/cluster/cluster.h and node.h) with what these include.
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
@@ -6,16 +6,16 @@ find_package(OpenSSL REQUIRED)
 find_package(Threads REQUIRED)
 find_package(ZLIB REQUIRED)
 
-set(floors base machine wire swim net cluster)
+set(layers base machine wire swim net cluster)
 set(include ${PROJECT_BINARY_DIR}/include)
 
 # The static library too may become part of a plugin.
-foreach(floor ${floors})
-  set_target_properties(swimscope_${floor} PROPERTIES POSITION_INDEPENDENT_CODE ON)
-  target_compile_options(swimscope_${floor} PRIVATE -fno-semantic-interposition)
+foreach(layer ${layers})
+  set_target_properties(swimscope_${layer} PROPERTIES POSITION_INDEPENDENT_CODE ON)
+  target_compile_options(swimscope_${layer} PRIVATE -fno-semantic-interposition)
 endforeach()
 
-set(objects ${floors})
+set(objects ${layers})
 list(TRANSFORM objects REPLACE "(.+)" "$<TARGET_OBJECTS:swimscope_\\1>")
 add_library(swimscope_library ${objects})
 add_library(Swimscope::cluster ALIAS swimscope_library)
@@ -35,14 +35,14 @@ if(type STREQUAL SHARED_LIBRARY)
   set_target_properties(swimscope_library PROPERTIES LINK_DEPENDS ${exports})
 endif()
 
-add_library(swimscope_node_door INTERFACE)
-add_library(Swimscope::node ALIAS swimscope_node_door)
-set_target_properties(swimscope_node_door PROPERTIES EXPORT_NAME node)
-target_link_libraries(swimscope_node_door INTERFACE swimscope_library)
+add_library(swimscope_node_api INTERFACE)
+add_library(Swimscope::node ALIAS swimscope_node_api)
+set_target_properties(swimscope_node_api PROPERTIES EXPORT_NAME node)
+target_link_libraries(swimscope_node_api INTERFACE swimscope_library)
 
 set(headers)
-foreach(floor ${floors})
-  file(GLOB found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/engine/${floor}/*.h)
+foreach(layer ${layers})
+  file(GLOB found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/engine/${layer}/*.h)
   list(APPEND headers ${found})
 endforeach()
 configure_file(version.h.in ${include}/swimscope/version.h @ONLY)
@@ -70,7 +70,7 @@ if(SWIMSCOPE_DOXYGEN)
 endif()
 
 set(cmake_files ${CMAKE_INSTALL_LIBDIR}/cmake/Swimscope)
-install(TARGETS swimscope_library swimscope_node_door EXPORT SwimscopeTargets
+install(TARGETS swimscope_library swimscope_node_api EXPORT SwimscopeTargets
   LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library NAMELINK_COMPONENT development
   ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT development)
 install(EXPORT SwimscopeTargets NAMESPACE Swimscope:: DESTINATION ${cmake_files}

@@ -1,11 +1,11 @@
-# Writes the headers that are installed: the doors and what they include, with the paths that they
+# Writes the headers that are installed: the pending and what they include, with the paths that they
 # have for other programs. What has not changed is left alone, so that nobody compiles anew for it.
 cmake_minimum_required(VERSION 3.25)
-set(doors engine/cluster/cluster.h engine/cluster/node.h)
+set(pending engine/cluster/cluster.h engine/cluster/node.h)
 
 set(written swimscope/version.h)
-while(doors)
-  list(POP_FRONT doors header)
+while(pending)
+  list(POP_FRONT pending header)
   file(READ ${SOURCE}/${header} text)
   string(REGEX MATCHALL "#include \"engine/[^\"]+" includes "${text}")
   string(REPLACE "engine/cluster/" "engine/" place ${header})
@@ -24,7 +24,7 @@ while(doors)
     string(REPLACE "#include \"" "" include ${include})
     string(REPLACE "engine/" "swimscope/" place ${include})
     if(NOT place IN_LIST written)
-      list(APPEND doors ${include})
+      list(APPEND pending ${include})
     endif()
   endforeach()
 endwhile()

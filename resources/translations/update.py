@@ -1,6 +1,6 @@
 """Brings the translations up to what the sources say: update.py LUPDATE ROOT [--check].
 
-lupdate finds the texts of gui/, tests/house those of the engine. What has no translation yet is
+lupdate finds the texts of gui/, tests/lint those of the engine. What has no translation yet is
 added as unfinished, what nobody says any more is dropped, and what is there keeps its words and its
 place. English holds plural forms alone; any other text stands for itself. With --check nothing is
 written, and what would change or is unfinished is an error.
@@ -24,9 +24,9 @@ Message = namedtuple("Message", "plural forms")
 
 def main(arguments):
     lupdate, root, check = arguments[0], Path(arguments[1]), "--check" in arguments[2:]
-    sys.path.insert(0, str(root / "tests/house"))
+    sys.path.insert(0, str(root / "tests/lint"))
     wanted = engine_texts(root)
-    wanted.update(window_texts(lupdate, root))
+    wanted.update(gui_texts(lupdate, root))
     faults = 0
     for language in FORMS:
         file = root / f"resources/translations/swimscope_{language}.ts"
@@ -52,13 +52,13 @@ def report(name, contexts, changed):
 
 def engine_texts(root):
     from source_tree import Tree
-    from wording import CONTEXT, NOTHING_SAID, engine_templates
+    from translations import CONTEXT, PLACEHOLDER_ONLY, engine_templates
     messages = {Key(key, ""): plural for _, _, key, plural in engine_templates(Tree(root))
-                if key != NOTHING_SAID}
+                if key != PLACEHOLDER_ONLY}
     return {CONTEXT: messages}
 
 
-def window_texts(lupdate, root):
+def gui_texts(lupdate, root):
     """{context: {key: is plural}} of all tr() in gui/."""
     sources = sorted(path for ending in ("cpp", "h") for path in (root / "gui").rglob(f"*.{ending}"))
     with tempfile.TemporaryDirectory() as folder:

@@ -1,4 +1,4 @@
-# One program per *_bench.cpp; each sees every engine floor that exists, and the window's models.
+# One program per *_bench.cpp; each sees every engine layer that exists, and the window's models.
 if(SWIMSCOPE_BENCH)
   find_package(benchmark REQUIRED)
   file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_bench.cpp)
@@ -12,10 +12,10 @@ if(SWIMSCOPE_BENCH)
     if(name STREQUAL "node_table_bench")
       target_link_libraries(${name} PRIVATE swimscope_models)
     endif()
-    # Highest floor first: a static library has to come before what it uses.
-    foreach(floor session record sim net observe diagnosis dialect proto watch swim machine wire base)
-      if(TARGET swimscope_${floor})
-        target_link_libraries(${name} PRIVATE swimscope_${floor})
+    # Highest layer first: a static library has to come before what it uses.
+    foreach(layer session record sim net observe diagnosis dialect proto watch swim machine wire base)
+      if(TARGET swimscope_${layer})
+        target_link_libraries(${name} PRIVATE swimscope_${layer})
       endif()
     endforeach()
   endforeach()

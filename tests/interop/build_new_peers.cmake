@@ -21,11 +21,11 @@ function(build go output package reason)
   execute_process(
     COMMAND ${CMAKE_COMMAND} -E env --unset=GOOS --unset=GOARCH --unset=GO111MODULE GOFLAGS=
       GOWORK=off ${go} build -buildvcs=false -tags modern -o ${output} ${package}
-    RESULT_VARIABLE status OUTPUT_VARIABLE words ERROR_VARIABLE words TIMEOUT 900)
+    RESULT_VARIABLE status OUTPUT_VARIABLE log ERROR_VARIABLE log TIMEOUT 900)
   if(NOT status EQUAL 0)
-    string(REGEX REPLACE "[ \n\t]+" " " words "${words}")
-    string(SUBSTRING "${words}" 0 300 words)
-    set(${reason} "go build: ${words} (${status})" PARENT_SCOPE)
+    string(REGEX REPLACE "[ \n\t]+" " " log "${log}")
+    string(SUBSTRING "${log}" 0 300 log)
+    set(${reason} "go build: ${log} (${status})" PARENT_SCOPE)
   endif()
 endfunction()
 

@@ -1,13 +1,13 @@
 cmake_minimum_required(VERSION 3.25)
-project(somebody_else LANGUAGES CXX)
+project(consumer LANGUAGES CXX)
 
 include(FetchContent)
 FetchContent_Declare(swimscope SOURCE_DIR ${CMAKE_CURRENT_SOURCE_DIR}/../../..)
 set(CMAKE_UNITY_BUILD ON)
 FetchContent_MakeAvailable(swimscope)
 set(CMAKE_UNITY_BUILD OFF)
-add_executable(somebody_else ../../../engine/examples/hello/hello.cpp)
-target_link_libraries(somebody_else PRIVATE Swimscope::cluster)
+add_executable(consumer ../../../engine/examples/hello/hello.cpp)
+target_link_libraries(consumer PRIVATE Swimscope::cluster)
 
 # A plugin can hold the library.
 add_library(plugin MODULE ${CMAKE_CURRENT_SOURCE_DIR}/../../../engine/examples/hello/hello.cpp)

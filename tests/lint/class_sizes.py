@@ -5,8 +5,8 @@ from dataclasses import dataclass
 
 from source_tree import Violation
 
-MOST_METHODS = 30
-MOST_MEMBERS = 15
+MAX_METHODS = 30
+MAX_MEMBERS = 15
 # A larger class says in the comment at its top why it is one, in a sentence with these words.
 REASON = re.compile(r"(?i)\bone class because\b")
 
@@ -26,18 +26,18 @@ class ClassSize:
     name: str
     methods: int
     members: int
-    says_why: bool
+    has_reason: bool
 
     @property
     def large(self):
-        return self.methods > MOST_METHODS or self.members > MOST_MEMBERS
+        return self.methods > MAX_METHODS or self.members > MAX_MEMBERS
 
 
 def class_sizes(tree):
     """A class has at most 30 methods and 15 members, or says at its top why it is one class."""
     for source in tree.engine() + tree.gui():
         for size in classes(source):
-            if size.large and not size.says_why:
+            if size.large and not size.has_reason:
                 yield Violation(source.path, size.line,
                                 f"{size.name} has {size.methods} methods and {size.members} members, "
                                 "and its top does not say why it is one class")
@@ -48,7 +48,7 @@ def classes(source):
     for match in HEAD.finditer(source.code):
         body = _body(source.code, match.end())
         line = source.code.count("\n", 0, match.end()) + 1
-        yield ClassSize(line, match[1], *_count(body), _says_why(source.text, match.start()))
+        yield ClassSize(line, match[1], *_count(body), _has_reason(source.text, match.start()))
 
 
 def _body(code, start):
@@ -85,7 +85,7 @@ def _count(body):
     return methods - max(visits - 1, 0), members
 
 
-def _says_why(text, start):
+def _has_reason(text, start):
     """Whether the comment that ends right above `start` gives the reason."""
     above = text[:start].rstrip("\n").split("\n")
     comment = []

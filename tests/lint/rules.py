@@ -5,12 +5,12 @@ import re
 from citations import citations, names_in_readmes
 from class_sizes import class_sizes
 from source_tree import Violation
-from terms import terms_in_chinese
-from wording import engine_in_chinese, window_in_chinese
+from terms import chinese_terms
+from translations import engine_translations, gui_translations
 
-# What each engine floor may include beside itself: what it stands on by engine/README.md, with the
-# floors that those in turn stand on.
-FLOORS = {
+# What each engine layer may include beside itself: what it stands on by engine/README.md, with the
+# layers that those in turn stand on.
+LAYERS = {
     "base": set(),
     "wire": {"base"},
     "machine": {"base"},
@@ -25,21 +25,21 @@ FLOORS = {
     "session": {"base", "wire", "machine", "swim", "watch", "proto", "dialect", "diagnosis",
                 "observe", "net", "sim"},
 }
-FLOORS["headless"] = FLOORS["session"] | {"session"}
-FLOORS["cluster"] = {"base", "wire", "machine", "swim", "net"}
+LAYERS["headless"] = LAYERS["session"] | {"session"}
+LAYERS["cluster"] = {"base", "wire", "machine", "swim", "net"}
 # Examples are programs of their own, which see what is installed.
-FLOORS["examples"] = set()
+LAYERS["examples"] = set()
 
 # What a model or a view may know of the engine: plain values, nothing that acts.
-VALUE_FLOORS = {"base", "diagnosis", "observe", "dialect"}
-SWIM_VALUES = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
+VALUE_LAYERS = {"base", "diagnosis", "observe", "dialect"}
+VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/watch/view.h", "engine/watch/event.h",
                "engine/sim/timeline/lab_command.h", "engine/sim/timeline/lab_frame.h",
                "engine/sim/cluster/needs_simulation.h"}
-ACTING_HEADERS = {"engine/observe/mailbox.h", "engine/diagnosis/cluster_record.h",
+STATEFUL_HEADERS = {"engine/observe/mailbox.h", "engine/diagnosis/cluster_record.h",
                   "engine/diagnosis/solver.h"}
 
-GUI_ROOMS = {
+GUI_LAYERS = {
     "models": {"models"},
     "views": {"views", "models"},
     "lab": {"lab", "views", "models"},
@@ -47,7 +47,7 @@ GUI_ROOMS = {
     "app": {"app", "lab", "views", "bridge", "models"},
 }
 
-# Which floors may include a library; a library that is not listed is nobody's business here.
+# Which layers may include a library; a library that is not listed is nobody's business here.
 LIBRARIES = {
     r"asio(\.hpp|/)": {"net", "session", "headless"},
     r"msgpack": {"wire", "dialect"},
@@ -57,7 +57,7 @@ LIBRARIES = {
     r"CLI/": {"headless"},
 }
 
-THREADED_FLOORS = {"session", "headless", "cluster", "examples"}
+THREADED_LAYERS = {"session", "headless", "cluster", "examples"}
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore",
                   "latch", "barrier", "stop_token"}
 THREAD_EXCEPTIONS = re.compile(r"engine/(observe/mailbox|net/loop)\.(h|cpp)$")
@@ -69,7 +69,7 @@ CLOCK_READ = re.compile(
     r"|\b(?:clock_gettime|gettimeofday|ftime)\b"
     r"|(?<![\w.>])(?:std::|::)?(?:time\s*\(\s*(?:nullptr|NULL|0|&)|clock\s*\(\s*\))")
 
-ORDERED_FLOORS = {"swim", "watch", "sim"}
+ORDERED_LAYERS = {"swim", "watch", "sim"}
 
 # Names that nobody could look up, and what their ideas are called: one idea has one name.
 OLD_NAMES = {
@@ -86,7 +86,7 @@ PARITY_ROW = re.compile(r"\| (1\.\d)\.(\d+) \|([^|]*)\|([^|]*)\| ?([^|]*?) ?\|$"
 # What is meaningless here says so in a sentence instead of naming a test.
 PARITY_REASON = re.compile(r"Not for us: (?:\S+ ){5,}\S+\.$")
 
-COLOUR = re.compile(
+COLOR = re.compile(
     r'"[^"\n]*#(?:[0-9a-fA-F]{8}|[0-9a-fA-F]{6}|[0-9a-fA-F]{3,4})\b'
     r"|\bqRgba?\s*\(|\bQColor\s*[({]\s*[^)}\s]|\bQColor\s+\w+\s*[({]\s*(?:\d|\"|u\"|Qt::)")
 
@@ -105,33 +105,33 @@ SHARED_HOST = re.compile(r'"127\.0\.0\.\d+:0\b')
 SHARED_HOST_EXCEPTIONS = re.compile(r"tests/engine/session/settings_test\.cpp$")
 # A foreign program can only be asked again, and a soak's blows are paced; both under a ceiling.
 SLEEP_EXCEPTIONS = re.compile(
-    r"tests/(interop/(harness|soak)|bench/beside_go)\.py$|tests/house/")
+    r"tests/(interop/(harness|soak)|bench/beside_go)\.py$|tests/lint/")
 SLEEP = re.compile(
     r"\bsleep_(?:for|until)\b|\b(?:u|nano|m|q)?[sS]leep\s*\(|\btime\.sleep\b|\bqWait\s*\(")
 
 
-def floors(tree):
-    """An include may reach its own floor and the floors below it, never climb."""
+def layers(tree):
+    """An include may reach its own layer and the layers below it, never climb."""
     for source in tree.engine():
-        allowed = FLOORS.get(source.floor, set()) | {source.floor}
+        allowed = LAYERS.get(source.layer, set()) | {source.layer}
         for include in source.includes:
             target = include.target.split("/")
             if target[0] == "gui" or (target[0] == "engine" and target[1] not in allowed):
                 yield Violation(source.path, include.line,
-                                f"floor {source.floor} may not include {include.target}")
+                                f"layer {source.layer} may not include {include.target}")
 
 
-def gui_rooms(tree):
+def gui_layers(tree):
     """Models know values, views know models, only the bridge knows a session."""
     for source in tree.gui():
         for include in source.includes:
-            if not _gui_may_include(source.room, include.target):
+            if not _gui_may_include(source.layer, include.target):
                 yield Violation(source.path, include.line,
-                                f"gui/{source.room} may not include {include.target}")
+                                f"gui/{source.layer} may not include {include.target}")
 
 
-def full_paths(tree):
-    """A project header is included by its path from the root, so its floor can be read."""
+def full_include_paths(tree):
+    """A project header is included by its path from the root, so its layer can be read."""
     generated = re.compile(r"(\.moc|\.pb\.h)$|(^|/)(ui_|moc_|qrc_)")
     for source in tree.engine() + tree.gui():
         for include in source.includes:
@@ -142,13 +142,13 @@ def full_paths(tree):
 
 
 def libraries(tree):
-    """A library is known to the floors that need it and to no other."""
+    """A library is known to the layers that need it and to no other."""
     for source in tree.engine():
         for include in source.includes:
-            for pattern, knowing in LIBRARIES.items():
-                if re.match(pattern, include.target) and source.floor not in knowing:
+            for pattern, allowed in LIBRARIES.items():
+                if re.match(pattern, include.target) and source.layer not in allowed:
                     yield Violation(source.path, include.line,
-                                    f"floor {source.floor} may not know {include.target}")
+                                    f"layer {source.layer} may not know {include.target}")
 
 
 def qt_free_engine(tree):
@@ -179,7 +179,7 @@ def no_clocks_below_session(tree):
 def ordered_iteration(tree):
     """A seed reproduces a run only if nothing walks a container in hash order."""
     for source in tree.engine():
-        if source.floor not in ORDERED_FLOORS:
+        if source.layer not in ORDERED_LAYERS:
             continue
         names = _unordered_names(source, tree)
         for line, name in _walked_names(source):
@@ -187,16 +187,16 @@ def ordered_iteration(tree):
                 yield Violation(source.path, line, f"iteration over the unordered '{name}'")
 
 
-def colours_in_theme(tree):
+def colors_in_theme(tree):
     """Colours come from the theme, or light and dark drift apart."""
     for source in tree.gui():
         if source.stem == "theme":
             continue
-        for line, match in source.matches(COLOUR, source.without_comments):
+        for line, match in source.matches(COLOR, source.without_comments):
             yield Violation(source.path, line, f"colour literal {match[0].strip()} outside theme")
 
 
-def followed_changes(tree):
+def no_change_event_overrides(tree):
     """What widgets do when the language or the theme changes is told in one way."""
     for source in tree.gui():
         for line, _ in source.matches(CHANGE_EVENT, source.code):
@@ -204,7 +204,7 @@ def followed_changes(tree):
                             "use followLanguage() or followChanges() of gui/views/widget_kit.h")
 
 
-def kept_prefetches(tree):
+def no_raw_prefetch(tree):
     """The compiler drops a bare prefetch without a word, and only a benchmark would tell."""
     for source in tree.sources:
         if source.is_cpp and source.path != "engine/base/memory.h":
@@ -212,10 +212,10 @@ def kept_prefetches(tree):
                 yield Violation(source.path, line, "use prefetch() of engine/base/memory.h")
 
 
-def uninherited_sockets(tree):
+def close_on_exec_sockets(tree):
     """A socket that Asio opens is inherited by child processes, which then hold our port."""
     for source in tree.engine():
-        if source.floor == "examples":
+        if source.layer == "examples":
             continue
         found = list(source.matches(OPENED_BY_ASIO, source.code))
         if "openSocket(" not in source.code:
@@ -224,14 +224,14 @@ def uninherited_sockets(tree):
             yield Violation(source.path, line, "open it with engine/net/open_socket.h")
 
 
-def finished_work(tree):
+def no_work_markers(tree):
     """What is on main is finished; what is not is an issue, not a mark in a source."""
     for source in tree.sources:
         for line, match in source.matches(UNFINISHED, source.text):
             yield Violation(source.path, line, f"mark of unfinished work: {match[0]}")
 
 
-def old_names(tree):
+def no_retired_names(tree):
     """A name that was replaced does not come back beside the new one."""
     for source in tree.sources:
         if not source.is_cpp:
@@ -257,7 +257,7 @@ def no_sleeping_tests(tree):
             yield Violation(source.path, line, f"sleep in a test: {match[0].strip()}")
 
 
-def tests_on_own_hosts(tree):
+def unique_test_addresses(tree):
     """On an address that all tests share, the port that one has closed is soon another's."""
     for source in tree.tests():
         if source.is_cpp and not SHARED_HOST_EXCEPTIONS.match(source.path):
@@ -311,20 +311,20 @@ def _named_tests(tree):
             for _, match in source.matches(pattern, source.code)}
 
 
-def _gui_may_include(room, target):
+def _gui_may_include(layer, target):
     parts = target.split("/")
-    if room == "app" or parts[0] not in ("engine", "gui"):
+    if layer == "app" or parts[0] not in ("engine", "gui"):
         return True
     if parts[0] == "gui":
-        return parts[1] in GUI_ROOMS.get(room, {room})
-    if room == "bridge":
+        return parts[1] in GUI_LAYERS.get(layer, {layer})
+    if layer == "bridge":
         return parts[1] != "headless"
-    return target in SWIM_VALUES or (parts[1] in VALUE_FLOORS and target not in ACTING_HEADERS)
+    return target in VALUE_HEADERS or (parts[1] in VALUE_LAYERS and target not in STATEFUL_HEADERS)
 
 
 def _single_threaded(tree):
     for source in tree.engine():
-        if source.floor not in THREADED_FLOORS and not THREAD_EXCEPTIONS.match(source.path):
+        if source.layer not in THREADED_LAYERS and not THREAD_EXCEPTIONS.match(source.path):
             yield source
 
 
@@ -373,8 +373,8 @@ def _walked_names(source):
         yield line, match[1] or match[2]
 
 
-RULES = [floors, gui_rooms, full_paths, libraries, qt_free_engine, no_threads_below_session,
-         no_clocks_below_session, ordered_iteration, class_sizes, colours_in_theme,
-         followed_changes, kept_prefetches, uninherited_sockets, finished_work, old_names,
-         no_skipped_tests, no_sleeping_tests, tests_on_own_hosts, parity_table, citations,
-         names_in_readmes, engine_in_chinese, window_in_chinese, terms_in_chinese]
+RULES = [layers, gui_layers, full_include_paths, libraries, qt_free_engine, no_threads_below_session,
+         no_clocks_below_session, ordered_iteration, class_sizes, colors_in_theme,
+         no_change_event_overrides, no_raw_prefetch, close_on_exec_sockets, no_work_markers, no_retired_names,
+         no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,
+         names_in_readmes, engine_translations, gui_translations, chinese_terms]

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import rules
 import terms
-import wording
+import translations
 from source_tree import Tree
 
 
@@ -20,7 +20,7 @@ class RuleTest(unittest.TestCase):
                 file.write_text(text, encoding="utf-8")
             return [violation.path for violation in rule(Tree(root))]
 
-    def assertTrips(self, rule, path, text):
+    def assertViolates(self, rule, path, text):
         self.assertEqual(self.found(rule, {path: text}), [path], text)
 
     def assertPasses(self, rule, path, text):
@@ -28,60 +28,60 @@ class RuleTest(unittest.TestCase):
 
 
 class IncludeRules(RuleTest):
-    def test_a_floor_may_not_climb(self):
+    def test_a_layer_may_not_climb(self):
         trips = [("base/a.h", "engine/wire/b.h"), ("wire/a.h", "engine/swim/b.h"),
                  ("net/a.cpp", "engine/swim/b.h"), ("sim/a.cpp", "engine/net/b.h"),
                  ("watch/a.h", "engine/swim/b.h"), ("session/a.h", "gui/app/b.h"),
                  ("diagnosis/a.h", "engine/observe/b.h"), ("diagnosis/a.h", "engine/sim/b.h"),
                  ("swim/a.h", "engine/unknown/b.h")]
         for path, target in trips:
-            self.assertTrips(rules.floors, f"engine/{path}", f'#include "{target}"\n')
+            self.assertViolates(rules.layers, f"engine/{path}", f'#include "{target}"\n')
 
-    def test_a_floor_may_look_down(self):
+    def test_a_layer_may_look_down(self):
         for path, target in [("swim/a.h", "engine/wire/b.h"), ("swim/a.h", "engine/swim/b.h"),
                              ("diagnosis/a.h", "engine/watch/b.h"),
                              ("observe/a.h", "engine/diagnosis/b.h"),
                              ("sim/a.h", "engine/diagnosis/b.h"), ("sim/a.h", "engine/watch/b.h"),
                              ("headless/main.cpp", "engine/session/b.h"), ("base/a.h", "vector")]:
-            self.assertPasses(rules.floors, f"engine/{path}", f'#include "{target}"\n')
+            self.assertPasses(rules.layers, f"engine/{path}", f'#include "{target}"\n')
 
     def test_an_include_in_a_comment_is_none(self):
-        self.assertPasses(rules.floors, "engine/base/a.h",
+        self.assertPasses(rules.layers, "engine/base/a.h",
                           '// #include "engine/wire/b.h"\n/*\n#include "engine/wire/b.h"\n*/\n')
 
     def test_gui_rooms_keep_apart(self):
-        for room, target in [("models", "engine/session/session.h"), ("models", "gui/views/v.h"),
+        for layer, target in [("models", "engine/session/session.h"), ("models", "gui/views/v.h"),
                              ("models", "engine/swim/node.h"),
                              ("models", "engine/observe/mailbox.h"),
                              ("models", "engine/diagnosis/solver.h"),
                              ("views", "engine/session/session.h"), ("views", "gui/bridge/b.h"),
                              ("bridge", "gui/views/v.h"), ("bridge", "engine/headless/printer.h")]:
-            self.assertTrips(rules.gui_rooms, f"gui/{room}/a.cpp", f'#include "{target}"\n')
+            self.assertViolates(rules.gui_layers, f"gui/{layer}/a.cpp", f'#include "{target}"\n')
 
     def test_gui_rooms_meet_where_they_should(self):
-        for room, target in [("models", "engine/observe/report.h"),
+        for layer, target in [("models", "engine/observe/report.h"),
                              ("models", "engine/swim/event.h"),
                              ("models", "engine/diagnosis/finding.h"),
                              ("views", "gui/models/m.h"), ("bridge", "engine/session/session.h"),
                              ("bridge", "gui/models/m.h"), ("app", "gui/bridge/b.h"),
                              ("views", "QWidget")]:
-            self.assertPasses(rules.gui_rooms, f"gui/{room}/a.cpp", f'#include "{target}"\n')
+            self.assertPasses(rules.gui_layers, f"gui/{layer}/a.cpp", f'#include "{target}"\n')
 
     def test_headers_are_named_from_the_root(self):
-        self.assertTrips(rules.full_paths, "engine/swim/a.cpp", '#include "member.h"\n')
-        self.assertPasses(rules.full_paths, "engine/swim/a.cpp", '#include "engine/swim/b.h"\n')
-        self.assertPasses(rules.full_paths, "gui/views/a.cpp", '#include "a.moc"\n')
+        self.assertViolates(rules.full_include_paths, "engine/swim/a.cpp", '#include "member.h"\n')
+        self.assertPasses(rules.full_include_paths, "engine/swim/a.cpp", '#include "engine/swim/b.h"\n')
+        self.assertPasses(rules.full_include_paths, "gui/views/a.cpp", '#include "a.moc"\n')
 
-    def test_libraries_stay_on_their_floors(self):
+    def test_libraries_stay_on_their_layers(self):
         for path, target in [("swim/a.cpp", "asio.hpp"), ("swim/a.cpp", "msgpack.hpp"),
                              ("net/a.cpp", "openssl/evp.h"), ("swim/a.cpp", "zlib.h"),
                              ("dialect/a.cpp", "envelope.pb.h"), ("session/a.cpp", "CLI/CLI.hpp")]:
-            self.assertTrips(rules.libraries, f"engine/{path}", f"#include <{target}>\n")
+            self.assertViolates(rules.libraries, f"engine/{path}", f"#include <{target}>\n")
         self.assertPasses(rules.libraries, "engine/net/a.cpp", "#include <asio/ip/udp.hpp>\n")
 
     def test_the_engine_is_free_of_qt(self):
         for target in ["QString", "QtCore/QString", "qglobal.h", "QtGlobal"]:
-            self.assertTrips(rules.qt_free_engine, "engine/session/a.h", f"#include <{target}>\n")
+            self.assertViolates(rules.qt_free_engine, "engine/session/a.h", f"#include <{target}>\n")
         self.assertPasses(rules.qt_free_engine, "engine/base/a.h", "#include <queue>\n")
         self.assertPasses(rules.qt_free_engine, "gui/views/a.h", "#include <QString>\n")
 
@@ -89,7 +89,7 @@ class IncludeRules(RuleTest):
 class DeterminismRules(RuleTest):
     def test_no_thread_header_below_session(self):
         for header in sorted(rules.THREAD_HEADERS):
-            self.assertTrips(rules.no_threads_below_session, "engine/record/a.cpp",
+            self.assertViolates(rules.no_threads_below_session, "engine/record/a.cpp",
                              f"#include <{header}>\n")
 
     def test_threads_where_they_live(self):
@@ -101,7 +101,7 @@ class DeterminismRules(RuleTest):
         for text in ["auto t = std::chrono::steady_clock::now();", "clock_gettime(id, &spec);",
                      "auto t = std::time(nullptr);", "auto t = time(0);", "std::clock();",
                      "using C = std::chrono::system_clock;"]:
-            self.assertTrips(rules.no_clocks_below_session, "engine/swim/a.cpp", text)
+            self.assertViolates(rules.no_clocks_below_session, "engine/swim/a.cpp", text)
 
     def test_talk_of_clocks_is_no_read(self):
         for text in ["// steady_clock is read above", 'log("system_clock");', "row.time(0);",
@@ -113,7 +113,7 @@ class DeterminismRules(RuleTest):
         declared = "std::unordered_map<std::string, std::vector<int>> m_rows;\n"
         for walk in ["for (const auto& [name, row] : m_rows) {}", "auto it = m_rows.begin();",
                      "for (auto& row : this->m_rows) {}", "std::ranges::begin(m_rows);"]:
-            self.assertTrips(rules.ordered_iteration, "engine/swim/a.cpp", declared + walk)
+            self.assertViolates(rules.ordered_iteration, "engine/swim/a.cpp", declared + walk)
 
     def test_a_walk_is_seen_through_header_and_alias(self):
         header = "using Index = std::unordered_set<int>;\nclass A { Index m_index; };\n"
@@ -150,9 +150,9 @@ class ClassSizeRule(RuleTest):
                 f"private:\n    friend void h(A);\n{kept}}};\n")
 
     def test_a_large_class_trips(self):
-        self.assertTrips(rules.class_sizes, self.PATH, self.defined(methods=31))
-        self.assertTrips(rules.class_sizes, self.PATH, self.defined(members=16))
-        self.assertTrips(rules.class_sizes, self.PATH, self.defined(members=16, name="A::Impl"))
+        self.assertViolates(rules.class_sizes, self.PATH, self.defined(methods=31))
+        self.assertViolates(rules.class_sizes, self.PATH, self.defined(members=16))
+        self.assertViolates(rules.class_sizes, self.PATH, self.defined(members=16, name="A::Impl"))
 
     def test_a_class_at_its_limits_passes(self):
         self.assertPasses(rules.class_sizes, self.PATH, self.defined(methods=30, members=15))
@@ -170,7 +170,7 @@ class ClassSizeRule(RuleTest):
         visits = "".join(f"    void operator()(const E{i}&) const;\n" for i in range(40))
         self.assertPasses(rules.class_sizes, self.PATH,
                           self.defined(methods=29).replace("public:\n", "public:\n" + visits))
-        self.assertTrips(rules.class_sizes, self.PATH,
+        self.assertViolates(rules.class_sizes, self.PATH,
                          self.defined(methods=30).replace("public:\n", "public:\n" + visits))
 
 
@@ -178,59 +178,59 @@ class FileRules(RuleTest):
     def test_colours_belong_to_the_theme(self):
         for text in ['auto c = "#1a2B3c";', "QColor(12, 13, 14);", 'QColor red("red");',
                      'sheet = "color: #fff;";', "qRgb(1, 2, 3);", "QColor{Qt::red};"]:
-            self.assertTrips(rules.colours_in_theme, "gui/views/a.cpp", text)
-        self.assertPasses(rules.colours_in_theme, "gui/views/theme.cpp", 'QColor("#123456");')
+            self.assertViolates(rules.colors_in_theme, "gui/views/a.cpp", text)
+        self.assertPasses(rules.colors_in_theme, "gui/views/theme.cpp", 'QColor("#123456");')
 
     def test_colours_by_name_pass(self):
         for text in ["QColor stateColor(State state);", "QColor colour;", "QColor();",
                      "// like #123456", "value<QColor>(x);", 'tr("#%1");']:
-            self.assertPasses(rules.colours_in_theme, "gui/views/a.cpp", text)
+            self.assertPasses(rules.colors_in_theme, "gui/views/a.cpp", text)
 
     def test_changes_are_followed_in_one_way(self):
-        self.assertTrips(rules.followed_changes, "gui/views/a.h",
+        self.assertViolates(rules.no_change_event_overrides, "gui/views/a.h",
                          "void changeEvent(QEvent* event) override;")
-        self.assertPasses(rules.followed_changes, "gui/views/a.cpp",
+        self.assertPasses(rules.no_change_event_overrides, "gui/views/a.cpp",
                           "followLanguage(*this, [this] { retranslate(); });")
 
     def test_memory_is_prefetched_in_one_way(self):
-        self.assertTrips(rules.kept_prefetches, "engine/swim/a.h", "__builtin_prefetch(row);")
-        self.assertPasses(rules.kept_prefetches, "engine/swim/a.h", "base::prefetch(row);")
+        self.assertViolates(rules.no_raw_prefetch, "engine/swim/a.h", "__builtin_prefetch(row);")
+        self.assertPasses(rules.no_raw_prefetch, "engine/swim/a.h", "base::prefetch(row);")
 
     def test_no_socket_is_opened_by_asio(self):
         for text in ["socket.open(to.protocol());", "socket.open(tcp::v4(), error);",
                      "acceptor.async_accept(then);", "socket.async_connect(to, then);"]:
-            self.assertTrips(rules.uninherited_sockets, "engine/net/a.cpp", text)
-        self.assertPasses(rules.uninherited_sockets, "engine/net/a.cpp",
+            self.assertViolates(rules.close_on_exec_sockets, "engine/net/a.cpp", text)
+        self.assertPasses(rules.close_on_exec_sockets, "engine/net/a.cpp",
                           "openSocket(socket, to.protocol()); socket.async_connect(to, then);")
 
     def test_marks_of_unfinished_work(self):
         for mark in ["TO" + "DO", "FIX" + "ME"]:
-            self.assertTrips(rules.finished_work, "engine/swim/a.cpp", f"// {mark}: later")
-            self.assertTrips(rules.finished_work, "packaging/run", f"#!/bin/bash\n# {mark}\n")
-        self.assertPasses(rules.finished_work, "engine/swim/a.cpp", "// All done.")
+            self.assertViolates(rules.no_work_markers, "engine/swim/a.cpp", f"// {mark}: later")
+            self.assertViolates(rules.no_work_markers, "packaging/run", f"#!/bin/bash\n# {mark}\n")
+        self.assertPasses(rules.no_work_markers, "engine/swim/a.cpp", "// All done.")
 
     def test_old_names(self):
         for text in ["class Referee {};", "void tellRumour();", "m_pokes.clear();"]:
-            self.assertTrips(rules.old_names, "engine/sim/a.cpp", text)
+            self.assertViolates(rules.no_retired_names, "engine/sim/a.cpp", text)
         for text in ["// Spread as an epidemic is.", "m_spoken = true;", 'line("rumour");']:
-            self.assertPasses(rules.old_names, "engine/sim/a.cpp", text)
+            self.assertPasses(rules.no_retired_names, "engine/sim/a.cpp", text)
 
     def test_skipped_tests(self):
         for text in ["GTEST" + "_SKIP();", "Q" + 'SKIP("no");', "TEST(A, DISABLED" + "_b) {}"]:
-            self.assertTrips(rules.no_skipped_tests, "tests/gui/views/a_test.cpp", text)
+            self.assertViolates(rules.no_skipped_tests, "tests/gui/views/a_test.cpp", text)
 
     def test_sleeping_tests(self):
         for text in ["std::this_thread::sleep_for(d);", "usleep(3);", "QTest::qWait(50);",
                      "QThread::msleep(3);"]:
-            self.assertTrips(rules.no_sleeping_tests, "tests/gui/views/a_test.cpp", text)
-        self.assertTrips(rules.no_sleeping_tests, "tests/interop/test_serf.py", "time.sleep(1)\n")
+            self.assertViolates(rules.no_sleeping_tests, "tests/gui/views/a_test.cpp", text)
+        self.assertViolates(rules.no_sleeping_tests, "tests/interop/test_serf.py", "time.sleep(1)\n")
         self.assertPasses(rules.no_sleeping_tests, "tests/interop/harness.py", "time.sleep(1)\n")
         self.assertPasses(rules.no_sleeping_tests, "tests/gui/views/a_test.cpp",
                           "QTRY_VERIFY(done); QTest::qWaitFor(ready);")
 
     def test_a_test_listens_on_a_host_of_its_own(self):
-        self.assertTrips(rules.tests_on_own_hosts, "tests/engine/a_test.cpp", 'bind = "127.0.0.1:0";')
-        self.assertPasses(rules.tests_on_own_hosts, "tests/engine/a_test.cpp", "bind = anyPort();")
+        self.assertViolates(rules.unique_test_addresses, "tests/engine/a_test.cpp", 'bind = "127.0.0.1:0";')
+        self.assertPasses(rules.unique_test_addresses, "tests/engine/a_test.cpp", "bind = anyPort();")
 
 
 class ParityRule(RuleTest):
@@ -246,17 +246,17 @@ class ParityRule(RuleTest):
         return "".join(f"## {section} Words (1 rows)\n\n| row | what | where | proof |\n{row}\n"
                        for section, row in rows.items())
 
-    def complaints(self, readme):
+    def violations(self, readme):
         return self.found(rules.parity_table, {**self.SOURCES, "engine/parity.md": readme})
 
     def test_a_whole_table_passes(self):
-        self.assertEqual(self.complaints(self.table()), [])
+        self.assertEqual(self.violations(self.table()), [])
 
     def test_no_table_trips(self):
         all_but_one = "".join(f"## {section} Words (0 rows)\n"
                               for section in rules.PARITY_SECTIONS[:-1])
-        self.assertTrips(rules.parity_table, "engine/parity.md", all_but_one)
-        self.assertEqual(len(self.complaints("")), len(rules.PARITY_SECTIONS))
+        self.assertViolates(rules.parity_table, "engine/parity.md", all_but_one)
+        self.assertEqual(len(self.violations("")), len(rules.PARITY_SECTIONS))
 
     def test_faulty_rows_trip(self):
         where = "`engine/swim/a.cpp`"
@@ -266,11 +266,11 @@ class ParityRule(RuleTest):
                     "| 1.2.1 | x |  | `A.Works` |\n",
                     f"| 1.2.1 | x | {where} | Not for us: no. |\n",
                     f"| 1.2.1 | x | {where} | `A.Works` |\n| 1.2.2 | x | {where} | `A.Works` |\n"]:
-            self.assertEqual(self.complaints(self.table(**{"1.2": row})), ["engine/parity.md"], row)
+            self.assertEqual(self.violations(self.table(**{"1.2": row})), ["engine/parity.md"], row)
 
     def test_a_reason_replaces_a_test(self):
         row = "| 1.2.1 | x | `engine/swim/a.cpp` | Not for us: we never do a thing like that. |\n"
-        self.assertEqual(self.complaints(self.table(**{"1.2": row})), [])
+        self.assertEqual(self.violations(self.table(**{"1.2": row})), [])
 
 
 class CitationRule(RuleTest):
@@ -280,19 +280,19 @@ class CitationRule(RuleTest):
     GUIDE = "guide." + "md"
     TEXT = "# Guide\n\n## 1. Words\n\n### 1.2 Long words: a list\n\n## 3 Ends\n"
 
-    def complaints(self, text, path="engine/swim/a.h"):
+    def violations(self, text, path="engine/swim/a.h"):
         return self.found(rules.citations, {f"engine/{self.GUIDE}": self.TEXT, path: text})
 
     def test_what_exists_may_be_cited(self):
         for text in ["{0} 1.2", "({0} 1.2, 3)", "{0} sections 1 to 3", "engine/{0}", "`{0}` 1.2.",
                      "{0}\n/// 1.2). Not 7.7", "{0}, 9 times", "$folder/other.{0}"]:
-            self.assertEqual(self.complaints("/// " + text.format(self.GUIDE)), [], text)
+            self.assertEqual(self.violations("/// " + text.format(self.GUIDE)), [], text)
 
     def test_what_does_not_exist_trips(self):
-        self.assertTrips(rules.citations, "engine/swim/a.h", f"// see {self.GUIDE}")
+        self.assertViolates(rules.citations, "engine/swim/a.h", f"// see {self.GUIDE}")
         for text in ["{0} 1.3", "({0} 1.2, 4)", "{0} sections 1 to 4", "{0} 1.2 and 1.3",
                      "{0}\n/// 2.1", "gui/{0}", "other{0}"]:
-            self.assertEqual(self.complaints("/// " + text.format(self.GUIDE)),
+            self.assertEqual(self.violations("/// " + text.format(self.GUIDE)),
                              ["engine/swim/a.h"], text)
 
     def test_two_of_one_name_are_told_apart(self):
@@ -312,7 +312,7 @@ class CitationRule(RuleTest):
                      "engine/watch/"]:
             self.assertEqual(self.found(rules.names_in_readmes, {**source, page: f"`{name}`"}),
                              [page], name)
-        self.assertTrips(rules.names_in_readmes, page, "`Gone`")
+        self.assertViolates(rules.names_in_readmes, page, "`Gone`")
 
     def test_tables_of_files_name_files(self):
         page = "engine/swim/README." + "md"
@@ -326,47 +326,47 @@ class CitationRule(RuleTest):
         path = "engine/swim/page." + "md"
         for link in ["../{0}", "../{0}#12-long-words-a-list", "#top", "https://example.org/x"]:
             text = f"# Top\n[x]({link.format(self.GUIDE)})\n"
-            self.assertEqual(self.complaints(text, path), [], link)
+            self.assertEqual(self.violations(text, path), [], link)
         for link in ["../gone.png", "../{0}#gone", "#gone"]:
             text = f"# Top\n[x]({link.format(self.GUIDE)})\n"
-            self.assertEqual(self.complaints(text, path), [path], link)
+            self.assertEqual(self.violations(text, path), [path], link)
 
 
 class TranslationRule(RuleTest):
     """Every sentence of the engine has its Chinese, and Chinese nothing beside it."""
 
-    SAYS = ('auto a = sentence("{0} is "  // by\n "dead", name);\n'
+    SOURCE = ('auto a = sentence("{0} is "  // by\n "dead", name);\n'
             'auto b = counted(names.size(), "{0} \\"row\\"", "{0} \\"rows\\"");\n'
             'auto c = sentence("{0}", name);\n')
     DEAD = "<message><source>{0} is dead</source><translation>{0} x</translation></message>"
     ROWS = ('<message numerus="yes"><source>{0} "rows"</source><translation>'
             "<numerusform>{0} y</numerusform></translation></message>")
 
-    def complaints(self, messages, says=SAYS):
+    def violations(self, messages, says=SOURCE):
         chinese = f"<TS><context><name>Engine</name>{messages}</context></TS>"
-        return self.found(rules.engine_in_chinese, {"engine/watch/a.cpp": says,
-                                                    wording.CHINESE: chinese})
+        return self.found(rules.engine_translations, {"engine/watch/a.cpp": says,
+                                                    translations.CHINESE: chinese})
 
     def test_all_said_and_nothing_else_passes(self):
-        self.assertEqual(self.complaints(self.DEAD + self.ROWS), [])
+        self.assertEqual(self.violations(self.DEAD + self.ROWS), [])
 
     def test_a_sentence_without_chinese_trips(self):
-        self.assertTrips(rules.engine_in_chinese, "engine/watch/a.cpp", 'sentence("it runs");')
-        self.assertEqual(self.complaints(self.DEAD), ["engine/watch/a.cpp"])
+        self.assertViolates(rules.engine_translations, "engine/watch/a.cpp", 'sentence("it runs");')
+        self.assertEqual(self.violations(self.DEAD), ["engine/watch/a.cpp"])
 
     def test_faulty_chinese_trips(self):
         for faulty in [self.DEAD.replace("{0} x", "x"), self.DEAD.replace("{0} x", "{0} {1}"),
                        self.DEAD.replace("<translation>", '<translation type="unfinished">'),
                        self.DEAD.replace("<message>", '<message numerus="yes">')]:
-            self.assertEqual(self.complaints(faulty + self.ROWS), ["engine/watch/a.cpp"], faulty)
+            self.assertEqual(self.violations(faulty + self.ROWS), ["engine/watch/a.cpp"], faulty)
 
     def test_chinese_that_is_left_over_trips(self):
-        self.assertEqual(self.complaints(self.DEAD + self.ROWS, says='sentence("{0} is dead")'),
-                         [wording.CHINESE])
+        self.assertEqual(self.violations(self.DEAD + self.ROWS, says='sentence("{0} is dead")'),
+                         [translations.CHINESE])
 
 
     def test_texts_that_are_looked_for_elsewhere_trip(self):
-        self.assertTrips(rules.window_in_chinese, "gui/lab/a.cpp",
+        self.assertViolates(rules.gui_translations, "gui/lab/a.cpp",
                          "struct Words { Q_DECLARE_TR_FUNCTIONS(Other) };")
 
 
@@ -375,35 +375,35 @@ class GlossaryRule(RuleTest):
 
     GLOSSARY = "| English | Chinese |\n|---|---|\n| helper, helpers | 协助节点 |\n"
 
-    def complaints(self, path, text):
-        return self.found(rules.terms_in_chinese, {terms.GLOSSARY: self.GLOSSARY, path: text})
+    def violations(self, path, text):
+        return self.found(rules.chinese_terms, {terms.GLOSSARY: self.GLOSSARY, path: text})
 
     def test_another_name_trips(self):
         ts = ("<TS><context><message><source>two helpers</source>"
               "<translation>两个{}</translation></message></context></TS>")
-        self.assertEqual(self.complaints(terms.CHINESE, ts.format("帮手")), [terms.CHINESE])
+        self.assertEqual(self.violations(terms.CHINESE, ts.format("帮手")), [terms.CHINESE])
         for honest in ["协助节点", " helpers"]:
-            self.assertEqual(self.complaints(terms.CHINESE, ts.format(honest)), [])
+            self.assertEqual(self.violations(terms.CHINESE, ts.format(honest)), [])
 
     def test_lessons_are_read_too(self):
         lesson = "resources/demos/a.demo"
         told = "choice a helper\nchoice[zh_CN] {}\n"
-        self.assertEqual(self.complaints(lesson, told.format("一个帮手")), [lesson])
-        self.assertEqual(self.complaints(lesson, told.format("一个协助节点")), [])
+        self.assertEqual(self.violations(lesson, told.format("一个帮手")), [lesson])
+        self.assertEqual(self.violations(lesson, told.format("一个协助节点")), [])
 
     def test_a_term_with_two_rows_trips(self):
-        self.assertTrips(rules.terms_in_chinese, terms.GLOSSARY,
+        self.assertViolates(rules.chinese_terms, terms.GLOSSARY,
                          self.GLOSSARY + "| helper | 帮手 |\n")
 
     def test_no_glossary_says_nothing(self):
-        self.assertPasses(rules.terms_in_chinese, "resources/demos/a.demo", "choice[zh_CN] x\n")
+        self.assertPasses(rules.chinese_terms, "resources/demos/a.demo", "choice[zh_CN] x\n")
 
 
 class Coverage(unittest.TestCase):
     def test_every_rule_is_tripped_here(self):
         text = Path(__file__).read_text(encoding="utf-8")
         for rule in rules.RULES:
-            self.assertRegex(text, rf"assertTrips\(\s*rules\.{rule.__name__}\b")
+            self.assertRegex(text, rf"assertViolates\(\s*rules\.{rule.__name__}\b")
 
     def test_every_rule_is_run_by_ctest(self):
         listed = Path(__file__).with_name("CMakeLists.txt").read_text(encoding="utf-8").split()

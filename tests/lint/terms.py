@@ -9,10 +9,10 @@ GLOSSARY = "resources/translations/README.md"
 CHINESE = "resources/translations/swimscope_zh_CN.ts"
 ROW = re.compile(r"^\| ([^|]+) \| ([^|]+) \|$", re.MULTILINE)
 # "caption at 5s TEXT", and its translation "caption[zh_CN] at 5s TEXT" below it.
-TOLD = re.compile(r"^(caption|question|choice|right|because|task|title)(\[zh_CN\])? (.*)$")
+LESSON_LINE = re.compile(r"^(caption|question|choice|right|because|task|title)(\[zh_CN\])? (.*)$")
 
 
-def terms_in_chinese(tree):
+def chinese_terms(tree):
     """Where English says a term of the glossary, Chinese says its word, or keeps the term."""
     terms = _glossary(tree)
     names = [name for names, _ in terms for name in names]
@@ -41,7 +41,7 @@ def _pairs(tree):
     for lesson in sorted((tree.root / "resources/demos").glob("*.demo")):
         english = {}
         for line, text in enumerate(lesson.read_text(encoding="utf-8").splitlines(), start=1):
-            told = TOLD.match(text)
+            told = LESSON_LINE.match(text)
             if told and told[2]:
                 yield (lesson.relative_to(tree.root).as_posix(), line, english.get(told[1], ""),
                        told[3])

@@ -25,7 +25,7 @@ def citations(tree):
     documents = {path: file.read_text(encoding="utf-8") for path, file in tree.documents()}
     texts = {source.path: source.text for source in tree.sources} | documents
     for path, text in texts.items():
-        for match in CITATION.finditer(NEXT_LINE.sub(_as_long, text)):
+        for match in CITATION.finditer(NEXT_LINE.sub(_blank_out, text)):
             line = text.count("\n", 0, match.start()) + 1
             cited = _document(documents, path, match["name"])
             if cited is None:
@@ -39,7 +39,7 @@ def citations(tree):
         yield from _broken_links(tree, documents, path, text)
 
 
-def _as_long(match):
+def _blank_out(match):
     return " " * len(match[0])
 
 

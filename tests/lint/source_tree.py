@@ -62,14 +62,9 @@ class Source:
         return Path(self.path).suffix in CPP_ENDINGS
 
     @property
-    def floor(self):
-        """The floor of an engine source, or the empty string."""
-        return self.parts[1] if self.parts[0] == "engine" and len(self.parts) > 2 else ""
-
-    @property
-    def room(self):
-        """The folder of a gui source, or the empty string."""
-        return self.parts[1] if self.parts[0] == "gui" and len(self.parts) > 2 else ""
+    def layer(self):
+        """The layer of a source in engine/ or gui/, or the empty string."""
+        return self.parts[1] if self.parts[0] in ("engine", "gui") and len(self.parts) > 2 else ""
 
     @cached_property
     def without_comments(self):
@@ -104,10 +99,14 @@ class Tree:
         self.by_path = {source.path: source for source in self.sources}
 
     def engine(self):
-        return [source for source in self.sources if source.is_cpp and source.floor]
+        return self._layer_sources("engine")
 
     def gui(self):
-        return [source for source in self.sources if source.is_cpp and source.room]
+        return self._layer_sources("gui")
+
+    def _layer_sources(self, top):
+        return [source for source in self.sources
+                if source.is_cpp and source.layer and source.parts[0] == top]
 
     def tests(self):
         return [source for source in self.sources if source.parts[0] == "tests"]

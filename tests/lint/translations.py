@@ -15,7 +15,7 @@ TWO_FORMS = re.compile(rf'\b(?:plural|counted)\([^";]*?,\s*{LITERAL},\s*{LITERAL
 PLACEHOLDER = re.compile(r"\{\d\}")
 DECLARED_CONTEXT = re.compile(r"\bQ_DECLARE_TR_FUNCTIONS\((\w+)\)")
 # A template that is all argument is the same in every language.
-NOTHING_SAID = "{0}"
+PLACEHOLDER_ONLY = "{0}"
 
 
 def engine_templates(tree):
@@ -28,13 +28,13 @@ def engine_templates(tree):
             yield source, line, _joined(match[2]), True
 
 
-def engine_in_chinese(tree):
+def engine_translations(tree):
     """Each template has a finished translation with the same placeholders; none is left over."""
     known = _translations(tree)
     used = set()
     for source, line, key, plural in engine_templates(tree):
         used.add(key)
-        if key == NOTHING_SAID:
+        if key == PLACEHOLDER_ONLY:
             continue
         if key not in known:
             yield Violation(source.path, line, f"not in {CHINESE}: {key}")
@@ -49,7 +49,7 @@ def engine_in_chinese(tree):
         yield Violation(CHINESE, 1, f"the engine does not say any more: {key}")
 
 
-def window_in_chinese(tree):
+def gui_translations(tree):
     """Where a class of the window looks for its texts, the translations have them."""
     file = tree.root / CHINESE
     contexts = set(re.findall("<name>(.*)</name>", file.read_text(encoding="utf-8"))
