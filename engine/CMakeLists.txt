@@ -3,19 +3,19 @@ find_package(OpenSSL REQUIRED)
 find_package(ZLIB REQUIRED)
 
 if(SWIMSCOPE_FAST_ENGINE)
-  # As in a release build, with the same false alarm of GCC 12 switched off.
+  # Same flags as a release build, including the workaround for GCC bug 105651.
   set(engine_is_optimized ON)
   add_compile_options(-O2 $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
 endif()
 
-# Floors from the ground up; the first ones are the library. What each may include stands in
-# tests/lint/rules.py.
+# Layers in dependency order. The first group forms the public library. LAYERS in
+# tests/lint/rules.py lists what each layer may include.
 set(layers base wire machine swim net cluster)
 if(SWIMSCOPE_PROGRAMS)
   list(APPEND layers watch proto dialect diagnosis observe sim session headless)
 endif()
 foreach(layer ${layers})
-  # From here on fuzz targets only read files, and optimising that takes longer than running it.
+  # The fuzz targets use the remaining layers only to parse files, so optimization does not pay off.
   if(SWIMSCOPE_FUZZ AND layer STREQUAL "diagnosis")
     add_compile_options(-O0)
   endif()

@@ -1,9 +1,9 @@
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
-# moc reads headers alone, and need not wait for the libraries below.
+# moc only reads headers, so it need not wait for the linked libraries.
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 
-# As swimscope_add_layer, for Qt: keywords off, so that `emit` cannot break the standard library.
+# Like swimscope_add_layer, for Qt. QT_NO_KEYWORDS keeps `emit` from breaking the standard library.
 function(swimscope_add_gui_layer name)
   cmake_parse_arguments(LAYER "" "" "LINKS" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS

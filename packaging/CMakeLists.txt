@@ -1,4 +1,4 @@
-# What an installed Swimscope consists of. packaging/debian makes packages of it.
+# Installation rules. packaging/debian builds the packages from them.
 include(GNUInstallDirs)
 
 add_subdirectory(library)
@@ -16,7 +16,7 @@ if(SWIMSCOPE_GUI)
 endif()
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
-# Man pages and shell completions, written from what the programs say of themselves.
+# Man pages and shell completions, generated from the programs' --help output.
 find_package(Python3 3.9 COMPONENTS Interpreter)
 if(Python3_FOUND)
   set(manual ${CMAKE_CURRENT_BINARY_DIR}/manual)

@@ -11,8 +11,7 @@ configure_file(support/environment.cmake.in environment.cmake @ONLY)
 set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
   ${CMAKE_CURRENT_BINARY_DIR}/environment.cmake)
 
-# What the tests labelled "unit" and those of the window's models run: built by itself where the
-# window and live peers are not wanted.
+# Builds the tests labeled "unit" and the GUI model tests, without the GUI itself or the real peers.
 add_custom_target(unit_tests)
 
 # One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
@@ -34,8 +33,7 @@ foreach(layer base wire machine swim watch proto dialect diagnosis observe net c
   endif()
 endforeach()
 
-# Watchers, and what follows from what they hear, are tried on simulated clusters, which their layers
-# know nothing of.
+# The poller and diagnosis tests run against simulated clusters.
 target_link_libraries(watch_test PRIVATE swimscope_sim)
 target_link_libraries(diagnosis_test PRIVATE swimscope_sim)
 
@@ -55,8 +53,8 @@ foreach(demo ${demos})
   set_tests_properties(sim.demo.${name} PROPERTIES LABELS unit TIMEOUT 900)
 endforeach()
 
-# The diagnosis against the truth of simulated incidents. Not a unit test: a sanitizer's build would
-# take an hour.
+# Compares the diagnosis with the ground truth of simulated incidents. These are not labeled "unit",
+# because they would take an hour in a sanitizer build.
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 foreach(seeds fixed random)
   add_test(NAME sim.diagnosis_${seeds}_seeds COMMAND Python3::Interpreter -B

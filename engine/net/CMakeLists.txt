@@ -1,7 +1,7 @@
 find_path(SWIMSCOPE_ASIO_INCLUDE_DIR asio/io_context.hpp)
 if(NOT SWIMSCOPE_ASIO_INCLUDE_DIR)
-  message(FATAL_ERROR "Building Swimscope takes the headers of standalone Asio (libasio-dev in Debian). "
-    "Install them, or name their folder in SWIMSCOPE_ASIO_INCLUDE_DIR.")
+  message(FATAL_ERROR "Cannot find the standalone Asio headers (libasio-dev in Debian). "
+    "Install them, or set SWIMSCOPE_ASIO_INCLUDE_DIR.")
 endif()
 swimscope_add_layer(net LINKS swimscope_machine Threads::Threads)
 target_include_directories(swimscope_net SYSTEM PUBLIC ${SWIMSCOPE_ASIO_INCLUDE_DIR})

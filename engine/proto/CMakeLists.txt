@@ -1,5 +1,5 @@
-# Generated code is a library of its own: it is not held to our warnings, and linking it privately
-# keeps its headers out of every other layer.
+# The generated code is a separate library. This exempts it from the project's warning flags, and
+# the private link hides its headers from other layers.
 find_package(Protobuf REQUIRED)
 file(GLOB protos CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.proto)
 add_library(swimscope_protobuf STATIC ${protos})

@@ -3,7 +3,8 @@ swimscope_add_layer(session LINKS swimscope_net swimscope_observe swimscope_dial
 swimscope_use_light_optimization(swimscope_session)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 
-# The programs that a live lab offers to its guests are the files that the tests run.
+# Embed the example programs that the live lab offers for external nodes. The tests run the same
+# files.
 foreach(language py go cpp)
   set(source ${PROJECT_SOURCE_DIR}/engine/examples/guest/guest.${language})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})

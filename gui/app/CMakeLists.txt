@@ -5,8 +5,8 @@ add_executable(swimscope main.cpp)
 swimscope_use_light_optimization(swimscope)
 target_link_libraries(swimscope PRIVATE swimscope_app)
 target_compile_definitions(swimscope PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
-# The table of relocations is read at every start and stays in memory. Packing it takes a linker and a
-# C library of 2022.
+# The relocation table is read at every start and stays in memory. Packing it requires a linker and
+# C library from 2022 or later.
 if(NOT CMAKE_CROSSCOMPILING)
   include(CheckSourceRuns)
   set(CMAKE_REQUIRED_LINK_OPTIONS LINKER:-z,pack-relative-relocs)
@@ -17,7 +17,7 @@ if(NOT CMAKE_CROSSCOMPILING)
   unset(CMAKE_REQUIRED_LINK_OPTIONS)
 endif()
 
-# The texts live in every room of the window and in the engine; English holds plural forms alone.
+# The translations cover all GUI layers and the engine. The English file has only plural forms.
 set(translations ${CMAKE_SOURCE_DIR}/resources/translations)
 qt_add_lrelease(swimscope_app
   TS_FILES ${translations}/swimscope_zh_CN.ts ${translations}/swimscope_en.ts

@@ -1,7 +1,7 @@
 swimscope_add_gui_layer(views LINKS swimscope_models Qt6::Svg)
 swimscope_use_light_optimization(swimscope_views)
 
-# The icons and the style sheet travel inside the library, so that tests of a single view see them.
+# The library embeds the icons and the style sheet, so that tests of a single widget can load them.
 file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
 file(GLOB style CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/style/*)
 qt_add_resources(swimscope_views "swimscope_views"

@@ -1,5 +1,5 @@
-# The library that other programs build on: the objects of its layers in one file, and the headers
-# of its two doors (engine/cluster/cluster.h and node.h) with what these include.
+# The public library: the objects of its layers, the two API headers (engine/cluster/cluster.h and
+# node.h), and every header that these include.
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
 find_package(OpenSSL REQUIRED)
@@ -9,7 +9,7 @@ find_package(ZLIB REQUIRED)
 set(layers base machine wire swim net cluster)
 set(include ${PROJECT_BINARY_DIR}/include)
 
-# The static library too may become part of a plugin.
+# The static library may be linked into a plugin.
 foreach(layer ${layers})
   set_target_properties(swimscope_${layer} PROPERTIES POSITION_INDEPENDENT_CODE ON)
   target_compile_options(swimscope_${layer} PRIVATE -fno-semantic-interposition)
@@ -19,7 +19,7 @@ set(objects ${layers})
 list(TRANSFORM objects REPLACE "(.+)" "$<TARGET_OBJECTS:swimscope_\\1>")
 add_library(swimscope_library ${objects})
 add_library(Swimscope::cluster ALIAS swimscope_library)
-# The soname changes whenever programs would have to be compiled again.
+# Increment SOVERSION on every ABI change.
 set_target_properties(swimscope_library PROPERTIES OUTPUT_NAME swimscope EXPORT_NAME cluster
   VERSION ${PROJECT_VERSION} SOVERSION 0 LINKER_LANGUAGE CXX)
 target_compile_features(swimscope_library INTERFACE cxx_std_20)

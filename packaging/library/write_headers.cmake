@@ -1,5 +1,5 @@
-# Writes the headers that are installed: the pending and what they include, with the paths that they
-# have for other programs. What has not changed is left alone, so that nobody compiles anew for it.
+# Generates the installed headers: the API headers and their transitive includes, with include paths
+# rewritten to swimscope/. Unchanged files are not rewritten, to avoid rebuilds.
 cmake_minimum_required(VERSION 3.25)
 set(pending engine/cluster/cluster.h engine/cluster/node.h)
 

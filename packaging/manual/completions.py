@@ -1,4 +1,4 @@
-"""Writes what bash, zsh and fish need to complete a program's verbs, options and their values."""
+"""Generates bash, zsh and fish completions for subcommands, options and option values."""
 
 
 def quoted(text):
@@ -10,7 +10,8 @@ def verb_of(program):
 
 
 def bash_cases(program, indent):
-    """After an option its value: of a few words, a file, or anything. Else verbs and options."""
+    """Completes the value after an option (a choice, a file or free text), and otherwise
+    subcommands and options."""
     lines = ["case $before in"]
     for option in program.options:
         if option.value:

@@ -1,4 +1,4 @@
-"""Reads what a program's --help says, for everything that is written from it."""
+"""Parses a program's --help output for the man page and completion generators."""
 import re
 import subprocess
 from dataclasses import dataclass, field
@@ -48,7 +48,7 @@ def read_option(head, meaning):
 
 
 def read_options(lines):
-    """Two columns: what is indented further goes on with the meaning."""
+    """Parses the two-column option list. A more deeply indented line continues the description."""
     entries = []
     for line in lines:
         if re.match(r"  ?\S", line):
@@ -60,13 +60,14 @@ def read_options(lines):
 
 
 def read_program(path, name, *verb):
-    """The program at `path`, which its users call `name`, with all its verbs."""
+    """Parses the help of the program at `path` and of its subcommands. `name` is its installed
+    name."""
     text = run(path, *verb, "--help").strip()
     blocks = [block.splitlines() for block in re.split(r"\n\s*\n", text)]
     opening = [line for line in blocks.pop(0) if line]
     usage = next(line for line in opening if line.startswith("Usage:"))
     opening.remove(usage)
-    # Some say where they lie instead of how they are called.
+    # Some programs print their path instead of their name.
     usage = usage.removeprefix("Usage:").strip().replace(str(path), name)
     program = Program(" ".join([name, *verb]), "", usage)
     for block in blocks:

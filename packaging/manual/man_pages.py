@@ -1,4 +1,4 @@
-"""Writes a program's page of the manual from its help."""
+"""Generates a man page from a program's help."""
 import re
 
 
@@ -22,14 +22,15 @@ def option_entry(option):
 
 
 def command_entries(help_of_commands):
-    """`help_of_commands` has the usage of each in a line and its meaning, indented, in the next."""
+    """`help_of_commands` has one usage line per command, followed by an indented description
+    line."""
     lines = help_of_commands.strip().splitlines()
     return "".join(entry(bold(usage), meaning.strip())
                    for usage, meaning in zip(lines[::2], lines[1::2]))
 
 
 def man_page(program, version, more="", commands="", see_also=()):
-    """`more` is what the help has no room for: sections in the language of man pages."""
+    """`more` contains additional sections in roff."""
     synopsis = program.usage.removeprefix(program.name).strip()
     text = [f'.TH {program.page.upper()} 1 "" "Swimscope {version}" "User Commands"\n',
             f".SH NAME\n{escaped(program.page)} \\- ",

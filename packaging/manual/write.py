@@ -1,9 +1,7 @@
-"""Writes man pages and completions from what the programs say of themselves:
+"""Generates man pages and shell completions: write.py DIRECTORY PROGRAM...
 
-write.py DIRECTORY PROGRAM...
-
-DIRECTORY gets the tree that is installed below /usr/share. Beside the help stand only the commands
-that a running swimscope-node takes, and what NAME.roff in this folder adds."""
+DIRECTORY receives the tree that is installed under /usr/share. The sources are the --help output,
+the console commands of swimscope-node, and NAME.roff in this folder."""
 import sys
 from pathlib import Path
 

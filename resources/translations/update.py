@@ -1,10 +1,9 @@
-"""Brings the translations up to what the sources say: update.py LUPDATE ROOT [--check].
+"""Updates the translation files from the sources: update.py LUPDATE ROOT [--check].
 
-lupdate finds the texts of gui/, tests/lint those of the engine. What has no translation yet is
-added as unfinished, what nobody says any more is dropped, and what is there keeps its words and its
-place. English holds plural forms alone; any other text stands for itself. With --check nothing is
-written, and what would change or is unfinished is an error.
-"""
+lupdate extracts the GUI strings and tests/lint the engine strings. New strings are added as
+unfinished, obsolete ones are removed, and existing translations keep their order. The English file
+has only plural forms. With --check, nothing is written, and an outdated file or an unfinished
+translation is an error."""
 
 import subprocess
 import sys
@@ -14,7 +13,7 @@ from collections import namedtuple
 from pathlib import Path
 from xml.sax.saxutils import escape
 
-# How many forms a count takes in each language.
+# Number of plural forms per language.
 FORMS = {"zh_CN": 1, "en": 2}
 HEAD = '<?xml version="1.0" encoding="utf-8"?>\n<!DOCTYPE TS>\n<TS version="2.1" language="{}">\n'
 
@@ -40,13 +39,13 @@ def main(arguments):
 
 
 def report(name, contexts, changed):
-    """Says what is wrong with one file, and in how many ways."""
+    """Prints the problems of one file and returns their number."""
     open_texts = [f"{context}: {key.source}" for context, messages in contexts.items()
                   for key, message in messages.items() if not all(message.forms)]
     for text in open_texts:
         print(f"{name}: not translated: {text}")
     if changed:
-        print(f"{name}: not as the sources have it; the target update_translations mends that")
+        print(f"{name}: outdated; build the target update_translations")
     return len(open_texts) + changed
 
 
@@ -71,7 +70,8 @@ def gui_texts(lupdate, root):
         contexts = parse(found)
     wanted = {}
     for context, messages in contexts.items():
-        # lupdate writes the namespaces of some classes; the window asks by the bare name.
+        # lupdate qualifies some classes with their namespace, but the GUI uses the unqualified
+        # name.
         bare = wanted.setdefault(context.rsplit(":", 1)[-1], {})
         for key, message in messages.items():
             bare[key] = message.plural
@@ -96,7 +96,7 @@ def parse(file):
 
 
 def merge(known, wanted, language):
-    """What is wanted, with the translations and in the order of what is known."""
+    """Returns the `wanted` messages with the translations and the order of `known`."""
     order = [name for name in known if name in wanted] + [
         name for name in wanted if name not in known]
     merged = {}
@@ -111,7 +111,7 @@ def merge(known, wanted, language):
 
 
 def is_english_plural(context, plural):
-    # The engine's sentences bring both of their English forms along.
+    # Engine strings have both English forms in the source.
     return plural and context != "Engine"
 
 

@@ -1,4 +1,4 @@
-# One program per *_bench.cpp; each sees every engine layer that exists, and the window's models.
+# One program per *_bench.cpp, linked against all engine layers.
 if(SWIMSCOPE_BENCH)
   find_package(benchmark REQUIRED)
   file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_bench.cpp)
@@ -12,7 +12,7 @@ if(SWIMSCOPE_BENCH)
     if(name STREQUAL "node_table_bench")
       target_link_libraries(${name} PRIVATE swimscope_models)
     endif()
-    # Highest layer first: a static library has to come before what it uses.
+    # Highest layer first, because a static library must precede its dependencies.
     foreach(layer session record sim net observe diagnosis dialect proto watch swim machine wire base)
       if(TARGET swimscope_${layer})
         target_link_libraries(${name} PRIVATE swimscope_${layer})
@@ -21,13 +21,13 @@ if(SWIMSCOPE_BENCH)
   endforeach()
 endif()
 
-# What beside_go.py measures beside Go's memberlist.
+# The node that beside_go.py compares with Go memberlist.
 if(SWIMSCOPE_BENCH)
   add_executable(silent silent/silent.cpp)
   target_link_libraries(silent PRIVATE swimscope_options swimscope_cluster)
 endif()
 
-# The figures of the lab: a window's views over a running engine, so it wants the window's libraries.
+# Lab performance measurements, which run the lab's widgets on a real session.
 if(SWIMSCOPE_BENCH AND TARGET swimscope_lab)
   file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/lab_figures*.cpp)
   add_executable(lab_figures ${sources})

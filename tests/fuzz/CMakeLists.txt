@@ -1,5 +1,5 @@
-# With SWIMSCOPE_FUZZ and clang the targets are libFuzzer programs. Without, the same functions are
-# linked with a small main that replays the seeds as ordinary tests.
+# With SWIMSCOPE_FUZZ and Clang, the targets are libFuzzer programs. Otherwise they are linked with
+# a small main() that replays the seed inputs as ordinary tests.
 set(fuzz_targets packet stream node watch answer file)
 set(packet_needs swimscope_wire)
 set(stream_needs swimscope_wire)
@@ -14,7 +14,7 @@ foreach(target ${fuzz_targets})
   target_link_libraries(${target}_replay PRIVATE ${${target}_needs})
   target_compile_definitions(${target}_replay PRIVATE
     SWIMSCOPE_VECTORS="${CMAKE_SOURCE_DIR}/tests/vectors")
-  # A corpus holds what fuzzing found that the vectors do not reach.
+  # Each corpus contains inputs that reach code that the test vectors do not cover.
   add_dependencies(unit_tests ${target}_replay)
   add_test(NAME fuzz.${target}_replay
     COMMAND ${target}_replay ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${target}.hex)
@@ -31,7 +31,7 @@ if(SWIMSCOPE_FUZZ)
     target_compile_options(${target}_fuzz PRIVATE -fsanitize=fuzzer)
     target_link_options(${target}_fuzz PRIVATE -fsanitize=fuzzer)
   endforeach()
-  # The code under test has to report its coverage too; all that links it follows.
+  # Instrument the code under test for coverage. The options propagate to dependent targets.
   foreach(library swimscope_base swimscope_wire swimscope_swim swimscope_watch
           swimscope_dialect swimscope_proto swimscope_diagnosis swimscope_sim swimscope_session)
     target_compile_options(${library} PUBLIC -fsanitize=address,fuzzer-no-link)

@@ -6,7 +6,7 @@ find_program(SWIMSCOPE_XVFB_RUN xvfb-run)
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 
-# Terminals without a screen ask for these too.
+# --help and --version must work without a display.
 foreach(option help version)
   add_test(NAME gui.${option}_without_screen COMMAND swimscope --${option})
   set_tests_properties(gui.${option}_without_screen PROPERTIES
@@ -18,10 +18,9 @@ set_tests_properties(gui.window_without_screen PROPERTIES
   PASS_REGULAR_EXPRESSION "no display can be opened"
   ENVIRONMENT "QT_QPA_PLATFORM=xcb;DISPLAY=" LABELS gui TIMEOUT 60)
 
-# One program per folder, because a program per file would link the engine sixty times; one test per
-# class, and each runs in a process of its own, so that it has no neighbour's windows.
-# Views and the whole window run against a real X server where there is one, because focus and grabs
-# differ there.
+# One program per folder, to avoid linking the engine once per file. Each test class runs in its own
+# process, so that it sees no windows of other tests. Widget tests use a real X server if available,
+# because focus and grabs behave differently there.
 foreach(folder models bridge views lab app)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS
     ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*_test.cpp)
@@ -31,7 +30,7 @@ foreach(folder models bridge views lab app)
   set(program gui_${folder}_test)
   add_executable(${program} ${sources} support/test_program.cpp)
   target_link_libraries(${program} PRIVATE swimscope_${folder} Qt6::Test)
-  # The Qt headers take most of a small test's compile time; all files share them.
+  # Qt headers dominate the compile time of a small test, so all files share one unity unit.
   set_target_properties(${program} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
   target_compile_definitions(${program} PRIVATE
     SWIMSCOPE_RESOURCES="${CMAKE_SOURCE_DIR}/resources")
@@ -75,7 +74,7 @@ if(TARGET gui_app_test AND TARGET swimscope_gopeer)
   add_dependencies(gui_app_test swimscope_gopeer)
 endif()
 
-# A dense screen lays all texts out anew.
+# A high-DPI scale factor changes the text layout.
 if(TARGET gui_app_test)
   add_test(NAME gui.app.nothing_cut_off_dense COMMAND gui_app_test nothing_cut_off)
   set_tests_properties(gui.app.nothing_cut_off_dense PROPERTIES

@@ -22,7 +22,7 @@ set(default_tests
 find_program(SWIMSCOPE_PYTHON NAMES python3 HINTS /usr/bin REQUIRED)
 file(GLOB gopeer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/gopeer/*)
 
-# The distribution's compiler and library, not whatever Go the user has on the path.
+# Use the distribution's Go compiler and memberlist, regardless of PATH.
 set(gopeer ${CMAKE_CURRENT_BINARY_DIR}/gopeer)
 set(hello_go ${CMAKE_CURRENT_BINARY_DIR}/hello_go)
 set(hello_go_source ${PROJECT_SOURCE_DIR}/engine/examples/hello/hello.go)
@@ -40,8 +40,8 @@ if(EXISTS /usr/bin/go AND EXISTS /usr/share/gocode/src/github.com/hashicorp/memb
   add_custom_target(swimscope_gopeer ALL DEPENDS ${gopeer} ${hello_go})
 endif()
 
-# Where the proxy is out of reach the command leaves a reason instead of programs, so the next build
-# tries again.
+# If the Go module proxy is unreachable, the command writes a reason file instead of the programs,
+# so the next build retries.
 set(gopeer_new ${CMAKE_CURRENT_BINARY_DIR}/gopeer_new)
 set(serf_new ${CMAKE_CURRENT_BINARY_DIR}/serf_new)
 set(guest_go ${CMAKE_CURRENT_BINARY_DIR}/guest_go)
@@ -56,7 +56,7 @@ add_custom_command(OUTPUT ${gopeer_new} ${serf_new} ${guest_go}
     ${CMAKE_CURRENT_SOURCE_DIR}/build_new_peers.cmake
   COMMENT "Building the newest Go peer and Serf" VERBATIM)
 
-# What Loki, Mimir, Tempo and Cortex gossip with has modules of its own, and many of them.
+# The dskit peer (Loki, Mimir, Tempo and Cortex) is a separate Go module with many dependencies.
 set(dskitpeer ${CMAKE_CURRENT_BINARY_DIR}/dskitpeer)
 file(GLOB dskitpeer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/dskitpeer/*)
 add_custom_command(OUTPUT ${dskitpeer}
@@ -80,9 +80,9 @@ function(add_case name test place generation cost labels)
     ENVIRONMENT "${environment};SWIMSCOPE_PLACE=${place};SWIMSCOPE_GENERATION=${generation}")
 endfunction()
 
-# A module says in lines of their own what its cases run with, as in "# runs: loopback hosts new",
-# which fixture they need, and, if they mostly wait for minutes, a cost that makes ctest start them
-# first.
+# Adds the tests of a Python module. Comment lines in the module select the environments ("# runs:
+# loopback hosts new"), a fixture ("# needs:"), and a CTest cost that starts long tests first ("#
+# cost:").
 function(add_module path)
   get_filename_component(module ${path} NAME_WE)
   string(REPLACE "test_" "" area ${module})

@@ -1,6 +1,6 @@
-# cmake -DPEERS=FILE=PACKAGE,FILE=PACKAGE -P build_new_peers.cmake, in the folder of go.mod: builds
-# the programs with the first Go that is new enough. Without success the reason stands in
-# FILE.reason; that is an error only where SWIMSCOPE_ALL_PEERS is set.
+# Usage, in the folder of go.mod: cmake -DPEERS=FILE=PACKAGE,FILE=PACKAGE -P build_new_peers.cmake
+# Builds the programs with the first Go toolchain that is recent enough. On failure it writes the
+# reason to FILE.reason, which is an error only if SWIMSCOPE_ALL_PEERS is set.
 set(oldest 1.25)
 
 function(find_go result)
@@ -16,7 +16,7 @@ function(find_go result)
   endforeach()
 endfunction()
 
-# GOOS and the like of the caller would give programs for another machine.
+# The caller's GOOS and GOARCH are unset to prevent cross-compilation.
 function(build go output package reason)
   execute_process(
     COMMAND ${CMAKE_COMMAND} -E env --unset=GOOS --unset=GOARCH --unset=GO111MODULE GOFLAGS=
@@ -35,7 +35,7 @@ list(TRANSFORM programs REPLACE "=.*" "")
 set(reason "")
 find_go(go)
 if(NOT go)
-  set(reason "no Go of ${oldest} or later on this machine")
+  set(reason "Go ${oldest} or later is not installed")
 else()
   foreach(pair ${peers})
     string(REGEX MATCH "^(.*)=(.*)$" ignored "${pair}")
@@ -46,13 +46,13 @@ else()
 endif()
 
 if(reason)
-  message(STATUS "Peers of today are missing: ${reason}")
+  message(STATUS "Cannot build the latest peers: ${reason}")
   foreach(program ${programs})
     file(REMOVE ${program})
     file(WRITE ${program}.reason "${reason}\n")
   endforeach()
   if(DEFINED ENV{SWIMSCOPE_ALL_PEERS})
-    message(FATAL_ERROR "SWIMSCOPE_ALL_PEERS demands them.")
+    message(FATAL_ERROR "SWIMSCOPE_ALL_PEERS requires these peers.")
   endif()
 else()
   foreach(program ${programs})

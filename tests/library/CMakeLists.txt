@@ -1,5 +1,5 @@
-# The library as other programs meet it: installed into a place of its own, with the examples as
-# projects that find it there, and as a part of somebody else's project.
+# Tests the library as a consumer would use it: installed into a prefix, with the examples as
+# separate projects, and as a CMake subproject.
 set(installed ${CMAKE_CURRENT_BINARY_DIR}/installed)
 set(examples ${CMAKE_CURRENT_BINARY_DIR}/examples)
 
@@ -11,7 +11,7 @@ endfunction()
 
 set(project -DCXX=${CMAKE_CXX_COMPILER} -DLAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}
   -DBUILD_TYPE=${CMAKE_BUILD_TYPE})
-# Its headers must not give a strict program warnings.
+# The installed headers must compile without warnings under strict flags.
 set(strict "-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror")
 set(script ${CMAKE_CURRENT_SOURCE_DIR}/build_project.cmake)
 
@@ -27,7 +27,7 @@ endforeach()
 add_step(serf_member installed_library example_programs ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/serf_member -DTO=${examples}/serf_member
   "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
-# Whatever "From memberlist to Swimscope" names at the second door is there.
+# Checks that every low-level API name in the migration guide exists.
 set(guide ${PROJECT_SOURCE_DIR}/engine/cluster/from_memberlist.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${guide})
 file(READ ${guide} text)

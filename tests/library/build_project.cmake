@@ -1,5 +1,4 @@
-# Configures and builds the project FROM in the folder TO, with the library that is installed below
-# PREFIX.
+# Configures and builds the project FROM in the folder TO, against the library installed in PREFIX.
 function(run)
   execute_process(COMMAND ${ARGN} COMMAND_ERROR_IS_FATAL ANY)
 endfunction()

@@ -1,4 +1,4 @@
-"""Holds a tree against the house rules: check.py ROOT [RULE ...]; exits 1 if one is broken."""
+"""Runs the lint rules: check.py ROOT [RULE ...]. Exits with 1 if there is a violation."""
 
 import sys
 

@@ -1,12 +1,12 @@
-"""Whether what comments and documents refer to is there: documents, and sections inside them."""
+"""Checks that the documents and sections cited in comments and documents exist."""
 
 import posixpath
 import re
 
 from source_tree import Violation
 
-# "protocol.md 4.4", "engine/sim/README.md", "protocol.md sections 4 to 7". What stands behind a
-# variable, as in "$folder/README.md" and "%1.md", is no citation.
+# Matches "protocol.md 4.4", "tests/README.md" and "protocol.md sections 4 to 7". A name after a
+# variable, as in "$folder/README.md" and "%1.md", is not a citation.
 CITATION = re.compile(
     r"(?<![\w./$%-])(?P<name>[\w.-]+(?:/[\w.-]+)*\.md)\b`?"
     r"(?P<sections>(?:\s+sections?)?\s+\d+(?:\.\d+)*(?:(?:,| and| to)\s+\d+(?:\.\d+)*)*)?")
@@ -14,14 +14,14 @@ LINK = re.compile(r"\]\((?!\w+:)([^)#\s]*)(?:#([^)\s]+))?\)")
 NUMBER = re.compile(r"\d+(?:\.\d+)*")
 HEADING = re.compile(r"^#+ +(.+?)\s*$", re.MULTILINE)
 PAGE = re.compile(r"engine/.*README\.md$")
-# An identifier, a file, or a path as `sim/cluster` and `tests/interop/test_*.py`.
+# An identifier, a file, or a path such as `sim/cluster` or `tests/interop/test_*.py`.
 NAMED = re.compile(r"`([A-Za-z_]\w*(?:(?:::|/)[\w*]+)*(?:\.(?:h|cpp|py|inc|proto|txt))?/?)`")
-# Where a comment goes on in the next line, what is cited may go on there too.
+# A citation may continue on the next comment line.
 NEXT_LINE = re.compile(r"\n[ \t]*(?://[/!]?|#|\*)?[ \t]*")
 
 
 def citations(tree):
-    """A cited document exists, and so does each of its sections that is named."""
+    """Every cited document and section exists."""
     documents = {path: file.read_text(encoding="utf-8") for path, file in tree.documents()}
     texts = {source.path: source.text for source in tree.sources} | documents
     for path, text in texts.items():
@@ -29,7 +29,7 @@ def citations(tree):
             line = text.count("\n", 0, match.start()) + 1
             cited = _document(documents, path, match["name"])
             if cited is None:
-                yield Violation(path, line, f"there is no document {match['name']}")
+                yield Violation(path, line, f"missing document: {match['name']}")
                 continue
             known = _numbers(documents[cited])
             for number in NUMBER.findall(match["sections"] or ""):
@@ -44,7 +44,7 @@ def _blank_out(match):
 
 
 def _document(documents, path, name):
-    """Beside the citing file, from the root, or the only one whose path ends so."""
+    """Resolves `name` relative to the citing file, to the root, or as a unique path suffix."""
     beside = posixpath.normpath(posixpath.join(posixpath.dirname(path), name))
     if beside in documents or name in documents:
         return beside if beside in documents else name
@@ -62,19 +62,20 @@ def _broken_links(tree, documents, path, text):
         line = text.count("\n", 0, match.start()) + 1
         target = (tree.root / path).parent / match[1] if match[1] else tree.root / path
         if not target.exists():
-            yield Violation(path, line, f"the link leads nowhere: {match[1]}")
+            yield Violation(path, line, f"broken link: {match[1]}")
         elif match[2] and match[2] not in _anchors(target.read_text(encoding="utf-8")):
             yield Violation(path, line, f"the document has no heading #{match[2]}")
 
 
 def _anchors(document):
-    """Headings as links name them: small, without marks, with hyphens for blanks."""
+    """Returns the link anchors of the headings: lowercase, without punctuation, hyphens for
+    spaces."""
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
             for heading in HEADING.findall(document)}
 
 
 def _listed_files(text):
-    """What stands in the first column of tables of files."""
+    """Yields (line, name) for the first column of each file table."""
     listing = False
     for line, row in enumerate(text.splitlines(), start=1):
         listing = row.startswith("| file |") or (listing and row.startswith("|"))
@@ -84,20 +85,20 @@ def _listed_files(text):
 
 
 def names_in_readmes(tree):
-    """What the pages of the engine call by name is still called so."""
+    """Every identifier and path in the engine's README files exists."""
     known = {word for source in tree.sources for word in re.findall(r"\w+", source.text)}
     known |= {name for source in tree.sources for name in (source.name, source.stem)}
     for path, file in tree.documents():
         if not PAGE.match(path):
             continue
         text = file.read_text(encoding="utf-8")
-        for line, said in _listed_files(text):
-            if not any(file.parent.glob(f"{said}*")):
-                yield Violation(path, line, f"there is no file {said} beside it")
+        for line, name in _listed_files(text):
+            if not any(file.parent.glob(f"{name}*")):
+                yield Violation(path, line, f"missing file: {name}")
         for match in NAMED.finditer(text):
-            said = match[1].rstrip("/")
-            there = (any(any(place.glob(form)) for form in (said, f"{said}.h")
+            name = match[1].rstrip("/")
+            there = (any(any(place.glob(form)) for form in (name, f"{name}.h")
                          for place in (file.parent, tree.root / "engine", tree.root))
-                     if "/" in said else known.issuperset(said.split("::")))
+                     if "/" in name else known.issuperset(name.split("::")))
             if not there:
-                yield Violation(path, text.count("\n", 0, match.start()) + 1, f"there is no {said}")
+                yield Violation(path, text.count("\n", 0, match.start()) + 1, f"unknown name: {name}")

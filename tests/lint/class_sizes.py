@@ -1,4 +1,4 @@
-"""How large a class may be: one reason to change, at most 30 methods and 15 members."""
+"""Limits a class to 30 methods and 15 data members."""
 
 import re
 from dataclasses import dataclass
@@ -7,12 +7,12 @@ from source_tree import Violation
 
 MAX_METHODS = 30
 MAX_MEMBERS = 15
-# A larger class says in the comment at its top why it is one, in a sentence with these words.
+# A larger class must justify its size with this phrase in its doc comment.
 REASON = re.compile(r"(?i)\bone class because\b")
 
 HEAD = re.compile(r"^[ \t]*(?:template\s*<[^;{}]*>\s*)?(?:class|struct)\s+([\w:]+)"
                   r"(?:\s+final)?\s*(?::[^:;{}][^;{}]*)?\{", re.MULTILINE)
-# What carries no state and is no question to the class, though it may look like a function.
+# Declarations that may look like a method but are not.
 NO_METHOD = re.compile(r"^\s*(?:friend|using|typedef|static_assert|Q_[A-Z]+|enum|struct|class)\b")
 ACCESS = re.compile(r"\b(?:public|private|protected|Q_SIGNALS)\s*(?:Q_SLOTS)?\s*:(?!:)")
 MEMBER = re.compile(r"\bm_\w+\s*(?:\[\w*\]\s*)*(?:[={]|$)")
@@ -34,17 +34,17 @@ class ClassSize:
 
 
 def class_sizes(tree):
-    """A class has at most 30 methods and 15 members, or says at its top why it is one class."""
+    """A class has at most 30 methods and 15 data members, or its doc comment justifies more."""
     for source in tree.engine() + tree.gui():
         for size in classes(source):
             if size.large and not size.has_reason:
                 yield Violation(source.path, size.line,
                                 f"{size.name} has {size.methods} methods and {size.members} members, "
-                                "and its top does not say why it is one class")
+                                "and its doc comment gives no reason")
 
 
 def classes(source):
-    """The size of each class that is defined in `source`, nested ones on their own."""
+    """Yields the size of each class in `source`. Nested classes are counted separately."""
     for match in HEAD.finditer(source.code):
         body = _body(source.code, match.end())
         line = source.code.count("\n", 0, match.end()) + 1
@@ -52,7 +52,7 @@ def classes(source):
 
 
 def _body(code, start):
-    """What stands at the class's own level: the insides of all brackets are left out."""
+    """Returns the class body with the contents of all brackets removed."""
     depth = {"{": 0, "(": 0}
     opening = {"}": "{", ")": "("}
     kept = []
@@ -70,12 +70,12 @@ def _body(code, start):
 
 
 def _count(body):
-    """(methods, members) of a body whose brackets are empty. What a visitor does with each kind of
-    event is one method, however many kinds there are."""
+    """Returns (methods, members) of a result of _body(). All operator() overloads of a visitor
+    count as one method."""
     body = ACCESS.sub(";", ATTRIBUTE.sub(" ", body))
     methods = members = visits = 0
     for statement in re.split(r";|\}(?!\s*[;,])", body):
-        # A constructor's list of members declares none.
+        # Skip a constructor's member initializer list.
         statement = re.split(r"(?<=\))\s*(?:noexcept\s*)?:(?!:)", statement)[0]
         if MEMBER.search(statement):
             members += 1
@@ -86,7 +86,7 @@ def _count(body):
 
 
 def _has_reason(text, start):
-    """Whether the comment that ends right above `start` gives the reason."""
+    """Returns whether the comment directly above `start` justifies the class size."""
     above = text[:start].rstrip("\n").split("\n")
     comment = []
     while above and above[-1].lstrip().startswith(("//", "/*", "*")):

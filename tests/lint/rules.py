@@ -1,4 +1,4 @@
-"""The house rules, one function each: a rule takes a Tree and yields its violations."""
+"""The lint rules. Each rule is a function that takes a Tree and yields violations."""
 
 import re
 
@@ -8,8 +8,7 @@ from source_tree import Violation
 from terms import chinese_terms
 from translations import engine_translations, gui_translations
 
-# What each engine layer may include beside itself: what it stands on by engine/README.md, with the
-# layers that those in turn stand on.
+# The layers that each engine layer may include, with transitive dependencies.
 LAYERS = {
     "base": set(),
     "wire": {"base"},
@@ -27,10 +26,10 @@ LAYERS = {
 }
 LAYERS["headless"] = LAYERS["session"] | {"session"}
 LAYERS["cluster"] = {"base", "wire", "machine", "swim", "net"}
-# Examples are programs of their own, which see what is installed.
+# The examples are separate programs that use only the installed headers.
 LAYERS["examples"] = set()
 
-# What a model or a view may know of the engine: plain values, nothing that acts.
+# Models and views may include the engine's value types, but nothing stateful.
 VALUE_LAYERS = {"base", "diagnosis", "observe", "dialect"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/watch/view.h", "engine/watch/event.h",
@@ -47,7 +46,7 @@ GUI_LAYERS = {
     "app": {"app", "lab", "views", "bridge", "models"},
 }
 
-# Which layers may include a library; a library that is not listed is nobody's business here.
+# The layers that may include each third-party library. Unlisted libraries are unrestricted.
 LIBRARIES = {
     r"asio(\.hpp|/)": {"net", "session", "headless"},
     r"msgpack": {"wire", "dialect"},
@@ -61,7 +60,7 @@ THREADED_LAYERS = {"session", "headless", "cluster", "examples"}
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore",
                   "latch", "barrier", "stop_token"}
 THREAD_EXCEPTIONS = re.compile(r"engine/(observe/mailbox|net/loop)\.(h|cpp)$")
-# Naming a clock's time point is no read; anything else done with a clock leads to its now().
+# Matches any use of a clock that can lead to now(). Naming its time_point type is allowed.
 CLOCK_READ = re.compile(
     r"\b(?:steady|system|high_resolution)_clock\b"
     r"(?!\s*[,>;]|::(?:time_point|duration|to_time_t|from_time_t)\b)"
@@ -71,7 +70,7 @@ CLOCK_READ = re.compile(
 
 ORDERED_LAYERS = {"swim", "watch", "sim"}
 
-# Names that nobody could look up, and what their ideas are called: one idea has one name.
+# Retired names and their replacements.
 OLD_NAMES = {
     "hearsay": "DisseminationTracker", "epidemic": "dissemination", "rumou?r": "gossip, broadcast",
     "chronicl": "MessageTrace, TraceRecorder", "referee": "InvariantChecker",
@@ -83,7 +82,7 @@ OLD_NAME = re.compile("(?i)" + "|".join(f"({name})" for name in OLD_NAMES))
 PARITY_SECTIONS = [f"1.{number}" for number in range(1, 8)]
 PARITY_HEADING = re.compile(r"## (1\.\d) .*\((\d+) rows\)$")
 PARITY_ROW = re.compile(r"\| (1\.\d)\.(\d+) \|([^|]*)\|([^|]*)\| ?([^|]*?) ?\|$")
-# What is meaningless here says so in a sentence instead of naming a test.
+# A row that does not apply gives a reason instead of a test.
 PARITY_REASON = re.compile(r"Not for us: (?:\S+ ){5,}\S+\.$")
 
 COLOR = re.compile(
@@ -95,15 +94,15 @@ PREFETCH = re.compile(r"\b__builtin_prefetch\b")
 OPENED_BY_ASIO = re.compile(r"\basync_accept\b|\.accept\(|\.open\([^,;]*\b(?:protocol|v4|v6)\(\)")
 CONNECTED_BY_ASIO = re.compile(r"\basync_connect\b")
 
-# Put together from halves so that this file keeps its own rule.
+# Concatenated so that this file does not violate the rule.
 UNFINISHED_MARKS = ["TO" + "DO", "FIX" + "ME", "XX" + "X", "HA" + "CK"]
 SKIP_CALLS = ["GTEST" + "_SKIP", "Q" + "SKIP", "DISABLED" + r"_\w+"]
 UNFINISHED = re.compile(r"\b(" + "|".join(UNFINISHED_MARKS) + r")\b")
 SKIPPED = re.compile(r"\b(" + "|".join(SKIP_CALLS) + r")\b")
 SHARED_HOST = re.compile(r'"127\.0\.0\.\d+:0\b')
-# There it is a text that is checked, and nobody listens.
+# This test only parses the address and opens no socket.
 SHARED_HOST_EXCEPTIONS = re.compile(r"tests/engine/session/settings_test\.cpp$")
-# A foreign program can only be asked again, and a soak's blows are paced; both under a ceiling.
+# The harness polls external programs, and the soak test paces its faults. Both have a timeout.
 SLEEP_EXCEPTIONS = re.compile(
     r"tests/(interop/(harness|soak)|bench/beside_go)\.py$|tests/lint/")
 SLEEP = re.compile(
@@ -111,7 +110,7 @@ SLEEP = re.compile(
 
 
 def layers(tree):
-    """An include may reach its own layer and the layers below it, never climb."""
+    """An engine source includes only its own layer and the layers below it."""
     for source in tree.engine():
         allowed = LAYERS.get(source.layer, set()) | {source.layer}
         for include in source.includes:
@@ -122,7 +121,8 @@ def layers(tree):
 
 
 def gui_layers(tree):
-    """Models know values, views know models, only the bridge knows a session."""
+    """Models include engine value types, views include models, and only the bridge includes the
+    session."""
     for source in tree.gui():
         for include in source.includes:
             if not _gui_may_include(source.layer, include.target):
@@ -131,28 +131,28 @@ def gui_layers(tree):
 
 
 def full_include_paths(tree):
-    """A project header is included by its path from the root, so its layer can be read."""
+    """A project header is included by its path from the root, which shows its layer."""
     generated = re.compile(r"(\.moc|\.pb\.h)$|(^|/)(ui_|moc_|qrc_)")
     for source in tree.engine() + tree.gui():
         for include in source.includes:
             from_root = include.target.startswith(("engine/", "gui/"))
             if include.quoted and not from_root and not generated.search(include.target):
                 yield Violation(source.path, include.line,
-                                f'write "{include.target}" with its path from the root')
+                                f'include "{include.target}" by its path from the root')
 
 
 def libraries(tree):
-    """A library is known to the layers that need it and to no other."""
+    """A third-party library is included only by the layers listed in LIBRARIES."""
     for source in tree.engine():
         for include in source.includes:
             for pattern, allowed in LIBRARIES.items():
                 if re.match(pattern, include.target) and source.layer not in allowed:
                     yield Violation(source.path, include.line,
-                                    f"layer {source.layer} may not know {include.target}")
+                                    f"layer {source.layer} may not include {include.target}")
 
 
 def qt_free_engine(tree):
-    """The engine runs without Qt: on a server, in a fuzzer, in a simulation."""
+    """The engine does not depend on Qt, so it can run on a server or in a fuzzer."""
     qt_header = re.compile(r"^(Q[A-Z]\w*|Qt\w*/.*|Qt[A-Z]\w*|q[a-z]+\.h)$")
     for source in tree.engine():
         for include in source.includes:
@@ -161,8 +161,7 @@ def qt_free_engine(tree):
 
 
 def no_threads_below_session(tree):
-    """Threads and locks live in session and in the library's front door; the mailbox and net's loop
-    are the two doors to them."""
+    """Only THREADED_LAYERS and THREAD_EXCEPTIONS use threads and locks."""
     for source in _single_threaded(tree):
         for include in source.includes:
             if not include.quoted and include.target in THREAD_HEADERS:
@@ -170,14 +169,14 @@ def no_threads_below_session(tree):
 
 
 def no_clocks_below_session(tree):
-    """Time is handed in as an Instant, so that a simulation can own it."""
+    """The lower layers receive the time as an Instant, so that the simulator controls it."""
     for source in _single_threaded(tree):
         for line, match in source.matches(CLOCK_READ, source.code):
             yield Violation(source.path, line, f"clock read '{match[0].strip()}' below session")
 
 
 def ordered_iteration(tree):
-    """A seed reproduces a run only if nothing walks a container in hash order."""
+    """Deterministic layers never iterate in hash order, so that a seed reproduces a run."""
     for source in tree.engine():
         if source.layer not in ORDERED_LAYERS:
             continue
@@ -188,16 +187,16 @@ def ordered_iteration(tree):
 
 
 def colors_in_theme(tree):
-    """Colours come from the theme, or light and dark drift apart."""
+    """Colors come from the theme, which keeps light and dark mode consistent."""
     for source in tree.gui():
         if source.stem == "theme":
             continue
         for line, match in source.matches(COLOR, source.without_comments):
-            yield Violation(source.path, line, f"colour literal {match[0].strip()} outside theme")
+            yield Violation(source.path, line, f"color literal {match[0].strip()} outside theme")
 
 
 def no_change_event_overrides(tree):
-    """What widgets do when the language or the theme changes is told in one way."""
+    """Widgets handle language and theme changes through the shared helpers, not changeEvent()."""
     for source in tree.gui():
         for line, _ in source.matches(CHANGE_EVENT, source.code):
             yield Violation(source.path, line,
@@ -205,7 +204,7 @@ def no_change_event_overrides(tree):
 
 
 def no_raw_prefetch(tree):
-    """The compiler drops a bare prefetch without a word, and only a benchmark would tell."""
+    """Use base::prefetch(), because the compiler may silently drop a bare __builtin_prefetch."""
     for source in tree.sources:
         if source.is_cpp and source.path != "engine/base/memory.h":
             for line, _ in source.matches(PREFETCH, source.code):
@@ -213,7 +212,7 @@ def no_raw_prefetch(tree):
 
 
 def close_on_exec_sockets(tree):
-    """A socket that Asio opens is inherited by child processes, which then hold our port."""
+    """Sockets opened by Asio lack close-on-exec, so child processes would keep the port open."""
     for source in tree.engine():
         if source.layer == "examples":
             continue
@@ -225,31 +224,31 @@ def close_on_exec_sockets(tree):
 
 
 def no_work_markers(tree):
-    """What is on main is finished; what is not is an issue, not a mark in a source."""
+    """Unfinished work belongs in the issue tracker, not in source comments."""
     for source in tree.sources:
         for line, match in source.matches(UNFINISHED, source.text):
-            yield Violation(source.path, line, f"mark of unfinished work: {match[0]}")
+            yield Violation(source.path, line, f"unfinished-work marker: {match[0]}")
 
 
 def no_retired_names(tree):
-    """A name that was replaced does not come back beside the new one."""
+    """A retired name is not reintroduced."""
     for source in tree.sources:
         if not source.is_cpp:
             continue
         for line, match in source.matches(OLD_NAME, source.code):
             idea = list(OLD_NAMES.values())[match.lastindex - 1]
-            yield Violation(source.path, line, f"'{match[0]}' is called {idea}")
+            yield Violation(source.path, line, f"'{match[0]}' was renamed to {idea}")
 
 
 def no_skipped_tests(tree):
-    """A skipped test is a test that nobody has."""
+    """C++ tests are never skipped or disabled."""
     for source in tree.tests():
         for line, match in source.matches(SKIPPED, source.code):
             yield Violation(source.path, line, f"skipped test: {match[0]}")
 
 
 def no_sleeping_tests(tree):
-    """A test awaits an event under a ceiling; a sleep is either too short or too slow."""
+    """A test waits for an event with a timeout instead of sleeping."""
     for source in tree.tests():
         if SLEEP_EXCEPTIONS.match(source.path):
             continue
@@ -258,7 +257,8 @@ def no_sleeping_tests(tree):
 
 
 def unique_test_addresses(tree):
-    """On an address that all tests share, the port that one has closed is soon another's."""
+    """Tests bind their own loopback address, because another test could reuse a port on a shared
+    one."""
     for source in tree.tests():
         if source.is_cpp and not SHARED_HOST_EXCEPTIONS.match(source.path):
             for line, _ in source.matches(SHARED_HOST, source.without_comments):
@@ -266,7 +266,7 @@ def unique_test_addresses(tree):
 
 
 def parity_table(tree):
-    """Each row of memberlist's features names where it lives and a test that exists."""
+    """Each row of the memberlist feature table names an existing source file and test."""
     path = "engine/parity.md"
     file = tree.root / path
     lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
@@ -276,12 +276,12 @@ def parity_table(tree):
         if heading := PARITY_HEADING.match(line):
             sections[heading[1]] = {"line": number, "wanted": int(heading[2]), "rows": 0}
         elif row := PARITY_ROW.match(line):
-            section, index, _, where, proof = row.groups()
+            section, index, _, where, evidence = row.groups()
             known = sections.get(section, {"rows": 0})
             known["rows"] += 1
             if index != str(known["rows"]):
                 yield Violation(path, number, f"row {section}.{index} is out of order")
-            yield from _parity_row(tree, tests, (path, number), where, proof)
+            yield from _parity_row(tree, tests, (path, number), where, evidence)
     for section in PARITY_SECTIONS:
         found = sections.get(section)
         if not found:
@@ -291,18 +291,18 @@ def parity_table(tree):
                             f"not {found['wanted']}")
 
 
-def _parity_row(tree, tests, place, where, proof):
+def _parity_row(tree, tests, place, where, evidence):
     for named in re.findall(r"`([^`]+)`", where) or [where]:
         if named not in tree.by_path:
-            yield Violation(*place, f"there is no file {named.strip()}")
-    if PARITY_REASON.match(proof):
+            yield Violation(*place, f"missing file: {named.strip()}")
+    if PARITY_REASON.match(evidence):
         return
-    named = re.findall(r"`([^`]+)`", proof)
+    named = re.findall(r"`([^`]+)`", evidence)
     if not named:
         yield Violation(*place, "the row names no test and no reason")
     for test in named:
         if test not in tests:
-            yield Violation(*place, f"there is no test {test}")
+            yield Violation(*place, f"missing test: {test}")
 
 
 def _named_tests(tree):
@@ -329,7 +329,8 @@ def _single_threaded(tree):
 
 
 def _unordered_names(source, tree):
-    """Variables, members, functions and types declared as unordered that `source` can see."""
+    """Returns the variables, members and functions of an unordered type that are visible in
+    `source`."""
     visible = [source] + [tree.by_path[include.target] for include in source.includes
                           if include.target in tree.by_path]
     names = set()
@@ -344,7 +345,7 @@ def _unordered_names(source, tree):
 
 
 def _declared(code, pattern):
-    """The identifiers that follow a template type, whatever stands between its brackets."""
+    """Returns the identifiers declared with a template type that matches `pattern`."""
     names = set()
     for match in re.finditer(pattern, code):
         depth, end = 0, match.end()
@@ -360,7 +361,7 @@ def _declared(code, pattern):
 
 
 def _walked_names(source):
-    """Yields (line, name) of what a range-for or an iterator walks over."""
+    """Yields (line, name) for each container that a range-for or an iterator traverses."""
     range_for = re.compile(r"\bfor\s*\((?:[^;(){}]|\([^()]*\)|\{[^{}]*\})*?"
                            r"[^:]:(?!:)\s*([^;{}\n]+)\)")
     for line, match in source.matches(range_for, source.code):

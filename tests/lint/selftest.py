@@ -1,4 +1,4 @@
-"""Trips every house rule on a small made-up tree, and shows that each lets honest code pass."""
+"""Tests every lint rule on small synthetic trees, with valid and invalid input."""
 
 import tempfile
 import unittest
@@ -12,7 +12,7 @@ from source_tree import Tree
 
 class RuleTest(unittest.TestCase):
     def found(self, rule, files):
-        """The paths that `rule` complains about in a tree of {path: text}."""
+        """Returns the paths that violate `rule` in a tree given as {path: text}."""
         with tempfile.TemporaryDirectory() as root:
             for path, text in files.items():
                 file = Path(root, path)
@@ -28,16 +28,16 @@ class RuleTest(unittest.TestCase):
 
 
 class IncludeRules(RuleTest):
-    def test_a_layer_may_not_climb(self):
-        trips = [("base/a.h", "engine/wire/b.h"), ("wire/a.h", "engine/swim/b.h"),
+    def test_upward_include_is_rejected(self):
+        invalid = [("base/a.h", "engine/wire/b.h"), ("wire/a.h", "engine/swim/b.h"),
                  ("net/a.cpp", "engine/swim/b.h"), ("sim/a.cpp", "engine/net/b.h"),
                  ("watch/a.h", "engine/swim/b.h"), ("session/a.h", "gui/app/b.h"),
                  ("diagnosis/a.h", "engine/observe/b.h"), ("diagnosis/a.h", "engine/sim/b.h"),
                  ("swim/a.h", "engine/unknown/b.h")]
-        for path, target in trips:
+        for path, target in invalid:
             self.assertViolates(rules.layers, f"engine/{path}", f'#include "{target}"\n')
 
-    def test_a_layer_may_look_down(self):
+    def test_downward_include_is_allowed(self):
         for path, target in [("swim/a.h", "engine/wire/b.h"), ("swim/a.h", "engine/swim/b.h"),
                              ("diagnosis/a.h", "engine/watch/b.h"),
                              ("observe/a.h", "engine/diagnosis/b.h"),
@@ -45,11 +45,11 @@ class IncludeRules(RuleTest):
                              ("headless/main.cpp", "engine/session/b.h"), ("base/a.h", "vector")]:
             self.assertPasses(rules.layers, f"engine/{path}", f'#include "{target}"\n')
 
-    def test_an_include_in_a_comment_is_none(self):
+    def test_commented_include_is_ignored(self):
         self.assertPasses(rules.layers, "engine/base/a.h",
                           '// #include "engine/wire/b.h"\n/*\n#include "engine/wire/b.h"\n*/\n')
 
-    def test_gui_rooms_keep_apart(self):
+    def test_forbidden_gui_includes(self):
         for layer, target in [("models", "engine/session/session.h"), ("models", "gui/views/v.h"),
                              ("models", "engine/swim/node.h"),
                              ("models", "engine/observe/mailbox.h"),
@@ -58,7 +58,7 @@ class IncludeRules(RuleTest):
                              ("bridge", "gui/views/v.h"), ("bridge", "engine/headless/printer.h")]:
             self.assertViolates(rules.gui_layers, f"gui/{layer}/a.cpp", f'#include "{target}"\n')
 
-    def test_gui_rooms_meet_where_they_should(self):
+    def test_allowed_gui_includes(self):
         for layer, target in [("models", "engine/observe/report.h"),
                              ("models", "engine/swim/event.h"),
                              ("models", "engine/diagnosis/finding.h"),
@@ -67,12 +67,12 @@ class IncludeRules(RuleTest):
                              ("views", "QWidget")]:
             self.assertPasses(rules.gui_layers, f"gui/{layer}/a.cpp", f'#include "{target}"\n')
 
-    def test_headers_are_named_from_the_root(self):
+    def test_includes_use_full_paths(self):
         self.assertViolates(rules.full_include_paths, "engine/swim/a.cpp", '#include "member.h"\n')
         self.assertPasses(rules.full_include_paths, "engine/swim/a.cpp", '#include "engine/swim/b.h"\n')
         self.assertPasses(rules.full_include_paths, "gui/views/a.cpp", '#include "a.moc"\n')
 
-    def test_libraries_stay_on_their_layers(self):
+    def test_libraries_are_restricted_to_their_layers(self):
         for path, target in [("swim/a.cpp", "asio.hpp"), ("swim/a.cpp", "msgpack.hpp"),
                              ("net/a.cpp", "openssl/evp.h"), ("swim/a.cpp", "zlib.h"),
                              ("dialect/a.cpp", "envelope.pb.h"), ("session/a.cpp", "CLI/CLI.hpp")]:
@@ -92,7 +92,7 @@ class DeterminismRules(RuleTest):
             self.assertViolates(rules.no_threads_below_session, "engine/record/a.cpp",
                              f"#include <{header}>\n")
 
-    def test_threads_where_they_live(self):
+    def test_threaded_layers_may_use_threads(self):
         for path in ["session/a.cpp", "observe/mailbox.h", "net/loop.cpp", "headless/main.cpp"]:
             self.assertPasses(rules.no_threads_below_session, f"engine/{path}",
                               "#include <mutex>\n")
@@ -103,26 +103,26 @@ class DeterminismRules(RuleTest):
                      "using C = std::chrono::system_clock;"]:
             self.assertViolates(rules.no_clocks_below_session, "engine/swim/a.cpp", text)
 
-    def test_talk_of_clocks_is_no_read(self):
+    def test_clock_types_and_comments_are_allowed(self):
         for text in ["// steady_clock is read above", 'log("system_clock");', "row.time(0);",
                      "Instant time() const;", "std::chrono::system_clock::time_point wall;",
                      "using std::chrono::system_clock;"]:
             self.assertPasses(rules.no_clocks_below_session, "engine/swim/a.cpp", text)
 
-    def test_no_walk_in_hash_order(self):
+    def test_unordered_iteration_is_rejected(self):
         declared = "std::unordered_map<std::string, std::vector<int>> m_rows;\n"
         for walk in ["for (const auto& [name, row] : m_rows) {}", "auto it = m_rows.begin();",
                      "for (auto& row : this->m_rows) {}", "std::ranges::begin(m_rows);"]:
             self.assertViolates(rules.ordered_iteration, "engine/swim/a.cpp", declared + walk)
 
-    def test_a_walk_is_seen_through_header_and_alias(self):
+    def test_iteration_is_detected_through_header_and_alias(self):
         header = "using Index = std::unordered_set<int>;\nclass A { Index m_index; };\n"
         source = '#include "engine/sim/a.h"\nvoid f() { for (int i : m_index) {} }\n'
         self.assertEqual(self.found(rules.ordered_iteration,
                                     {"engine/sim/a.h": header, "engine/sim/a.cpp": source}),
                          ["engine/sim/a.cpp"])
 
-    def test_look_ups_and_ordered_walks_pass(self):
+    def test_lookups_and_ordered_iteration_pass(self):
         for text in ["std::unordered_map<int, int> m;\nauto it = m.find(1);",
                      "std::unordered_map<int, int> m;\nfor (auto& row : rows) {}",
                      "std::map<int, int> m;\nfor (auto& row : m) {}"]:
@@ -132,24 +132,24 @@ class DeterminismRules(RuleTest):
 
 
 class ClassSizeRule(RuleTest):
-    """A class is held against its limits, or gives its reason."""
+    """A class stays within the limits or justifies its size."""
 
     PATH = "engine/swim/a.h"
 
     def defined(self, methods=0, members=0, top="", name="A"):
-        """A class that shows every form in which a member or a method is written."""
+        """Returns a class definition that uses every supported form of member and method."""
         forms = ["    void f{0}(int a, int b = 3);\n",
                  "    std::vector<int> f{0}() const {{ g(1); }}\n",
                  "    bool f{0}(int) const;\n"]
-        said = "".join(forms[i % len(forms)].format(i) for i in range(methods))
-        held = ["    int m_a{0} = 0;\n", "    std::function<void(int)> m_a{0};\n",
+        functions = "".join(forms[i % len(forms)].format(i) for i in range(methods))
+        fields = ["    int m_a{0} = 0;\n", "    std::function<void(int)> m_a{0};\n",
                 "    std::map<int, int> m_a{0}{{}};\n", "    int m_a{0}[3];\n"]
-        kept = "".join(held[i % len(held)].format(i) for i in range(members))
+        data = "".join(fields[i % len(fields)].format(i) for i in range(members))
         return (f"{top}class {name} final : public base::B {{\npublic:\n"
-                f"    struct C {{ int m_c; }};\n    using D = void (*)(int);\n{said}"
-                f"private:\n    friend void h(A);\n{kept}}};\n")
+                f"    struct C {{ int m_c; }};\n    using D = void (*)(int);\n{functions}"
+                f"private:\n    friend void h(A);\n{data}}};\n")
 
-    def test_a_large_class_trips(self):
+    def test_a_large_class_is_rejected(self):
         self.assertViolates(rules.class_sizes, self.PATH, self.defined(methods=31))
         self.assertViolates(rules.class_sizes, self.PATH, self.defined(members=16))
         self.assertViolates(rules.class_sizes, self.PATH, self.defined(members=16, name="A::Impl"))
@@ -157,16 +157,16 @@ class ClassSizeRule(RuleTest):
     def test_a_class_at_its_limits_passes(self):
         self.assertPasses(rules.class_sizes, self.PATH, self.defined(methods=30, members=15))
 
-    def test_a_large_class_that_says_why_passes(self):
-        top = "/// Words. It is one\n/// class because its table is one table.\n"
+    def test_justified_large_class_passes(self):
+        top = "/// Terms. It is one\n/// class because its table is one table.\n"
         self.assertPasses(rules.class_sizes, self.PATH, self.defined(members=16, top=top))
 
-    def test_a_list_of_initial_values_counts_as_one_constructor(self):
+    def test_initializer_list_declares_no_members(self):
         made = "    A() : m_a(0), m_b{1} { f(); }\n"
         self.assertPasses(rules.class_sizes, self.PATH,
                           self.defined(members=15).replace("public:\n", "public:\n" + made))
 
-    def test_a_visitor_has_one_method_for_all_that_it_visits(self):
+    def test_visitor_overloads_count_as_one_method(self):
         visits = "".join(f"    void operator()(const E{i}&) const;\n" for i in range(40))
         self.assertPasses(rules.class_sizes, self.PATH,
                           self.defined(methods=29).replace("public:\n", "public:\n" + visits))
@@ -175,24 +175,24 @@ class ClassSizeRule(RuleTest):
 
 
 class FileRules(RuleTest):
-    def test_colours_belong_to_the_theme(self):
+    def test_color_literals_are_rejected_outside_the_theme(self):
         for text in ['auto c = "#1a2B3c";', "QColor(12, 13, 14);", 'QColor red("red");',
                      'sheet = "color: #fff;";', "qRgb(1, 2, 3);", "QColor{Qt::red};"]:
             self.assertViolates(rules.colors_in_theme, "gui/views/a.cpp", text)
         self.assertPasses(rules.colors_in_theme, "gui/views/theme.cpp", 'QColor("#123456");')
 
-    def test_colours_by_name_pass(self):
+    def test_color_variables_pass(self):
         for text in ["QColor stateColor(State state);", "QColor colour;", "QColor();",
                      "// like #123456", "value<QColor>(x);", 'tr("#%1");']:
             self.assertPasses(rules.colors_in_theme, "gui/views/a.cpp", text)
 
-    def test_changes_are_followed_in_one_way(self):
+    def test_change_event_override_is_rejected(self):
         self.assertViolates(rules.no_change_event_overrides, "gui/views/a.h",
                          "void changeEvent(QEvent* event) override;")
         self.assertPasses(rules.no_change_event_overrides, "gui/views/a.cpp",
                           "followLanguage(*this, [this] { retranslate(); });")
 
-    def test_memory_is_prefetched_in_one_way(self):
+    def test_raw_prefetch_is_rejected(self):
         self.assertViolates(rules.no_raw_prefetch, "engine/swim/a.h", "__builtin_prefetch(row);")
         self.assertPasses(rules.no_raw_prefetch, "engine/swim/a.h", "base::prefetch(row);")
 
@@ -203,7 +203,7 @@ class FileRules(RuleTest):
         self.assertPasses(rules.close_on_exec_sockets, "engine/net/a.cpp",
                           "openSocket(socket, to.protocol()); socket.async_connect(to, then);")
 
-    def test_marks_of_unfinished_work(self):
+    def test_work_markers_are_rejected(self):
         for mark in ["TO" + "DO", "FIX" + "ME"]:
             self.assertViolates(rules.no_work_markers, "engine/swim/a.cpp", f"// {mark}: later")
             self.assertViolates(rules.no_work_markers, "packaging/run", f"#!/bin/bash\n# {mark}\n")
@@ -228,13 +228,13 @@ class FileRules(RuleTest):
         self.assertPasses(rules.no_sleeping_tests, "tests/gui/views/a_test.cpp",
                           "QTRY_VERIFY(done); QTest::qWaitFor(ready);")
 
-    def test_a_test_listens_on_a_host_of_its_own(self):
+    def test_shared_loopback_address_is_rejected(self):
         self.assertViolates(rules.unique_test_addresses, "tests/engine/a_test.cpp", 'bind = "127.0.0.1:0";')
         self.assertPasses(rules.unique_test_addresses, "tests/engine/a_test.cpp", "bind = anyPort();")
 
 
 class ParityRule(RuleTest):
-    """The table of engine/parity.md: complete, in order, and every proof is there."""
+    """The feature table is complete and ordered, and every cited test exists."""
 
     SOURCES = {"engine/swim/a.cpp": "",
                "tests/engine/swim/a_test.cpp": "TEST(A, Works) {}\nTEST_P(B,\n     Too) {}\n"}
@@ -243,22 +243,22 @@ class ParityRule(RuleTest):
         rows = {section: f"| {section}.1 | x | `engine/swim/a.cpp` | `A.Works` `B.Too` |\n"
                 for section in rules.PARITY_SECTIONS}
         rows.update(changed)
-        return "".join(f"## {section} Words (1 rows)\n\n| row | what | where | proof |\n{row}\n"
+        return "".join(f"## {section} Terms (1 rows)\n\n| row | what | where | proof |\n{row}\n"
                        for section, row in rows.items())
 
     def violations(self, readme):
         return self.found(rules.parity_table, {**self.SOURCES, "engine/parity.md": readme})
 
-    def test_a_whole_table_passes(self):
+    def test_complete_table_passes(self):
         self.assertEqual(self.violations(self.table()), [])
 
-    def test_no_table_trips(self):
-        all_but_one = "".join(f"## {section} Words (0 rows)\n"
+    def test_no_table_is_rejected(self):
+        all_but_one = "".join(f"## {section} Terms (0 rows)\n"
                               for section in rules.PARITY_SECTIONS[:-1])
         self.assertViolates(rules.parity_table, "engine/parity.md", all_but_one)
         self.assertEqual(len(self.violations("")), len(rules.PARITY_SECTIONS))
 
-    def test_faulty_rows_trip(self):
+    def test_invalid_rows_are_rejected(self):
         where = "`engine/swim/a.cpp`"
         for row in ["", f"| 1.2.1 | x | {where} | `A.Gone` |\n", f"| 1.2.1 | x | {where} |  |\n",
                     f"| 1.2.1 | x | {where} | soon |\n", f"| 1.2.2 | x | {where} | `A.Works` |\n",
@@ -274,37 +274,37 @@ class ParityRule(RuleTest):
 
 
 class CitationRule(RuleTest):
-    """Whoever follows a reference finds what it names."""
+    """Every citation resolves."""
 
-    # Put together, so that this file cites nothing that is not there.
+    # Concatenated so that this file does not cite a missing document.
     GUIDE = "guide." + "md"
-    TEXT = "# Guide\n\n## 1. Words\n\n### 1.2 Long words: a list\n\n## 3 Ends\n"
+    TEXT = "# Guide\n\n## 1. Terms\n\n### 1.2 Long terms: a list\n\n## 3 Ends\n"
 
     def violations(self, text, path="engine/swim/a.h"):
         return self.found(rules.citations, {f"engine/{self.GUIDE}": self.TEXT, path: text})
 
-    def test_what_exists_may_be_cited(self):
+    def test_valid_citations_pass(self):
         for text in ["{0} 1.2", "({0} 1.2, 3)", "{0} sections 1 to 3", "engine/{0}", "`{0}` 1.2.",
                      "{0}\n/// 1.2). Not 7.7", "{0}, 9 times", "$folder/other.{0}"]:
             self.assertEqual(self.violations("/// " + text.format(self.GUIDE)), [], text)
 
-    def test_what_does_not_exist_trips(self):
+    def test_invalid_citations_are_rejected(self):
         self.assertViolates(rules.citations, "engine/swim/a.h", f"// see {self.GUIDE}")
         for text in ["{0} 1.3", "({0} 1.2, 4)", "{0} sections 1 to 4", "{0} 1.2 and 1.3",
                      "{0}\n/// 2.1", "gui/{0}", "other{0}"]:
             self.assertEqual(self.violations("/// " + text.format(self.GUIDE)),
                              ["engine/swim/a.h"], text)
 
-    def test_two_of_one_name_are_told_apart(self):
+    def test_ambiguous_document_name_is_rejected(self):
         files = {f"{top}/{self.GUIDE}": self.TEXT for top in ("engine", "gui")}
         self.assertEqual(self.found(rules.citations,
                                     {**files, "tests/a.h": f"// {self.GUIDE} 1.2",
                                      "gui/a.h": f"// {self.GUIDE} 1.2"}), ["tests/a.h"])
 
-    def test_a_page_names_what_there_is(self):
-        source = {"engine/swim/node_table.h": "class NodeTable { void look(); };"}
+    def test_readme_names_must_exist(self):
+        source = {"engine/swim/node_table.h": "class NodeTable { void tick(); };"}
         page = "engine/swim/README." + "md"
-        for name in ["NodeTable", "NodeTable::look", "node_table", "node_table.h",
+        for name in ["NodeTable", "NodeTable::tick", "node_table", "node_table.h",
                      "swim/node_table", "engine/swim/", "engine/swim/node_*.h", "--live", "x = 1"]:
             self.assertEqual(self.found(rules.names_in_readmes, {**source, page: f"`{name}`"}), [],
                              name)
@@ -316,15 +316,15 @@ class CitationRule(RuleTest):
 
     def test_tables_of_files_name_files(self):
         page = "engine/swim/README." + "md"
-        source = {"engine/swim/node_table.h": "class NodeTable { void look(); };"}
-        for name, trips in [("node_table", []), ("node_table.h", []), ("look", [page])]:
+        source = {"engine/swim/node_table.h": "class NodeTable { void tick(); };"}
+        for name, invalid in [("node_table", []), ("node_table.h", []), ("tick", [page])]:
             table = f"| file | what it is |\n|---|---|\n| `{name}` | rows |\n"
-            self.assertEqual(self.found(rules.names_in_readmes, {**source, page: table}), trips,
+            self.assertEqual(self.found(rules.names_in_readmes, {**source, page: table}), invalid,
                              name)
 
-    def test_links_lead_somewhere(self):
+    def test_links_must_resolve(self):
         path = "engine/swim/page." + "md"
-        for link in ["../{0}", "../{0}#12-long-words-a-list", "#top", "https://example.org/x"]:
+        for link in ["../{0}", "../{0}#12-long-terms-a-list", "#top", "https://example.org/x"]:
             text = f"# Top\n[x]({link.format(self.GUIDE)})\n"
             self.assertEqual(self.violations(text, path), [], link)
         for link in ["../gone.png", "../{0}#gone", "#gone"]:
@@ -333,7 +333,7 @@ class CitationRule(RuleTest):
 
 
 class TranslationRule(RuleTest):
-    """Every sentence of the engine has its Chinese, and Chinese nothing beside it."""
+    """Every engine string has a Chinese translation, and no translation is obsolete."""
 
     SOURCE = ('auto a = sentence("{0} is "  // by\n "dead", name);\n'
             'auto b = counted(names.size(), "{0} \\"row\\"", "{0} \\"rows\\"");\n'
@@ -342,65 +342,65 @@ class TranslationRule(RuleTest):
     ROWS = ('<message numerus="yes"><source>{0} "rows"</source><translation>'
             "<numerusform>{0} y</numerusform></translation></message>")
 
-    def violations(self, messages, says=SOURCE):
+    def violations(self, messages, source=SOURCE):
         chinese = f"<TS><context><name>Engine</name>{messages}</context></TS>"
-        return self.found(rules.engine_translations, {"engine/watch/a.cpp": says,
+        return self.found(rules.engine_translations, {"engine/watch/a.cpp": source,
                                                     translations.CHINESE: chinese})
 
-    def test_all_said_and_nothing_else_passes(self):
+    def test_complete_translation_passes(self):
         self.assertEqual(self.violations(self.DEAD + self.ROWS), [])
 
-    def test_a_sentence_without_chinese_trips(self):
+    def test_missing_translation_is_rejected(self):
         self.assertViolates(rules.engine_translations, "engine/watch/a.cpp", 'sentence("it runs");')
         self.assertEqual(self.violations(self.DEAD), ["engine/watch/a.cpp"])
 
-    def test_faulty_chinese_trips(self):
+    def test_faulty_chinese_is_rejected(self):
         for faulty in [self.DEAD.replace("{0} x", "x"), self.DEAD.replace("{0} x", "{0} {1}"),
                        self.DEAD.replace("<translation>", '<translation type="unfinished">'),
                        self.DEAD.replace("<message>", '<message numerus="yes">')]:
             self.assertEqual(self.violations(faulty + self.ROWS), ["engine/watch/a.cpp"], faulty)
 
-    def test_chinese_that_is_left_over_trips(self):
-        self.assertEqual(self.violations(self.DEAD + self.ROWS, says='sentence("{0} is dead")'),
+    def test_obsolete_translation_is_rejected(self):
+        self.assertEqual(self.violations(self.DEAD + self.ROWS, source='sentence("{0} is dead")'),
                          [translations.CHINESE])
 
 
-    def test_texts_that_are_looked_for_elsewhere_trip(self):
+    def test_missing_context_is_rejected(self):
         self.assertViolates(rules.gui_translations, "gui/lab/a.cpp",
-                         "struct Words { Q_DECLARE_TR_FUNCTIONS(Other) };")
+                         "struct Terms { Q_DECLARE_TR_FUNCTIONS(Other) };")
 
 
 class GlossaryRule(RuleTest):
-    """A term has one name in Chinese, in the window and in lessons."""
+    """Each term has one Chinese translation in the GUI and the lessons."""
 
     GLOSSARY = "| English | Chinese |\n|---|---|\n| helper, helpers | 协助节点 |\n"
 
     def violations(self, path, text):
         return self.found(rules.chinese_terms, {terms.GLOSSARY: self.GLOSSARY, path: text})
 
-    def test_another_name_trips(self):
+    def test_wrong_term_is_rejected(self):
         ts = ("<TS><context><message><source>two helpers</source>"
               "<translation>两个{}</translation></message></context></TS>")
         self.assertEqual(self.violations(terms.CHINESE, ts.format("帮手")), [terms.CHINESE])
-        for honest in ["协助节点", " helpers"]:
-            self.assertEqual(self.violations(terms.CHINESE, ts.format(honest)), [])
+        for valid in ["协助节点", " helpers"]:
+            self.assertEqual(self.violations(terms.CHINESE, ts.format(valid)), [])
 
-    def test_lessons_are_read_too(self):
+    def test_lessons_are_checked(self):
         lesson = "resources/demos/a.demo"
-        told = "choice a helper\nchoice[zh_CN] {}\n"
-        self.assertEqual(self.violations(lesson, told.format("一个帮手")), [lesson])
-        self.assertEqual(self.violations(lesson, told.format("一个协助节点")), [])
+        lines = "choice a helper\nchoice[zh_CN] {}\n"
+        self.assertEqual(self.violations(lesson, lines.format("一个帮手")), [lesson])
+        self.assertEqual(self.violations(lesson, lines.format("一个协助节点")), [])
 
-    def test_a_term_with_two_rows_trips(self):
+    def test_a_term_with_two_rows_is_rejected(self):
         self.assertViolates(rules.chinese_terms, terms.GLOSSARY,
                          self.GLOSSARY + "| helper | 帮手 |\n")
 
-    def test_no_glossary_says_nothing(self):
+    def test_missing_glossary_passes(self):
         self.assertPasses(rules.chinese_terms, "resources/demos/a.demo", "choice[zh_CN] x\n")
 
 
 class Coverage(unittest.TestCase):
-    def test_every_rule_is_tripped_here(self):
+    def test_every_rule_has_a_test(self):
         text = Path(__file__).read_text(encoding="utf-8")
         for rule in rules.RULES:
             self.assertRegex(text, rf"assertViolates\(\s*rules\.{rule.__name__}\b")

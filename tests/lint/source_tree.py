@@ -1,4 +1,4 @@
-"""Reads the project's sources the way the house rules look at them."""
+"""Loads the project's sources for the lint rules."""
 
 import re
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from pathlib import Path
 CPP_ENDINGS = {".cpp", ".h"}
 SCRIPT_ENDINGS = {".py", ".go", ".sh", ".cmake", ".proto", ".txt"}
 ROOTS = ("engine", "gui", "tests", "packaging", ".ci")
-# Recorded bytes and their descriptions are data, not sources.
+# These folders contain test data, not sources.
 SKIPPED_FOLDERS = {"vectors", "corpus", "__pycache__"}
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
@@ -17,7 +17,7 @@ TOKEN = re.compile(
     r'|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'',
     re.DOTALL,
 )
-# A digit separator (1'000) would otherwise be read as the start of a character.
+# A digit separator (1'000) would otherwise be parsed as the start of a character literal.
 DIGIT_SEPARATOR = re.compile(r"(?<=[0-9a-fA-F])'(?=[0-9a-fA-F])")
 
 
@@ -72,7 +72,8 @@ class Source:
 
     @cached_property
     def code(self):
-        """The text with comments and the insides of strings blanked, line by line as it was."""
+        """The text with comments and string literals replaced by spaces. Line numbers are
+        preserved."""
         return _blank(self.text, comments=True, strings=True)
 
     @cached_property
@@ -91,7 +92,7 @@ class Source:
 
 
 class Tree:
-    """Every source below one root."""
+    """All sources under one root."""
 
     def __init__(self, root):
         self.root = Path(root)
@@ -112,7 +113,7 @@ class Tree:
         return [source for source in self.sources if source.parts[0] == "tests"]
 
     def documents(self):
-        """(path, file) of each text for people, in order."""
+        """Returns (path, file) for each Markdown document, sorted by path."""
         files = [*self.root.glob("*.md")]
         for top in (*ROOTS, "resources"):
             files += (self.root / top).rglob("*.md")
@@ -130,7 +131,7 @@ def _files(root):
 def _is_source(file):
     if file.suffix in CPP_ENDINGS | SCRIPT_ENDINGS:
         return True
-    # The one-command scripts carry no ending; they start with an interpreter line.
+    # Scripts without a file extension are recognized by their shebang line.
     return file.suffix == "" and file.read_bytes()[:2] == b"#!"
 
 
@@ -142,7 +143,7 @@ def _blank(text, comments, strings):
             return re.sub(r"[^\n]", " ", piece)
         return piece
 
-    # An include's target is a string to the eye but not to the rules.
+    # Keep include paths, although they match the string literal pattern.
     lines = []
     blanked = TOKEN.sub(replace, DIGIT_SEPARATOR.sub("_", text))
     for before, after in zip(text.split("\n"), blanked.split("\n")):

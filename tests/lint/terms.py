@@ -1,4 +1,4 @@
-"""One idea has one name in Chinese: translations and lessons against their glossary."""
+"""Checks the Chinese translations and lessons against the terminology table."""
 
 import re
 import xml.etree.ElementTree as xml
@@ -13,27 +13,29 @@ LESSON_LINE = re.compile(r"^(caption|question|choice|right|because|task|title)(\
 
 
 def chinese_terms(tree):
-    """Where English says a term of the glossary, Chinese says its word, or keeps the term."""
+    """If the English text uses a listed term, the Chinese text uses its translation or the term
+    itself."""
     terms = _glossary(tree)
     names = [name for names, _ in terms for name in names]
     for name in sorted({name for name in names if names.count(name) > 1}):
-        yield Violation(GLOSSARY, 1, f"\"{name}\" stands there twice")
+        yield Violation(GLOSSARY, 1, f"\"{name}\" is listed twice")
     for path, line, english, chinese in _pairs(tree):
-        for names, words in terms:
-            said = re.search(rf"\b(?:{'|'.join(map(re.escape, names))})\b", english, re.IGNORECASE)
-            if said and not any(word in chinese for word in [*words, said[0]]):
-                yield Violation(path, line, f"\"{said[0]}\" is {' or '.join(words)}: {chinese}")
+        for names, translations in terms:
+            term = re.search(rf"\b(?:{'|'.join(map(re.escape, names))})\b", english, re.IGNORECASE)
+            if term and not any(text in chinese for text in [*translations, term[0]]):
+                expected = " or ".join(translations)
+                yield Violation(path, line, f"translate \"{term[0]}\" as {expected}: {chinese}")
 
 
 def _glossary(tree):
     file = tree.root / GLOSSARY
     rows = ROW.findall(file.read_text(encoding="utf-8")) if file.exists() else []
-    return [(names.split(", "), words.split(", ")) for names, words in rows
+    return [(names.split(", "), translations.split(", ")) for names, translations in rows
             if names not in ("English", "---")]
 
 
 def _pairs(tree):
-    """Yields the path, the line, the English and the Chinese of every text that has both."""
+    """Yields (path, line, English, Chinese) for every translated text."""
     file = tree.root / CHINESE
     for message in xml.parse(file).getroot().iter("message") if file.exists() else []:
         translation = "".join(message.find("translation").itertext()).strip()
@@ -41,9 +43,9 @@ def _pairs(tree):
     for lesson in sorted((tree.root / "resources/demos").glob("*.demo")):
         english = {}
         for line, text in enumerate(lesson.read_text(encoding="utf-8").splitlines(), start=1):
-            told = LESSON_LINE.match(text)
-            if told and told[2]:
-                yield (lesson.relative_to(tree.root).as_posix(), line, english.get(told[1], ""),
-                       told[3])
-            elif told:
-                english[told[1]] = told[3]
+            entry = LESSON_LINE.match(text)
+            if entry and entry[2]:
+                yield (lesson.relative_to(tree.root).as_posix(), line, english.get(entry[1], ""),
+                       entry[3])
+            elif entry:
+                english[entry[1]] = entry[3]

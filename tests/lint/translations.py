@@ -1,4 +1,4 @@
-"""What the engine says to people (engine/base/sentence.h) and how Chinese says it."""
+"""Extracts the engine's translatable strings and checks their Chinese translations."""
 
 import re
 import xml.etree.ElementTree as xml
@@ -10,16 +10,17 @@ CONTEXT = "Engine"
 STRING = r'"(?:[^"\\\n]|\\.)*"'
 LITERAL = rf"((?:{STRING}\s*)+)"
 ONE_FORM = re.compile(rf"\b(?:sentence|Template<\d+>)\(\s*{LITERAL}[,)]")
-# The count before the two forms is an expression without a string.
+# The count argument before the two forms must not contain a string literal.
 TWO_FORMS = re.compile(rf'\b(?:plural|counted)\([^";]*?,\s*{LITERAL},\s*{LITERAL}[,)]')
 PLACEHOLDER = re.compile(r"\{\d\}")
 DECLARED_CONTEXT = re.compile(r"\bQ_DECLARE_TR_FUNCTIONS\((\w+)\)")
-# A template that is all argument is the same in every language.
+# A template that is only a placeholder needs no translation.
 PLACEHOLDER_ONLY = "{0}"
 
 
 def engine_templates(tree):
-    """Yields (source, line, key, is plural) of each template; the key is the form for several."""
+    """Yields (source, line, key, is plural) for each template. The key of a plural is its plural
+    form."""
     for source in tree.engine():
         text = source.without_comments
         for line, match in source.matches(ONE_FORM, text):
@@ -29,7 +30,7 @@ def engine_templates(tree):
 
 
 def engine_translations(tree):
-    """Each template has a finished translation with the same placeholders; none is left over."""
+    """Each template has a finished translation with the same placeholders, and none is obsolete."""
     known = _translations(tree)
     used = set()
     for source, line, key, plural in engine_templates(tree):
@@ -42,15 +43,15 @@ def engine_translations(tree):
         translation, numerus = known[key]
         if not translation or set(PLACEHOLDER.findall(translation)) != set(
                 PLACEHOLDER.findall(key)):
-            yield Violation(source.path, line, f"other placeholders in Chinese: {key}")
+            yield Violation(source.path, line, f"the translation has different placeholders: {key}")
         elif numerus != plural:
-            yield Violation(source.path, line, f"one of two is a plural: {key}")
+            yield Violation(source.path, line, f"the plural forms do not match: {key}")
     for key in sorted(set(known) - used):
-        yield Violation(CHINESE, 1, f"the engine does not say any more: {key}")
+        yield Violation(CHINESE, 1, f"obsolete translation: {key}")
 
 
 def gui_translations(tree):
-    """Where a class of the window looks for its texts, the translations have them."""
+    """Every translation context that a GUI class declares exists in the translation file."""
     file = tree.root / CHINESE
     contexts = set(re.findall("<name>(.*)</name>", file.read_text(encoding="utf-8"))
                    if file.exists() else [])
@@ -61,7 +62,7 @@ def gui_translations(tree):
 
 
 def _translations(tree):
-    """What Chinese has under the key: its finished text, or nothing; whether it is a plural."""
+    """Returns {source text: (finished translation or "", is plural)}."""
     file = tree.root / CHINESE
     if not file.exists():
         return {}

@@ -1,5 +1,6 @@
-"""manual_test.py WRITER PROGRAM...: what the writer makes of the programs' own help, held against
-man, bash, zsh and fish."""
+"""Usage: manual_test.py WRITER PROGRAM...
+
+Checks the generated man pages and completions with man, bash, zsh and fish."""
 import subprocess
 import sys
 import tempfile
@@ -49,7 +50,8 @@ class Manual(unittest.TestCase):
         return run("bash", "-c", script, str(file), *words).stdout.split()
 
     def zsh(self, *words):
-        """What zsh's own functions are told: they want a terminal."""
+        """Returns the arguments passed to zsh's completion functions, which are stubbed because
+        they need a terminal."""
         script = ('fpath=("$0" $fpath); autoload -U "_$1"; words=("$@"); CURRENT=$#; '
                   '_arguments() { print -rl -- "$@" }; _describe() { print -rl -- "${(@P)2}" }; '
                   '"_$1"')

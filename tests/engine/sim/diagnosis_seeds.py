@@ -23,28 +23,28 @@ import time
 
 LEVELS = ("peek", "tap", "join")
 FIXED = 5
-FRESH_SECONDS = 60
-ENDLESS_SECONDS = 300
-# The goal is none. Fewer than one of a thousand incidents have a moment in which nothing is said.
+RANDOM_SECONDS = 60
+TIMEOUT_SECONDS = 300
+# Maximum rate of false health reports. The measured rate is below 0.001.
 SILENT = 0.005
 FOLDER = "tests/engine/sim"
 
 
 def study(node, *options):
-    """The study's object, whatever was said; ends the test when there is none."""
+    """Returns the study's JSON result. Exits the test if the study crashes or times out."""
     command = [node, "study", "diagnosis", "--json", *map(str, options)]
     try:
         run = subprocess.run(command, capture_output=True, text=True, check=False,
-                             timeout=ENDLESS_SECONDS)
+                             timeout=TIMEOUT_SECONDS)
     except subprocess.TimeoutExpired:
-        sys.exit(f"{' '.join(command)}: no end after {ENDLESS_SECONDS} s")
+        sys.exit(f"{' '.join(command)}: timed out after {TIMEOUT_SECONDS} s")
     if run.returncode not in (0, 1):
-        sys.exit(f"{' '.join(command)}: ended with {run.returncode}\n{run.stderr}")
+        sys.exit(f"{' '.join(command)}: exited with {run.returncode}\n{run.stderr}")
     return json.loads(run.stdout)
 
 
-def reached(node):
-    """By level and cause: how many incidents had it first, harmful advice, and silent incidents."""
+def measure(node):
+    """Returns (ranked first, harmful advice, false health reports) by (mode, cause)."""
     return {
         (level, cause): (round(score["namedFirst"] * score["incidents"]), score["harmfulAdvice"],
                          score["silentlyHealthy"])
@@ -60,13 +60,13 @@ def read(path):
 
 
 def learn(node, root):
-    """The table that the diagnosis reasons with; it is compiled into the program."""
+    """Regenerates the likelihood table, which is compiled into the program."""
     learnt = pathlib.Path(root) / "engine/diagnosis/learnt_likelihood.inc"
     table = subprocess.run([node, "study", "diagnosis", "--learn"], stdout=subprocess.PIPE,
                            text=True, check=True).stdout
     if table != learnt.read_text():
         learnt.write_text(table)
-        print(f"{learnt} has changed: build again, then repeat this")
+        print(f"{learnt} has changed: rebuild, then run this command again")
 
 
 def write(stored, scores):
@@ -90,30 +90,30 @@ def fixed_problems(scores, stored):
 
 
 def known_problems(node, incidents):
-    for level, cause, seed, *what in incidents:
+    for level, cause, seed, *description in incidents:
         options = ("--contact", level, "--cause", cause, "--seed", seed, "--incidents", 1)
         for command in study(node, *options)["mustNotBe"]:
-            yield f"again, {' '.join(what)}: {command}"
+            yield f"regression, {' '.join(description)}: {command}"
 
 
 def random_problems(node):
     seed = int(os.environ.get("SWIMSCOPE_SEED") or random.SystemRandom().randrange(1 << 28))
     print(f"repeat with: SWIMSCOPE_SEED={seed}", flush=True)
     incidents, silent = 0, []
-    end = time.monotonic() + FRESH_SECONDS
+    end = time.monotonic() + RANDOM_SECONDS
     while time.monotonic() < end:
         for level in LEVELS:
             result = study(node, "--contact", level, "--seed", seed, "--each", 1)
             incidents += result["incidents"]
             if result["harmfulAdvice"] > 0:
                 for command in result["mustNotBe"]:
-                    yield f"new, and for {FOLDER}/diagnosis_incidents.txt: {command}"
+                    yield f"new failure; add it to {FOLDER}/diagnosis_incidents.txt: {command}"
             else:
                 silent += result["mustNotBe"]
         seed += 1
-    print(f"{len(silent)} of {incidents} fresh incidents had a moment without any finding")
+    print(f"{len(silent)} of {incidents} random incidents were briefly reported as healthy")
     if len(silent) > SILENT * incidents:
-        yield from (f"nothing is said: {command}" for command in silent)
+        yield from (f"false health report: {command}" for command in silent)
 
 
 def main(node, root, option):
@@ -121,12 +121,12 @@ def main(node, root, option):
     stored = folder / "diagnosis_seeds.txt"
     if option == "--write":
         learn(node, root)
-        write(stored, reached(node))
+        write(stored, measure(node))
         return 0
     if option == "--random":
         problems = list(random_problems(node))
     else:
-        problems = [*fixed_problems(reached(node), read(stored)),
+        problems = [*fixed_problems(measure(node), read(stored)),
                     *known_problems(node, read(folder / "diagnosis_incidents.txt"))]
     print("\n".join(problems))
     return 1 if problems else 0

@@ -9,6 +9,6 @@ set(CMAKE_UNITY_BUILD OFF)
 add_executable(consumer ../../../engine/examples/hello/hello.cpp)
 target_link_libraries(consumer PRIVATE Swimscope::cluster)
 
-# A plugin can hold the library.
+# The library must be linkable into a plugin.
 add_library(plugin MODULE ${CMAKE_CURRENT_SOURCE_DIR}/../../../engine/examples/hello/hello.cpp)
 target_link_libraries(plugin PRIVATE Swimscope::cluster)
