@@ -8,13 +8,13 @@
 # The tests of the default suite. They run on loopback with the distribution's peers, so they need
 # neither root nor a download. All other tests have the label "full".
 set(default_tests
-  serf.we_join_them serf.they_join_us serf.tag_changes_are_seen_both_ways
+  serf.joins_a_peer serf.accepts_a_join serf.tag_changes_are_seen_both_ways
   serf.user_events_go_both_ways serf.a_killed_agent_is_suspected_then_dead
   serf_keys.a_key_of_32_bytes
-  go.we_join_them go.they_join_us go.metadata_changes_are_seen_both_ways
-  go_messages.packets_to_us go_messages.packets_from_us go_messages.streams_to_us
-  go_messages.streams_from_us go_messages.encrypted_messages_both_ways go_messages.exact_payload
-  alertmanager.we_join_and_its_status_lists_us alertmanager.silences_arrive_as_messages
+  go.joins_a_peer go.accepts_a_join go.metadata_changes_are_seen_both_ways
+  go_messages.receives_udp_messages go_messages.sends_udp_messages go_messages.receives_tcp_messages
+  go_messages.sends_tcp_messages go_messages.encrypted_messages_both_ways go_messages.exact_payload
+  alertmanager.joins_and_appears_in_the_status alertmanager.silences_arrive_as_messages
   watch.an_alertmanagers_silence_is_read doctor.nothing_listens
   descriptors.a_node_starts_or_reports_the_limit descriptors.a_lab_starts_or_reports_the_limit
   descriptors.a_poll_succeeds_or_reports_the_limit)

@@ -1,4 +1,4 @@
-"""How long memberlist may take to notice a death, from its own formulas."""
+"""Upper bounds for memberlist's failure detection time, derived from its formulas."""
 
 import math
 
@@ -7,7 +7,7 @@ _TIMING = {"local": (1.0, 1, 3, 6), "lan": (1.0, 3, 4, 6)}
 
 
 def suspicion(timing, nodes):
-    """(shortest, longest) suspicion in seconds among `nodes` known nodes."""
+    """Returns the (minimum, maximum) suspicion timeout in seconds for `nodes` known nodes."""
     interval, _, mult, longest = _TIMING[timing]
     shortest = mult * math.trunc(1000 * max(1.0, math.log10(max(1, nodes)))) * interval / 1000
     confirmations = mult - 2
@@ -17,13 +17,15 @@ def suspicion(timing, nodes):
 
 
 def suspect_within(timing, nodes):
-    """Until a prober must have noticed: the order is reshuffled at each wrap, so the dead node
-    comes up within two walks of the list; each round is stretched by the health score, which nacks
-    that never came can raise by one per indirect check; plus the round that fails."""
+    """Returns the maximum time in seconds until a dead node is suspected.
+
+    The probe order is reshuffled after each pass, so the node is probed within two passes. Each
+    missed nack can raise the health score by one, which lengthens the probe interval."""
     interval, indirect, _, _ = _TIMING[timing]
     return (2 * (nodes - 1) + 1) * interval * (1 + indirect)
 
 
 def dead_within(timing, nodes):
-    """Suspicion noticed late and never confirmed; the common case is several times faster."""
+    """Returns the worst-case time in seconds until a node is declared dead (unconfirmed
+    suspicion)."""
     return suspect_within(timing, nodes) + suspicion(timing, nodes)[1]

@@ -1,6 +1,7 @@
-"""A cluster of several kinds of members in which some are killed and restarted at random from a
-printed seed, while others, left alone, must stay alive in everybody's eyes.
-SWIMSCOPE_SOAK_SEED repeats a run, SWIMSCOPE_SOAK_SECONDS sets its length."""
+"""Kills and restarts random nodes of a mixed cluster. Undisturbed nodes must never be declared
+dead.
+
+SWIMSCOPE_SOAK_SEED repeats a run, and SWIMSCOPE_SOAK_SECONDS sets its duration."""
 
 import os
 import random
@@ -14,8 +15,8 @@ AGREEMENT_CEILING = 120
 
 
 class Kind:
-    """How many members of one kind there are, how many of them are left alone, and how one is
-    started: start(name, address, seeds)."""
+    """A node type: the total count, the number of undisturbed nodes, and start(name, address,
+    seeds)."""
 
     def __init__(self, name, count, left_alone, start):
         self.name = name
@@ -25,28 +26,28 @@ class Kind:
 
 
 def says_dead(process, name):
-    """Whether this member ever held that one for dead."""
+    """Returns whether `process` ever declared the node `name` dead."""
     if isinstance(process, SwimscopeNode):
         return bool(process.events("died", node=name))
     if isinstance(process, GoPeer):
         return bool(process.events("leave", node=name, state="dead"))
     if isinstance(process, SerfAgent):
         return bool(process.seen(lambda line: f"EventMemberFailed: {name} " in line))
-    raise AssertionError(f"nobody knows how {process.title} reports a death")
+    raise AssertionError(f"unknown failure report format for {process.title}")
 
 
 class Chaos(Case):
     KINDS = ()
     MOST_DOWN = 5
     SECONDS = 60
-    # Seconds between two blows, drawn evenly.
+    # Range of the uniformly distributed delay between faults, in seconds.
     PACE = (0.5, 3.0)
 
     def setUp(self):
         self.seed = int(os.environ.get("SWIMSCOPE_SOAK_SEED") or
                         random.SystemRandom().randrange(1 << 32))
         self.seconds = float(os.environ.get("SWIMSCOPE_SOAK_SECONDS") or self.SECONDS)
-        # From here on the command that repeats the case names the seed.
+        # Export the seed so that the printed repeat command includes it.
         os.environ["SWIMSCOPE_SOAK_SEED"] = str(self.seed)
         self.addCleanup(os.environ.pop, "SWIMSCOPE_SOAK_SEED")
         print(f"seed {self.seed}; repeat with: {repeat_command(self.id())}", flush=True)
@@ -60,7 +61,7 @@ class Chaos(Case):
         self.kills = self.restarts = 0
 
     def launch(self, name):
-        # The very first has nobody to join yet; the others ask one of each kind that always runs.
+        # Join through the first node of each type, which is never killed.
         first = [f"{kind.name}0" for kind in self.KINDS]
         seeds = [f"{self.addresses[n]}:7946" for n in first if n in self.up and n != name]
         self.up[name] = self.kinds[name].start(name, self.addresses[name], seeds)
@@ -71,7 +72,7 @@ class Chaos(Case):
         return wait_agreement(self.up.values(), set(self.kinds), AGREEMENT_CEILING)
 
     def one_blow(self):
-        """Kills one that is up or restarts one that is down; the seed alone decides which."""
+        """Kills a running node or restarts a stopped one, as determined by the seed."""
         standing = [name for name in self.victims if name in self.up]
         if self.down and (len(self.down) >= self.MOST_DOWN or self.random.random() < 0.5):
             name = self.down.pop(self.random.randrange(len(self.down)))
@@ -84,7 +85,7 @@ class Chaos(Case):
             self.kills += 1
 
     def sample(self, share):
-        """Called now and then with the share of the time that has passed."""
+        """Called periodically with the elapsed fraction of the run."""
 
     def rage(self):
         pace = threading.Event()

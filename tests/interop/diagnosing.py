@@ -1,4 +1,4 @@
-"""What our program concludes about a cluster, held against what a case did to it."""
+"""Assertions that compare Swimscope's findings with the fault that a test injected."""
 
 import json
 import re
@@ -7,12 +7,12 @@ from harness import CEILING, Case, poll
 from peers import SerfAgent, wait_agreement
 from watching import Once, Watcher
 
-# What would throw a member out. Whoever lives must never be named in such advice.
+# Advice that removes a node. It must never name a running node.
 _REMOVAL = r"(?:force-leave(?: -prune)?|remove-peer|forget|throw out) '?{}\b"
 
 
 def graver(findings):
-    """Those that wake somebody: above info, and not over."""
+    """Returns the active warning and critical findings."""
     return [f for f in findings if f["severity"] != "info" and not f.get("until")]
 
 
@@ -22,7 +22,7 @@ def said(findings):
 
 
 def standing(objects):
-    """The findings that hold after all these lines, gravest first as they came."""
+    """Returns the findings that are active after these JSON lines, in output order."""
     held = {}
     for o in objects:
         if o["event"] in ("finding", "findingOver"):
@@ -34,15 +34,15 @@ def standing(objects):
 
 
 def last_verdicts(objects):
-    """node -> its latest verdict line."""
+    """Returns the latest verdict line of each node."""
     return {o["node"]: o for o in objects if o["event"] == "verdict"}
 
 
 class DiagnosisCase(Case):
-    """Cases do something to a cluster and say what is to be concluded, by whatever words."""
+    """Base class for tests that inject a fault and check the finding code, not its text."""
 
     def agents(self, *names, **more):
-        """Serf agents that know one another; by default a, b and c."""
+        """Starts a converged cluster of Serf agents (default: a, b and c)."""
         agents = []
         for name in names or "abc":
             seeds = [agents[0].address] if agents else []
@@ -51,13 +51,13 @@ class DiagnosisCase(Case):
         return agents
 
     def watch(self, *peers, verb="sweep", every="1s", home=None):
-        """A watcher that has seen everybody whom the first of these peers lists."""
+        """Starts a poller with these seeds and waits for its first verdict."""
         watcher = Watcher(verb, *(peer.address for peer in peers), every=every, home=home)
         watcher.wait_event("verdict")
         return watcher
 
     def concludes(self, watcher, cause, *culprits, ceiling=CEILING, living=()):
-        """Waits until `cause` is all that is wrong, and the culprits are who is named first."""
+        """Waits until `cause` is the only active problem and lists the culprits first."""
         def settled():
             found = graver(standing(watcher.seen(bool)))
             return len(found) == 1 and self._names(found[0], cause, culprits) and found[0]
@@ -70,7 +70,7 @@ class DiagnosisCase(Case):
         return finding
 
     def concluded(self, read, cause, *culprits, living=(), status=1):
-        """One reading says that `cause` is all that is wrong, and exits accordingly."""
+        """Asserts that a single run reports `cause` as the only problem and exits with `status`."""
         found = graver(standing(read.objects))
         self.assertEqual(len(found), 1, said(found))
         self.assertTrue(self._names(found[0], cause, culprits), said(found))
@@ -84,7 +84,7 @@ class DiagnosisCase(Case):
         return finding["cause"] == cause and set(first) == set(culprits)
 
     def untroubled(self, read):
-        """Nothing above info, said by the exit status too."""
+        """Asserts that there is no warning or critical finding and that the exit status is 0."""
         self.assertEqual(graver(standing(read.objects)), [], said(standing(read.objects)))
         self.assertEqual(read.status, 0, read.errors)
 
@@ -93,7 +93,8 @@ class DiagnosisCase(Case):
         self.assertEqual(found, [], said(found))
 
     def spares(self, objects, living):
-        """Nobody is advised to remove who lives, and no verdict calls it dead."""
+        """Asserts that no advice removes a running node and that no verdict marks it dead or
+        left."""
         for o in objects:
             if o["event"] == "finding":
                 for name in living:
@@ -102,8 +103,8 @@ class DiagnosisCase(Case):
                 self.assertNotIn(o["verdict"], ("dead", "left"), o)
 
     def verdicts(self, source, **wanted):
-        """Waits for the verdicts of a watcher, or looks at those of one reading; _ in a name of an
-        argument stands for -."""
+        """Checks the verdicts of a single run, or waits for those of a poller. An underscore in a
+        keyword argument stands for a hyphen in the node name."""
         wanted = {name.replace("_", "-"): verdict for name, verdict in wanted.items()}
 
         def now():

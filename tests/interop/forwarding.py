@@ -1,4 +1,4 @@
-"""What stands between a member and the world: port-forwards, balancers, address translation."""
+"""Simulated port-forwards, load balancers and NAT."""
 
 import itertools
 import socket
@@ -6,7 +6,7 @@ import threading
 
 
 class Forwarder:
-    """Streams that come in at one address go to the targets in turn, and back."""
+    """Forwards TCP connections to the targets in round-robin order."""
 
     def __init__(self, case, *targets, listen=("127.0.0.1", 0)):
         self._targets = itertools.cycle(_split(target) for target in targets)
@@ -42,15 +42,15 @@ class Forwarder:
             pass  # The other end has gone, which ends this direction too.
 
     def _close(self):
-        # Whoever waits in accept keeps the port, so it is woken first.
+        # A thread blocked in accept() keeps the port open, so wake it first.
         self._listener.shutdown(socket.SHUT_RDWR)
         for each in self._open:
             each.close()
 
 
 class DatagramForwarder:
-    """Datagrams to one address go on to the target; its answers come back from that address. What
-    the target sends by itself shows where it really is."""
+    """Forwards UDP packets to the target and relays the responses. Packets that the target
+    initiates still have its real source address."""
 
     def __init__(self, case, target, listen):
         self._case = case

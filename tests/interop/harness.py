@@ -1,5 +1,4 @@
-"""What every interop case stands on: a network of its own, processes that always end, and
-waiting for what they say instead of sleeping."""
+"""Base of the interop tests: isolated networks, process cleanup, and waiting for output."""
 
 import contextlib
 import ctypes
@@ -18,7 +17,7 @@ import unittest
 
 from networks import NotHere, make_network, place
 
-# A healthy answer comes within a second or two; this only bounds a broken run on a busy machine.
+# Responses normally take a second or two. This timeout only ends a broken run.
 CEILING = 60.0
 TAIL_LINES = 40
 TAIL_WIDTH = 400
@@ -27,13 +26,14 @@ _libc = ctypes.CDLL(None)
 
 
 def pattern(size):
-    """Printable text of `size` bytes; gopeer's sized commands send exactly the same."""
+    """Returns `size` bytes of printable text, identical to the payload of gopeer's sized
+    commands."""
     return bytes(ord("a") + (i * 7 + i // 251) % 26 for i in range(size)).decode()
 
 
 def poll(check, what, ceiling=CEILING, every=0.2):
-    """Calls `check` until it returns something true. For peers that can only be asked; the pause
-    between two questions is courtesy to two cores, nothing depends on its length."""
+    """Calls `check` until it returns a true value. Use it for peers that emit no events. The
+    interval only limits the CPU load."""
     pause = threading.Event()
     end = time.monotonic() + ceiling
     while True:
@@ -46,7 +46,7 @@ def poll(check, what, ceiling=CEILING, every=0.2):
 
 
 def hold(check, what, seconds, every=1.0):
-    """Asks for so long that `check` stays true: for what must not happen."""
+    """Asserts that `check` stays true for `seconds`."""
     pause = threading.Event()
     end = time.monotonic() + seconds
     while True:
@@ -57,19 +57,20 @@ def hold(check, what, seconds, every=1.0):
         pause.wait(every)
 
 
-# Every process of the running case, those that failed while starting included.
+# All processes of the current test, including those that failed to start.
 _started = []
-# The network of the running case: it knows where an address lives.
+# The network of the current test, which maps an address to its namespace.
 _networks = []
 
 
 def _die_with_parent():
-    # A runner killed by a timeout cannot clean up; the kernel then does it for us.
+    # A runner that is killed on timeout cannot clean up, so the kernel kills its children.
     _libc.prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
 
 
 def at_home(address):
-    """For subprocess's preexec_fn: the child dies with us and lives where `address` is."""
+    """Returns a preexec_fn that moves the child to the host of `address` and ties it to this
+    process."""
     def prepare():
         _die_with_parent()
         _networks[-1].enter(address)
@@ -77,7 +78,7 @@ def at_home(address):
 
 
 class Process:
-    """One program in a session of its own, with everything it says kept in order."""
+    """A child process in its own session. Its output lines are recorded in order."""
 
     def __init__(self, title, command, address, env=None):
         self.title = title
@@ -111,17 +112,17 @@ class Process:
         return line
 
     def mark(self):
-        """A place in the output; give it as `since` to look only at what comes later."""
+        """Returns the current output position, for use as `since`."""
         with self._changed:
             return len(self.lines)
 
     def seen(self, predicate, since=0):
-        """All entries so far that match, oldest first."""
+        """Returns all matching entries so far, oldest first."""
         with self._changed:
             return [entry for _, entry in self.lines[since:] if predicate(entry)]
 
     def wait(self, predicate, what, ceiling=CEILING, since=0):
-        """The first matching entry as (monotonic seconds, entry)."""
+        """Waits for the first matching entry and returns (monotonic seconds, entry)."""
         end = time.monotonic() + ceiling
         position = since
         with self._changed:
@@ -133,10 +134,10 @@ class Process:
                         return at, entry
                 left = end - time.monotonic()
                 if left <= 0:
-                    raise AssertionError(f"{self.title} did not say within {ceiling:.0f} s: {what}")
+                    raise AssertionError(f"{self.title} timed out after {ceiling:.0f} s waiting for: {what}")
                 if self._child.poll() is not None and not any(r.is_alive() for r in self._readers):
                     raise AssertionError(f"{self.title} ended with {self._child.returncode} before "
-                                         f"it said: {what}")
+                                         f"printing: {what}")
                 self._changed.wait(min(left, 1.0))
 
     def say(self, line):
@@ -147,7 +148,7 @@ class Process:
         self._child.send_signal(number)
 
     def kill(self):
-        """As a crash does it: no goodbye. Returns the moment."""
+        """Sends SIGKILL, so the node does not leave. Returns the monotonic time."""
         at = time.monotonic()
         self._child.kill()
         self._child.wait()
@@ -175,7 +176,7 @@ class Process:
         return self._child.poll() is None
 
     def end(self):
-        """Whatever state it is in, it is gone afterwards, children included."""
+        """Kills the process and its children, if they are still running."""
         if self.running():
             try:
                 os.killpg(self._child.pid, signal.SIGKILL)
@@ -197,7 +198,7 @@ class Process:
 
 
 class JsonProcess(Process):
-    """Says one JSON object a line; other lines are kept as {"event": "", "line": ...}."""
+    """A process that prints JSON lines. Other lines are stored as {"event": "", "line": ...}."""
 
     def parse(self, line):
         try:
@@ -209,7 +210,7 @@ class JsonProcess(Process):
         return {"event": "", "line": line}
 
     def wait_event(self, event, what="", ceiling=CEILING, since=0, **fields):
-        """The first event of that kind whose fields are equal to those given."""
+        """Waits for the first event of this type whose fields have the given values."""
         def matches(entry):
             return entry["event"] == event and all(entry.get(k) == v for k, v in fields.items())
         return self.wait(matches, what or f"{event} {fields}", ceiling, since)
@@ -221,7 +222,7 @@ class JsonProcess(Process):
 
 @contextlib.contextmanager
 def running_in(network):
-    """Every program that is started meanwhile lives in `network`, and ends with it."""
+    """Runs all processes started in this context in `network`, and kills them on exit."""
     _networks.append(network)
     _started.clear()
     try:
@@ -234,7 +235,8 @@ def running_in(network):
 
 
 class Case(unittest.TestCase):
-    """A test with its own network; ends every process it started, shows their words on failure."""
+    """A test with its own network. Kills its processes at the end and prints their output on
+    failure."""
 
     maxDiff = None
 
@@ -247,7 +249,7 @@ class Case(unittest.TestCase):
             self._not_run(reason)
             return result
         self.scratch = tempfile.mkdtemp(prefix="swimscope-interop-")
-        # What our programs keep from one start to the next is this case's alone.
+        # Isolate the state that Swimscope persists between starts.
         os.environ["XDG_CONFIG_HOME"] = self.scratch
         self.processes = _started
         self._measured = []
@@ -267,13 +269,13 @@ class Case(unittest.TestCase):
         return result
 
     def hosts(self):
-        """The network of a case whose subject is the links between hosts."""
+        """Returns the network of a test that needs separate hosts."""
         if place() != "hosts":
             raise AssertionError("this case needs SWIMSCOPE_PLACE=hosts")
         return self.network
 
     def measured(self, text):
-        """A number for the line this case prints at its end."""
+        """Adds a measurement to the test's summary line."""
         self._measured.append(text)
 
     def _title(self):
@@ -281,13 +283,13 @@ class Case(unittest.TestCase):
         return name.replace("_", " ")
 
     def _not_run(self, reason):
-        # ctest looks for these words and lists the case as not run.
+        # CTest matches this text and reports the test as skipped.
         print(f"\ncase {self._title()}: not run: {reason}", flush=True)
 
     def _conclude(self, failed, seconds):
         if failed:
             for process in self.processes:
-                print(f"--- last words of {process.title} (pid {process.pid}): "
+                print(f"--- last output of {process.title} (pid {process.pid}): "
                       f"{' '.join(process.command)}\n{process.tail()}")
             print(f"--- repeat with: {repeat_command(self.id())}")
         numbers = "; ".join(self._measured) or "nothing measured"
@@ -324,8 +326,8 @@ def unavailable(reason):
 
 
 def built_if_possible(variable, what):
-    """A program that only some machines can build. Where all peers are demanded it must be there;
-    elsewhere its cases are not run, for the reason that the build noted beside it."""
+    """Returns the path of an optional peer. If it was not built, calls unavailable() with the
+    reason that the build recorded."""
     path = os.environ.get(variable, "")
     if os.access(path, os.X_OK):
         return path

@@ -1,5 +1,5 @@
-"""Where a case runs: a loopback network of its own, or hosts of its own, each a network namespace
-with one address, joined by veth to a router. SWIMSCOPE_PLACE=hosts chooses the second."""
+"""Test networks: a private loopback range, or (SWIMSCOPE_PLACE=hosts) one network namespace per
+host, connected to a router by veth pairs."""
 
 import ctypes
 import os
@@ -14,7 +14,7 @@ _libc = ctypes.CDLL(None, use_errno=True)
 
 
 class NotHere(unittest.SkipTest):
-    """This machine cannot run the case; ctest lists it as not run, with this reason."""
+    """Raised if this host cannot run the test. CTest reports the test as skipped."""
 
 
 def place():
@@ -36,7 +36,7 @@ def _free_on(address, port):
 
 
 class Loopback:
-    """A 127.x.y.0/24 of our own, held by a listening socket until this process ends."""
+    """A private 127.x.y.0/24, reserved by a listening socket until this process exits."""
 
     def __init__(self):
         start = os.getpid()
@@ -61,7 +61,7 @@ class Loopback:
         self._guard.close()
 
     def address(self):
-        """An address nobody of this run has, free for TCP and UDP on any port."""
+        """Returns an unused address on which all TCP and UDP ports are free."""
         if self._next > 250:
             raise AssertionError("this case uses more than 250 addresses")
         address = f"{self._prefix}.{self._next}"
@@ -69,7 +69,7 @@ class Loopback:
         return address
 
     def endpoint6(self):
-        """(IPv6 address, port): there is only one loopback address, so the ports differ."""
+        """Returns (IPv6 address, port). IPv6 has one loopback address, so the ports differ."""
         for _ in range(1000):
             self._next_port += 1
             if _free_on("::1", self._next_port):
@@ -77,7 +77,7 @@ class Loopback:
         raise AssertionError("no port of ::1 is free")
 
     def enter(self, _address):
-        """Called in a child before it becomes a program: it already is where it should be."""
+        """Called in a child before exec. Loopback needs no namespace change."""
 
 
 def _namespace_handle():
@@ -96,15 +96,15 @@ def _become_root_of_a_user_namespace():
 
 
 def _unshare():
-    """A fresh network namespace for this thread."""
+    """Moves this thread into a new network namespace and returns its handle."""
     if _libc.unshare(_CLONE_NEWNET) != 0:
         raise NotHere("no network namespaces: " + os.strerror(ctypes.get_errno()))
     return _namespace_handle()
 
 
 def _home():
-    """Where the runner returns to. Who is not root becomes it in a user namespace of its own, which
-    has no way back to the machine's network, so home is a namespace without a network then."""
+    """Returns the namespace that the runner restores afterward. A non-root user first enters a user
+    namespace and cannot return to the host's network, so it gets an empty namespace."""
     before = _namespace_handle()
     if _libc.unshare(_CLONE_NEWNET) == 0:
         _libc.setns(before, _CLONE_NEWNET)
@@ -126,12 +126,12 @@ def _tool(*command, text="", may_fail=False):
 
 
 class Hosts:
-    """A router and its hosts, all in namespaces without a name: the kernel removes each with its
-    last user, so nothing stays behind, not even when the runner is killed. The runner itself is a
-    host too, the console, so it reaches all others by their addresses; faults never touch it.
+    """A router and its hosts in anonymous network namespaces.
 
-    A router and not a switch, because the kernel has one table of neighbours for all namespaces,
-    and a few switches with 30 hosts each, all of them neighbours, overflow it."""
+    The kernel removes each namespace with its last process, even if the runner is killed. The
+    runner is the host CONSOLE, which faults never affect. The hosts are routed, not bridged,
+    because all namespaces share one neighbor table, and several bridges with 30 hosts each overflow
+    it."""
 
     CONSOLE = "10.99.0.254"
     _GATEWAY = "169.254.1.1"
@@ -141,7 +141,7 @@ class Hosts:
         self._handles = {}
         self._ports = {}
         self._count = 0
-        # Whatever fails from here on, the case must not go on in a half made network.
+        # Never continue in a partially created network.
         try:
             self._router = _unshare()
             self._route()
@@ -159,7 +159,7 @@ class Hosts:
         self._handles.clear()
 
     def address(self):
-        """The address of a new host."""
+        """Creates a host and returns its address."""
         self._count += 1
         if self._count > 250:
             raise AssertionError("this case uses more than 250 hosts")
@@ -169,12 +169,13 @@ class Hosts:
         return address
 
     def endpoint6(self):
-        """(IPv6 address, port) of a new host."""
+        """Creates a host and returns (IPv6 address, port)."""
         self.address()
         return f"fd99::{self._count:x}", 7946
 
     def neighbours(self):
-        """The link-local addresses of a new host and of the router, each with its interface."""
+        """Creates a host and returns its link-local address and the router's, each with a zone
+        ID."""
         host = self.address()
         port = f"port{len(self._handles)}"
         self.on(host, "ip", "addr", "add", "fe80::2/64", "dev", "eth0", "nodad")
@@ -183,13 +184,13 @@ class Hosts:
         return "fe80::2%eth0", f"fe80::1%{port}"
 
     def enter(self, address):
-        """Called in a child before it becomes a program: moves it to the host."""
+        """Called in a child before exec. Moves the child to the host of `address`."""
         handle = self._handles.get(address)
         if handle is not None and _libc.setns(handle, _CLONE_NEWNET) != 0:
             raise OSError(ctypes.get_errno(), f"no way into the namespace of {address}")
 
     def rules(self, address, *rules):
-        """Replaces all packet rules of a host; each is one for arriving packets. None heals it."""
+        """Replaces the nftables input rules of a host. Without arguments, removes all rules."""
         text = "flush ruleset\n"
         if rules:
             text += ("add table inet faults\nadd chain inet faults arriving "
@@ -209,12 +210,12 @@ class Hosts:
             self._go_to(self._console)
 
     def unplug(self, address):
-        """The host has no network, and no address, until it is plugged in."""
+        """Takes the host's interface down and removes its addresses."""
         self.on(address, "ip", "-batch", "-", text="link set eth0 down\naddr flush dev eth0\n")
 
     def plug(self, address, other):
-        """Another network: the host `address` is at `other` now, and speaks from there. One that is
-        still plugged in keeps its address beside it."""
+        """Connects the host `address` under the new source address `other`. A host that was not
+        unplugged also keeps its old address."""
         self._go_to(self._router)
         _tool("ip", "route", "replace", f"{other}/32", "dev", self._ports[address])
         self._go_to(self._console)
@@ -232,7 +233,7 @@ class Hosts:
             raise NotHere(f"a namespace may not become a router: {error}") from None
 
     def _attach(self, address, address6):
-        """A new host behind the router; this thread stays in it."""
+        """Creates a host behind the router and leaves this thread in its namespace."""
         handle = _unshare()
         self._handles[address] = self._handles[address6] = handle
         port = self._ports[address] = f"port{len(self._handles)}"

@@ -1,4 +1,4 @@
-"""The programs of a cluster, each with the questions the cases ask it."""
+"""Wrappers for the programs that the tests run as cluster nodes."""
 
 import json
 import os
@@ -12,7 +12,7 @@ PORT = 7946
 
 
 def generation_of_this_run():
-    """"old" are the distribution's packages, "new" the newest releases of the same programs."""
+    """Returns "old" (the distribution's packages) or "new" (the latest releases)."""
     return os.environ.get("SWIMSCOPE_GENERATION", "old")
 
 
@@ -21,7 +21,7 @@ def endpoint(address, port):
 
 
 class SwimscopeNode(JsonProcess):
-    """Our own swimscope-node, talking JSON lines."""
+    """A swimscope-node process with JSON output."""
 
     def __init__(self, name, address, join=(), dialect="plain", timing="local", keys=(), tags=None,
                  meta=None, label=None, port=PORT, more=()):
@@ -39,11 +39,11 @@ class SwimscopeNode(JsonProcess):
             command += ["--meta", meta]
         if label is not None:
             command += ["--label", label]
-        super().__init__(f"our node {name}", [*command, *more], address)
+        super().__init__(f"Swimscope node {name}", [*command, *more], address)
         self.wait_event("started")
 
     def ask(self, line, ceiling=CEILING):
-        """Sends a console line; the final outcome that answers it."""
+        """Sends a console command and returns its final result."""
         since = self.mark()
         self.say(line)
         _, outcome = self.wait(lambda e: e["event"] == "outcome" and e.get("final", True),
@@ -57,7 +57,7 @@ class SwimscopeNode(JsonProcess):
         return outcome
 
     def members(self):
-        """name -> member object, as the members command lists them."""
+        """Returns name -> member object, from the members command."""
         since = self.mark()
         self.do("members")
         return {m["node"]: m for m in self.events("member", since)}
@@ -66,7 +66,7 @@ class SwimscopeNode(JsonProcess):
         return {n for n, m in self.members().items() if m["state"] == "alive"}
 
     def text_of(self, entry):
-        """What a message or event carried, however the printer chose to show it."""
+        """Returns the payload of a message or event, whether it was printed as text or hex."""
         if "hex" in entry:
             return bytes.fromhex(entry["hex"]).decode(errors="replace")
         return entry.get("text", "")
@@ -76,14 +76,14 @@ class SwimscopeNode(JsonProcess):
                          f"a message with {len(text)} bytes '{text[:40]}'", ceiling, since)
 
     def untroubled(self, names=None, since=0):
-        """No suspicion and no death of these nodes was seen."""
+        """Returns whether none of these nodes was suspected or declared dead."""
         return not self.seen(lambda e: e["event"] in ("suspected", "died") and
                              (names is None or e.get("node") in names), since)
 
 
 class LiveLab(JsonProcess):
-    """Nodes of ours on real sockets of one address in one process, as the window's live lab has
-    them; others join at `address`."""
+    """A live lab: several Swimscope nodes on real sockets in one process. External nodes join at
+    `address`."""
 
     def __init__(self, nodes, dialect="plain", timing="local", more=(), on="127.0.0.1", host=None):
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), "lab", "--live", "--json", "--nodes",
@@ -95,19 +95,19 @@ class LiveLab(JsonProcess):
             self.wait_node(name, belief="alive")
 
     def wait_node(self, name, ceiling=CEILING, since=0, **fields):
-        """The first time from `since` on that the lab shows the node so."""
+        """Waits until the lab reports the node with these fields."""
         return self.wait(lambda e: e["event"] == "lab_node" and e["node"] == name and
                          all(e.get(k) == v for k, v in fields.items()),
                          f"{name} as {fields}", ceiling, since)
 
     def program(self, language):
-        """The text that joins this lab, as a teacher copies it."""
+        """Returns the source of the example program that joins this lab."""
         since = self.mark()
         self.say(f"program {language}")
         return self.wait_event("program", since=since)[1]["text"]
 
     def ask(self, line):
-        """Sends a line; the outcome that answers it."""
+        """Sends a console command and returns its final result."""
         since = self.mark()
         self.say(line)
         return self.wait(lambda e: e["event"] == "outcome" and e.get("final", True),
@@ -120,7 +120,7 @@ class LiveLab(JsonProcess):
 
 
 class SerfAgent(Process):
-    """A serf agent of either generation; its log is what it says."""
+    """A Serf agent of either generation. Its output is its log."""
 
     def __init__(self, name, address, join=(), key=None, tags=None, timing="local", handler=None,
                  port=PORT, generation=None, options=()):
@@ -131,7 +131,7 @@ class SerfAgent(Process):
             self.path = built_if_possible("SWIMSCOPE_SERF_NEW", "the newest serf")
         else:
             self.path = program("/usr/bin/serf", "serf")
-        # Any distance from the gossip port does; this gives the usual 7373 beside 7946.
+        # Any offset works. This one gives the usual RPC port 7373 for gossip port 7946.
         self._rpc = f"-rpc-addr={endpoint(address, port - 573)}"
         command = [self.path, "agent", f"-node={name}", f"-bind={self.address}",
                    self._rpc, f"-profile={timing}", "-log-level=debug"]
@@ -158,8 +158,8 @@ class SerfAgent(Process):
         return result.stdout
 
     def keys(self, *arguments):
-        """`serf keys` until every member has answered, and what it then said. Its query is gossip:
-        a round may pass a member by, and an operator then repeats the step, which does no harm."""
+        """Repeats `serf keys` until every node has responded, and returns its output. The query is
+        gossiped and can miss a node; repeating it is harmless."""
         said = []
 
         def answered():
@@ -182,12 +182,12 @@ class SerfAgent(Process):
         return self.members().get(name, {}).get("status", "unknown")
 
     def wait_status(self, name, status, ceiling=CEILING):
-        """The moment `serf members` showed it (polled, so up to 0.2 s late)."""
+        """Waits until `serf members` shows the status and returns the time (up to 0.2 s late)."""
         poll(lambda: self.status(name) == status, f"{self.name} lists {name} as {status}", ceiling)
         return time.monotonic()
 
     def wait_log(self, text, ceiling=CEILING, since=0):
-        # The generations differ in capital letters only.
+        # The log messages of the two generations differ only in capitalization.
         return self.wait(lambda line: text.lower() in line.lower(), f"'{text}' in its log",
                          ceiling, since)[0]
 
@@ -196,7 +196,7 @@ class SerfAgent(Process):
 
 
 class Alertmanager(Process):
-    """The distribution's Alertmanager; gossip is LAN timing there, whatever we choose."""
+    """The distribution's Alertmanager, which always uses LAN timing."""
 
     PATH = "/usr/bin/prometheus-alertmanager"
 
@@ -207,7 +207,7 @@ class Alertmanager(Process):
         os.makedirs(folder)
         config = os.path.join(folder, "config.yml")
         with open(config, "w", encoding="utf-8") as file:
-            file.write("route:\n  receiver: nobody\nreceivers:\n  - name: nobody\n")
+            file.write("route:\n  receiver: discard\nreceivers:\n  - name: discard\n")
         command = [program(self.PATH, "prometheus-alertmanager"), f"--config.file={config}",
                    f"--storage.path={folder}", f"--cluster.listen-address={self.address}",
                    f"--web.listen-address={self._web}", "--log.level=debug"]
@@ -236,7 +236,7 @@ class Alertmanager(Process):
         return self._api("status")["cluster"]
 
     def peers(self):
-        """name -> host:port of everybody it lists, itself included."""
+        """Returns name -> host:port for all listed peers, including this one."""
         return {p["name"]: p["address"] for p in self.status()["peers"]}
 
     def wait_peers(self, names, ceiling=CEILING):
@@ -255,7 +255,7 @@ class Alertmanager(Process):
 
 
 class GoPeer(JsonProcess):
-    """gopeer/main.go, a plain program on memberlist 0.2.2 or on its newest release."""
+    """gopeer/main.go, a plain memberlist program, built with 0.2.2 or the latest release."""
 
     def __init__(self, name, address, join=None, key=None, meta=None, timing="local", label=None,
                  skip_label_check=False, state=0, extra=0, port=PORT, generation=None):
@@ -300,7 +300,7 @@ class GoPeer(JsonProcess):
 
 
 class DskitPeer(JsonProcess):
-    """dskitpeer/main.go: a member as Loki, Mimir, Tempo and Cortex have them."""
+    """dskitpeer/main.go, a node that gossips like Loki, Mimir, Tempo and Cortex."""
 
     def __init__(self, name, address, join=None, zone="", state="ACTIVE", options=()):
         self.name = name
@@ -317,7 +317,7 @@ class DskitPeer(JsonProcess):
 
 
 def wait_agreement(peers, names, ceiling=CEILING):
-    """Until every one of `peers` has exactly `names` alive; seconds it took."""
+    """Waits until each peer lists exactly `names` as alive. Returns the elapsed seconds."""
     start = time.monotonic()
     for peer in peers:
         poll(lambda p=peer: p.alive() == set(names), f"{peer.title} has {sorted(names)} alive",

@@ -1,5 +1,5 @@
-"""Members that believe what a case tells them to: they answer pings by their name, and every table
-exchange with the table that they were given. For situations that real agents reach only by luck."""
+"""Fake nodes that ack pings and answer each push/pull with a fixed member list. They reproduce
+states that real agents reach only by chance."""
 
 import socket
 import struct
@@ -12,7 +12,7 @@ _VERSIONS = bytes([1, 5, 2, 2, 5, 4])
 
 
 def packed(value):
-    """msgpack as Go's codec writes it."""
+    """Encodes `value` as msgpack in the format of Go's codec."""
     if isinstance(value, bool):
         return b"\xc3" if value else b"\xc2"
     if isinstance(value, int):
@@ -32,7 +32,7 @@ def row(name, address, incarnation=1, state="alive", port=PORT):
 
 
 def _number(data, key):
-    """The bytes of an integer field, to be sent back as they came."""
+    """Returns the encoded bytes of an integer field, so that they can be echoed."""
     at = data.find(packed(key))
     at += len(packed(key))
     length = {0xCC: 2, 0xCD: 3, 0xCE: 5, 0xCF: 9}.get(data[at], 1)
@@ -44,8 +44,8 @@ def _asks_for(data, name):
 
 
 class ToldMember:
-    """What answers at `address`: a host of that name with that table or, where several are given,
-    another one for each connection and datagram, as when two hosts share an address."""
+    """A fake node at `address`. Each host is a (name, member list) pair. Several hosts respond in
+    turn, as if they shared the address."""
 
     def __init__(self, case, address, *hosts, port=PORT):
         self.address = f"{address}:{port}"

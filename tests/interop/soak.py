@@ -1,5 +1,5 @@
-"""Two minutes of crashes: 20 of our nodes and 3 Serf agents in one cluster, killed and restarted
-at random; our memory must not grow."""
+"""Kills and restarts nodes at random for two minutes in a cluster of 20 Swimscope nodes and 3 Serf
+agents. Swimscope's memory use must not grow."""
 
 import os
 import statistics
@@ -7,7 +7,7 @@ import statistics
 from chaos import Chaos, Kind
 from peers import SerfAgent, SwimscopeNode
 
-# Memory may grow by this much between the first third and the second half: allocator noise.
+# Allowed growth between the first third and the second half of the run (allocator noise).
 GROWTH_FACTOR = 1.10
 GROWTH_BYTES = 2 << 20
 

@@ -1,10 +1,10 @@
-"""Seven Serf agents, each a host of its own, whose network is split four to three.
+"""Runs a command against seven Serf agents that are partitioned into groups of four and three.
 
-    python3 tests/interop/split_cluster.py [--split S] [--heal S] [--timing lan] -- COMMAND ...
+Usage: split_cluster.py [--split S] [--heal S] [--timing lan] -- COMMAND ...
 
-runs COMMAND on one more host, which reaches all seven whatever happens between them: a sweep, or
-the window. The seeds are 10.99.0.1 to 10.99.0.7. The network is cut S seconds after the command
-began (0: before it begins), and healed S seconds after that. The cluster ends with the command."""
+COMMAND (the CLI or the GUI) runs on an extra host that always reaches all agents. The seeds are
+10.99.0.1 to 10.99.0.7. The partition starts --split seconds after the command (0: before it) and
+heals --heal seconds later. The cluster stops when the command exits."""
 
 import argparse
 import subprocess
@@ -20,7 +20,7 @@ RIGHT = ("cache-1", "web-2", "web-3")
 
 
 class SplitCluster:
-    """The agents in the order of their addresses; whole until cut() says otherwise."""
+    """The agents, in address order. They are connected until cut() is called."""
 
     def __init__(self, network, timing="lan"):
         self._network = network
@@ -35,7 +35,7 @@ class SplitCluster:
         return [agent for agent in self.agents if agent.name in names]
 
     def cut(self):
-        """Returns the moment."""
+        """Starts the partition and returns the monotonic time."""
         for half, others in ((LEFT, RIGHT), (RIGHT, LEFT)):
             hosts = ", ".join(host_of(agent) for agent in self.side(others))
             for agent in self.side(half):
@@ -53,7 +53,7 @@ def host_of(peer):
 
 
 def ended_within(child, seconds):
-    """Waits so long for the command's end; without `seconds`, until it comes."""
+    """Returns whether the command exits within `seconds` (None: no timeout)."""
     try:
         child.wait(seconds)
         return True

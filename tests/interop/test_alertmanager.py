@@ -1,4 +1,4 @@
-"""Membership with Alertmanagers. Their timing is LAN, so deaths take longer here."""
+"""Membership with Alertmanager, which uses LAN timing, so failure detection takes longer."""
 
 import time
 
@@ -7,7 +7,7 @@ from harness import Case, poll
 from peers import Alertmanager, SwimscopeNode, wait_agreement
 
 
-# News that gossip spared one of several comes with its next table exchange, up to a minute later.
+# An update that gossip misses arrives with the next push/pull, up to a minute later.
 PATIENCE = 150
 
 
@@ -25,18 +25,18 @@ class AlertmanagerTest(Case):
         wait_agreement([ours], {manager.name, "ours"})
         return manager, ours
 
-    def test_we_join_and_its_status_lists_us(self):
+    def test_joins_and_appears_in_the_status(self):
         manager, ours = self.pair()
         self.assertEqual(manager.peers()["ours"], ours.address)
-        manager.wait(lambda line: "NotifyJoin" in line and "node=ours" in line, "NotifyJoin of us")
+        manager.wait(lambda line: "NotifyJoin" in line and "node=ours" in line, "NotifyJoin for the local node")
 
-    def test_it_joins_us(self):
+    def test_accepts_a_join(self):
         ours = self.ours("ours")
         manager = self.manager("am", [ours.address])
         manager.wait_peers({manager.name, "ours"})
         ours.wait_event("joined", node=manager.name)
 
-    def test_three_of_theirs_and_two_of_ours_converge(self):
+    def test_mixed_cluster_converges(self):
         first = self.manager("am1")
         second = self.manager("am2", [first.address])
         third = self.manager("am3", [first.address])
@@ -56,13 +56,13 @@ class AlertmanagerTest(Case):
         at, _ = ours.wait_text("small one")
         self.measured(f"small silence by gossip after {at - started:.2f} s")
         started = time.monotonic()
-        # More than half a packet goes to every member by stream at once.
+        # A message larger than half a packet is sent to every node over TCP.
         long_comment = "long one " + "x" * 1000
         manager.silence(long_comment)
         at, _ = ours.wait_text(long_comment)
         self.measured(f"1 KB silence by stream after {at - started:.2f} s")
 
-    def test_what_they_throw_away_is_not_sent(self):
+    def test_discarded_messages_are_refused(self):
         manager, ours = self.pair()
         for line in ("broadcast hello", f"send {manager.name} hello",
                      f"send --envelope {manager.name} hello"):
@@ -70,15 +70,15 @@ class AlertmanagerTest(Case):
             self.assertFalse(outcome["ok"])
             self.assertIn("Alertmanager discards", outcome["text"])
 
-    def test_our_leave_removes_us(self):
+    def test_leave_removes_the_local_node(self):
         manager, ours = self.pair()
         started = time.monotonic()
         ours.do("leave")
         took = manager.wait_peers({manager.name}) - started
-        manager.wait(lambda line: "peer left" in line or "NotifyLeave" in line, "that we left")
+        manager.wait(lambda line: "peer left" in line or "NotifyLeave" in line, "the leave")
         self.measured(f"off its list {took:.1f} s after leave")
 
-    def test_its_shutdown_is_seen_as_left(self):
+    def test_peer_shutdown_is_seen_as_left(self):
         manager, ours = self.pair()
         started = time.monotonic()
         manager.signal(15)
@@ -86,7 +86,7 @@ class AlertmanagerTest(Case):
         self.assertFalse(ours.events("died", node=manager.name))
         self.measured(f"left event {at - started:.1f} s after its SIGTERM")
 
-    def test_deaths_are_noticed_both_ways(self):
+    def test_failures_are_detected_both_ways(self):
         first = self.manager("am1")
         second = self.manager("am2", [first.address])
         ours = self.ours("ours", [first.address])
@@ -103,10 +103,10 @@ class AlertmanagerTest(Case):
         self.measured(f"theirs suspected after {suspected - killed:.1f} s, dead after "
                       f"{died - killed:.1f} s (bound {bound:.0f})")
         killed = other.kill()
-        poll(lambda: "other" not in first.peers(), "our killed node off its list", bound)
-        self.measured(f"ours off its list after {time.monotonic() - killed:.1f} s")
+        poll(lambda: "other" not in first.peers(), "the killed Swimscope node is removed", bound)
+        self.measured(f"Swimscope node removed after {time.monotonic() - killed:.1f} s")
 
-    def test_a_suspended_one_refutes_when_it_wakes(self):
+    def test_suspended_peer_refutes_after_resuming(self):
         first = self.manager("am1")
         second = self.manager("am2", [first.address])
         ours = self.ours("ours", [first.address])

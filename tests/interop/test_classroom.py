@@ -1,4 +1,4 @@
-"""A live lab that a class joins with the programs that it offers."""
+"""External nodes join a live lab with the example programs that it offers."""
 # runs: loopback hosts new
 
 import os
@@ -13,7 +13,7 @@ CLASS = 30
 
 
 class Guest(Process):
-    """The Python program as a teacher copies it, on a computer of its own where there are any."""
+    """The lab's Python example program, on its own host if the network has separate hosts."""
 
     def __init__(self, case, lab, name, address):
         path = os.path.join(case.scratch, f"{name}.py")
@@ -34,7 +34,7 @@ class ClassroomTest(Case):
     def guest(self, lab, name):
         return Guest(self, lab, name, self.network.address())
 
-    def test_thirty_guests_at_once(self):
+    def test_thirty_external_nodes_join_at_once(self):
         lab = self.lab(5)
         since = lab.mark()
         guests = [self.guest(lab, f"pupil-{number:02}") for number in range(CLASS)]
@@ -52,13 +52,13 @@ class ClassroomTest(Case):
         killed = time.monotonic()
         known = [lab.wait_node(guest.name, since=since, doubts={"n-0003": "dead"})[0]
                  for guest in guests]
-        self.measured(f"half of them hold a killed node dead after "
+        self.measured(f"half of the nodes mark a killed node dead after "
                       f"{statistics.median(known) - killed:.1f} s, all after "
                       f"{max(known) - killed:.1f} s")
         self.assertEqual(lab.seen(lambda e: e["event"] == "lab_node" and e["outside"] and
                                   e["dead"] > 0), [], "no guest was taken for dead")
 
-    def test_a_guest_in_python_lives_among_go_programs(self):
+    def test_python_node_interoperates_with_go(self):
         lab = self.lab(2, more=["--label", "class \"7\""])
         peer = GoPeer("go", self.network.address(), lab.address, timing="lan", label="class \"7\"",
                       generation="new")
@@ -75,21 +75,21 @@ class ClassroomTest(Case):
         pupil.kill()
         lab.wait_node("小明", belief="dead")
 
-    def test_a_guest_in_python_suspects_whom_it_does_not_reach(self):
+    def test_python_node_suspects_unreachable_nodes(self):
         lab = self.lab(2)
         pupil = self.guest(lab, "pupil")
         pupil.meet("n-0002")
         lab.wait_node("pupil", belief="alive")
-        # Nobody can tell it anything any more: what it says then it has found out itself.
+        # The partitioned node receives no gossip, so each suspicion comes from its own probes.
         lab.do("partition pupil")
         for name in lab.names:
             pupil.wait(lambda line, name=name: line == f"{name} is suspected", f"{name} is suspected")
 
-    def test_a_guest_that_is_cut_off_is_heard_on_none_of_its_sockets(self):
+    def test_partition_covers_all_sockets_of_an_external_node(self):
         lab = self.lab(3)
         pupil = SwimscopeNode("pupil", self.network.address(), [lab.address], timing="lan")
         lab.wait_node("pupil", belief="alive")
         lab.do("partition pupil")
-        # Its watcher has sockets of its own: with an answer there, it would say that a node lives.
+        # The node's poller has separate sockets. A response there would show a node as alive.
         pupil.wait_event("finding", cause="hung", subject="n-0001")
         lab.wait_node("pupil", belief="dead")

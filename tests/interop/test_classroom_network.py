@@ -1,4 +1,4 @@
-"""A live lab in a network of its own: programs that join it, and a network that keeps them apart."""
+"""A live lab on separate hosts: the example programs, and a network with client isolation."""
 # runs: hosts
 # needs: example_programs
 
@@ -11,7 +11,7 @@ from test_classroom import Guest
 
 
 class ClassroomNetworkTest(Case):
-    def test_the_programs_join_as_they_stand(self):
+    def test_example_programs_join_unmodified(self):
         host = self.network.address()
         lab = LiveLab(2, host=host)
         self.assertEqual(lab.address, "127.0.0.1:17946")
@@ -28,7 +28,7 @@ class ClassroomNetworkTest(Case):
                 if other != name:
                     guest.wait(lambda line, other=other: line == f"{other} is here", other)
 
-    def test_a_network_that_keeps_its_computers_apart_is_named(self):
+    def test_client_isolation_is_reported(self):
         lab = LiveLab(3, timing="lan", on=self.network.address())
         homes = [self.network.address() for _ in range(4)]
         for home in homes:
@@ -42,5 +42,5 @@ class ClassroomNetworkTest(Case):
             self.hosts().rules(home)
         healed = lab.mark()
         said, _ = lab.wait(lambda e: e["event"] == "notice" and "reach each other" in e["text"],
-                           "they reach each other", since=healed, ceiling=180)
+                           "the nodes reach each other", since=healed, ceiling=180)
         self.assertGreater(said, at)

@@ -1,5 +1,5 @@
-"""Push/pulls of more than 127 nodes and states: msgpack integers leave their one-byte form there,
-and the generations write the longer ones differently."""
+"""Push/pull with more than 127 nodes or state bytes. These msgpack integers need more than one
+byte, and the two generations encode them differently."""
 # runs: loopback hosts new
 
 import time
@@ -12,16 +12,16 @@ CROWD = 140
 
 class CrowdTest(Case):
     def learn_all(self, state):
-        # WAN timing: a whole crowd in one process must not be a load on the machine.
+        # WAN timing keeps the CPU load of many nodes in one process low.
         crowd = GoPeer("go", self.network.address(), extra=CROWD, state=state, timing="wan")
         started = time.monotonic()
         ours = SwimscopeNode("ours", self.network.address(), [crowd.address], timing="wan")
         _, exchange = ours.wait_event("pushPull", initiated=True, join=True)
         self.assertGreater(exchange["nodes"], CROWD)
         self.assertEqual(exchange["stateBytes"], state)
-        poll(lambda: len(ours.alive()) == CROWD + 2, "everybody at ours")
+        poll(lambda: len(ours.alive()) == CROWD + 2, "the local node lists all nodes")
         self.measured(f"{exchange['nodes']} nodes and {state} bytes of state in one exchange, all "
-                      f"known {time.monotonic() - started:.1f} s after our start")
+                      f"known {time.monotonic() - started:.1f} s after the start")
         return ours
 
     def test_a_state_of_200_bytes(self):
@@ -30,10 +30,10 @@ class CrowdTest(Case):
     def test_a_state_of_70000_bytes(self):
         self.learn_all(70000)
 
-    def test_a_newcomer_learns_the_crowd_from_us(self):
+    def test_new_node_learns_all_nodes_from_swimscope(self):
         ours = self.learn_all(300)
         newcomer = GoPeer("newcomer", self.network.address(), ours.address, state=70000,
                           timing="wan")
-        poll(lambda: len(newcomer.alive()) == CROWD + 3, "everybody at the newcomer")
+        poll(lambda: len(newcomer.alive()) == CROWD + 3, "the new node lists all nodes")
         ours.wait_event("pushPull", initiated=False, join=True, stateBytes=70000)
-        poll(lambda: len(ours.alive()) == CROWD + 3, "the newcomer at ours")
+        poll(lambda: len(ours.alive()) == CROWD + 3, "the local node lists the new node")

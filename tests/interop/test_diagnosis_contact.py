@@ -1,4 +1,4 @@
-"""What is said when nobody can be read: the doctor's sentence, whatever was asked."""
+"""Every command reports the same diagnosis when no node can be polled."""
 # runs: loopback
 
 import socket
@@ -8,13 +8,13 @@ from diagnosing import DiagnosisCase
 from peers import PORT, Alertmanager, SerfAgent, SwimscopeNode, endpoint
 from watching import Once
 
-# Where the products take their own commands; a stream of ours is closed there without a byte.
+# RPC ports of the products. They close a gossip connection without a response.
 RPC_PORTS = {"Consul": 8300, "Serf in Consul": 8400, "Nomad": 4647}
 
 
 class DiagnosisContactTest(DiagnosisCase):
     def refused(self, at, cause, words, status=3):
-        """Doctor, peek and sweep name the same cause."""
+        """Asserts that doctor, peek and sweep report the same cause."""
         for verb in ("doctor", "peek", "sweep"):
             read = Once(verb, at)
             found = read.of("diagnosis") + read.of("finding")
@@ -24,14 +24,14 @@ class DiagnosisContactTest(DiagnosisCase):
             self.assertEqual(read.status, status, f"{verb}: {read.errors}")
         self.measured(f"{found[0]['text']} {found[0]['advice']}")
 
-    def test_serfs_port_for_commands(self):
+    def test_serf_rpc_port(self):
         agent = SerfAgent("a", self.network.address())
         at = endpoint(agent.address.split(":")[0], PORT - 573)
         self.refused(at, "rpc-port", "(?i)serf.*7946")
         ours = SwimscopeNode("ours", self.network.address(), [at], "serf")
         ours.wait(lambda e: "RPC" in str(e), "that this is an RPC port")
 
-    def test_a_web_port(self):
+    def test_http_port(self):
         manager = Alertmanager("am", self.network.address(), self.scratch)
         at = endpoint(manager.address.split(":")[0], 9093)
         self.refused(at, "http", "(?i)http|web")
@@ -39,7 +39,7 @@ class DiagnosisContactTest(DiagnosisCase):
         _, told = ours.wait(lambda e: e["event"] == "notice" and at in str(e), "why it cannot join")
         self.assertRegex(str(told), "(?i)http|web")
 
-    def test_ports_that_hang_up_without_a_byte(self):
+    def test_ports_that_close_without_a_response(self):
         for product, port in RPC_PORTS.items():
             with self.subTest(product):
                 address = self.network.address()
@@ -56,5 +56,5 @@ class DiagnosisContactTest(DiagnosisCase):
                     self.refused(endpoint(address, port), "rpc-port", product.split()[-1])
                     server.shutdown(socket.SHUT_RDWR)
 
-    def test_nobody_listens(self):
+    def test_connection_refused(self):
         self.refused(endpoint(self.network.address(), PORT), "nothing-listens", "7946")

@@ -1,4 +1,4 @@
-"""What is concluded when the network between hosts, or this computer's own, is at fault."""
+"""Diagnosis of network faults between hosts and on this host."""
 # runs: hosts
 
 import re
@@ -15,19 +15,19 @@ HIDDEN = 150
 
 class DiagnosisHostsTest(DiagnosisCase):
     def rule(self, host, rule, hook="output"):
-        """One packet rule on a host, for everybody and in the given direction."""
+        """Adds an nftables rule to the given hook of a host."""
         self.hosts().on(host, "nft", "-f", "-", text="add table inet own\n"
                         f"add chain inet own way {{ type filter hook {hook} priority 0; }}\n"
                         f"add rule inet own way {rule}\n")
 
-    def test_a_member_that_no_table_reaches(self):
+    def test_tcp_blocked_node(self):
         agents = self.agents()
         self.rule(host_of(agents[2]), f"tcp dport {PORT} drop", hook="input")
         self.concluded(Once("sweep", agents[0].address), "tcp-blocked", "c", living="abc")
         self.concluded(Once("links", agents[0].address), "tcp-blocked", "c", living="abc")
         self.concludes(self.watch(agents[0]), "tcp-blocked", "c", living="abc")
 
-    def test_a_member_that_no_ping_reaches_at_any_level(self):
+    def test_udp_blocked_node_in_every_mode(self):
         agents = self.agents(*"abcd")
         ours = JsonProcess("ours", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json", "--name",
                                     "ours", "--join", agents[0].address], self.network.address())
@@ -44,7 +44,7 @@ class DiagnosisHostsTest(DiagnosisCase):
         self.hosts().on(host_of(agents[3]), "nft", "flush", "ruleset")
         ours.wait_event("findingOver", "it heals", since=since, kind=joined["kind"])
 
-    def test_links_measured_once_are_enough(self):
+    def test_one_connectivity_run_finds_blocked_udp(self):
         agents = self.agents(*"abcd")
         ours = JsonProcess("ours", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json", "--name",
                                     "ours", "--join", agents[0].address], self.network.address())
@@ -55,7 +55,7 @@ class DiagnosisHostsTest(DiagnosisCase):
         ours.say("links --yes")
         self.concludes(ours, "udp-blocked", "d", living="abcd")
 
-    def test_this_computers_own_firewall(self):
+    def test_local_firewall(self):
         agents = self.agents()
         home = self.network.address()
         there = host_of(agents[0])
@@ -68,7 +68,7 @@ class DiagnosisHostsTest(DiagnosisCase):
                 self.assertNotEqual(read.status, 0)
                 self.hosts().on(home, "nft", "flush", "ruleset")
 
-    def test_this_computer_loses_its_network(self):
+    def test_local_network_loss(self):
         agents = self.agents()
         home = self.network.address()
         watcher = self.watch(agents[0], home=home)
@@ -78,13 +78,13 @@ class DiagnosisHostsTest(DiagnosisCase):
         read = Once("sweep", agents[0].address, home=home)
         self.assertEqual(read.status, 3, read.errors)
 
-    def test_a_member_that_advertises_loopback(self):
+    def test_node_advertises_loopback(self):
         agents = self.agents("a", "b")
         SerfAgent("c", self.network.address(), [agents[0].address],
                   options=[f"-advertise=127.0.0.1:{PORT}"])
         self.concludes(self.watch(agents[0]), "bad-address", "c", living="abc")
 
-    def test_a_hostile_table_sends_a_member_to_no_crowd(self):
+    def test_hostile_member_list_causes_no_connections(self):
         crowd = [row(f"x-{i}", f"10.200.{i // 250}.{i % 250 + 1}") for i in range(2000)]
         told = ToldMember(self, self.network.CONSOLE,
                           ("shown", [row("shown", self.network.CONSOLE), *crowd]))
@@ -94,23 +94,23 @@ class DiagnosisHostsTest(DiagnosisCase):
                         "ip daddr 10.200.0.0/16 tcp flags syn counter; }; }\n")
         ours = JsonProcess("ours", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json", "--name",
                                     "ours", "--join", told.address], home)
-        # It is not even let in, for nobody there can ping it.
+        # The join is refused, because no listed node can ping the local node.
         ours.wait(lambda e: e["event"] == "contact" and e["state"] == "refused", "it only reads")
         seconds = 10
-        hold(lambda: True, "nobody dials them", seconds)
+        hold(lambda: True, "the observation period", seconds)
         seen = self.network.on(home, "nft", "list", "table", "inet", "seen").stdout
         dialled = int(re.search(r"packets (\d+)", seen)[1])
         self.assertEqual(dialled, 0)
 
-    def test_a_cluster_behind_a_forwarded_port(self):
+    def test_cluster_behind_a_port_forward(self):
         rows = [row("shown", "10.9.0.1")]
         rows += [row(f"m{number:03}", f"10.9.0.{number + 2}") for number in range(HIDDEN)]
-        # One port of this host leads to a member of a network that has no way from here.
+        # A forwarded port leads to one node of an otherwise unreachable network.
         told = ToldMember(self, self.network.CONSOLE, ("shown", rows), port=8300)
         read = Once("sweep", told.address)
         self.assertEqual(read.status, 1, read.errors)
         self.assertEqual(len(read.of("member")), len(rows))
         found = graver(standing(read.objects))
         self.assertEqual([f["cause"] for f in found], ["unread"], said(found))
-        # The one that answers is not read at its own address either.
+        # The responding node is not reachable at its advertised address either.
         self.assertRegex(found[0]["text"], f"{HIDDEN}|{HIDDEN + 1}")

@@ -1,5 +1,4 @@
-"""What is concluded about members that died, left, hang or came back: the truth, once, also after
-the cluster itself has forgotten it."""
+"""Diagnosis of nodes that failed, left, hang or restarted, also after they have been reaped."""
 # runs: loopback
 
 import resource
@@ -9,13 +8,13 @@ from harness import poll
 from peers import Alertmanager, SerfAgent, SwimscopeNode, wait_agreement
 from watching import Once
 
-# Until members forget a dead one: half a minute in their LAN timing, after a death noticed late.
+# With LAN timing a dead node is reaped after 30 s, plus the failure detection time.
 FORGOTTEN = 120
 
 
 class DiagnosisMembersTest(DiagnosisCase):
     def wait_forgotten(self, watcher, observer, node):
-        """Until the observer's own table does not list the node any more."""
+        """Waits until the observer's member list no longer contains the node."""
         def forgotten():
             rows = watcher.seen(lambda e: e["event"] == "answer" or e["event"] == "member")
             starts = [i for i, e in enumerate(rows)
@@ -27,7 +26,7 @@ class DiagnosisMembersTest(DiagnosisCase):
             return table and node not in table
         poll(forgotten, f"{observer} has forgotten {node}", FORGOTTEN)
 
-    def test_a_killed_agent_stays_dead_when_it_is_forgotten(self):
+    def test_killed_agent_stays_dead_after_reaping(self):
         agents = self.agents()
         watcher = self.watch(agents[0])
         agents[2].kill()
@@ -35,7 +34,7 @@ class DiagnosisMembersTest(DiagnosisCase):
         self.wait_forgotten(watcher, "a", "c")
         self.verdicts(watcher, a="alive", b="alive", c="dead")
         self.assertEqual([f["cause"] for f in standing(watcher.seen(bool))], ["dead"])
-        # Who comes an hour later learns it from Serf's own list.
+        # A later poll finds the node in Serf's list of failed members.
         late = Once("sweep", agents[0].address)
         self.verdicts(late, a="alive", b="alive", c="dead")
         self.concluded(late, "dead", "c", living="ab")
@@ -43,7 +42,7 @@ class DiagnosisMembersTest(DiagnosisCase):
         self.verdicts(peeked, c="dead")
         self.assertEqual(peeked.status, 1)
 
-    def test_a_killed_alertmanager_stays_dead_when_it_is_forgotten(self):
+    def test_killed_alertmanager_stays_dead_after_reaping(self):
         first = Alertmanager("am1", self.network.address(), self.scratch)
         others = [Alertmanager(title, self.network.address(), self.scratch, [first.address])
                   for title in ("am2", "am3")]
@@ -56,7 +55,7 @@ class DiagnosisMembersTest(DiagnosisCase):
         self.wait_forgotten(watcher, first.name, others[1].name)
         self.concludes(watcher, "dead", others[1].name)
 
-    def test_who_left_on_purpose_is_no_finding(self):
+    def test_graceful_leave_is_no_finding(self):
         agents = self.agents()
         watcher = self.watch(agents[0])
         since = watcher.mark()
@@ -67,9 +66,9 @@ class DiagnosisMembersTest(DiagnosisCase):
         self.verdicts(late, a="alive", b="alive", c="left")
         self.untroubled(late)
 
-    def test_an_agent_without_file_handles(self):
+    def test_fd_exhaustion(self):
         agents = self.agents()
-        # It keeps what it has open, and can take nothing more.
+        # Open descriptors stay valid, but the agent cannot open new ones.
         resource.prlimit(agents[2].pid, resource.RLIMIT_NOFILE, (3, 3))
         self.concluded(Once("sweep", agents[0].address), "out-of-handles", "c", living="abc")
         examined = Once("doctor", agents[2].address).of("diagnosis")[0]
@@ -124,7 +123,7 @@ class DiagnosisMembersTest(DiagnosisCase):
         poll(lambda: len(watcher.events("sweep", since)) > 3, "some rounds more")
         self.never_alarmed(watcher, since)
 
-    def test_news_from_before_we_came_are_marked(self):
+    def test_events_from_before_the_join_are_marked(self):
         agents = self.agents("a")
         agents[0].rpc("event", "deploy-1", "x")
         guest = SwimscopeNode("guest", self.network.address(), [agents[0].address], "serf")

@@ -1,4 +1,4 @@
-"""What is concluded when names, addresses and identities are not what they seem."""
+"""Diagnosis of conflicting or misleading names, addresses and IDs."""
 # runs: loopback
 
 import time
@@ -12,7 +12,7 @@ from watching import Once
 
 
 class DiagnosisNamesTest(DiagnosisCase):
-    def test_crossed_addresses(self):
+    def test_swapped_addresses(self):
         places = [self.network.address() for _ in "abc"]
         a = SerfAgent("a", places[0], options=[f"-advertise={places[1]}:7946"])
         b = SerfAgent("b", places[1], options=[f"-advertise={places[0]}:7946"])
@@ -24,7 +24,7 @@ class DiagnosisNamesTest(DiagnosisCase):
         self.concluded(Once("links", a.address), "crossed-addresses", "a", "b", living="abc")
         self.concluded(Once("sweep", c.address), "crossed-addresses", "a", "b", living="abc")
 
-    def test_a_death_that_its_victim_never_learnt_of(self):
+    def test_stale_incarnation(self):
         places = {name: self.network.address() for name in "ayx"}
         true = [row(name, place) for name, place in places.items()]
         wrong = true[:2] + [row("x", places["x"], 100, "dead")]
@@ -32,7 +32,7 @@ class DiagnosisNamesTest(DiagnosisCase):
                    for name, place in places.items()]
         self.concluded(Once("sweep", members[0].address), "never-learnt", "x", living="axy")
 
-    def test_a_balancer_in_front_of_three_members(self):
+    def test_load_balancer_in_front_of_three_nodes(self):
         agents = self.agents()
         balancer = Forwarder(self, *(agent.address for agent in agents))
         watcher = self.watch(balancer)
@@ -40,7 +40,7 @@ class DiagnosisNamesTest(DiagnosisCase):
         self.verdicts(watcher, a="alive", b="alive", c="alive")
         self.never_alarmed(watcher)
 
-    def test_a_member_behind_address_translation(self):
+    def test_node_behind_nat(self):
         agents = self.agents("a", "b")
         inside, outside = self.network.address(), self.network.address()
         Forwarder(self, f"{inside}:7946", listen=(outside, 7946))
@@ -52,7 +52,7 @@ class DiagnosisNamesTest(DiagnosisCase):
                      e["nodes"][0] == "far", "far is behind an address translation")
         self.verdicts(watcher, a="alive", b="alive", far="alive")
 
-    def test_one_node_id_for_two_machines(self):
+    def test_duplicate_node_id(self):
         copied = {"role": "node", "dc": "dc1", "id": "11111111-2222-3333-4444-555555555555"}
         agents = self.agents("web-1", "web-7", tags=copied)
         self.concluded(Once("sweep", agents[0].address), "same-id", "web-1", "web-7",
@@ -62,7 +62,7 @@ class DiagnosisNamesTest(DiagnosisCase):
         self.concluded(Once("sweep", agents[0].address), "same-id", "web-1", "web-7",
                        living=["web-1", "web-7", "guest"])
 
-    def test_one_name_for_two_members(self):
+    def test_duplicate_name(self):
         first = GoPeer("one", self.network.address())
         GoPeer("twin", self.network.address(), first.address)
         wait_agreement([first], {"one", "twin"})
@@ -78,7 +78,7 @@ class DiagnosisNamesTest(DiagnosisCase):
                          said(standing(read.objects)))
         self.assertLessEqual(len(graver(standing(read.objects))), 1)
 
-    def test_two_clusters_become_one(self):
+    def test_cluster_merge(self):
         def manager(title, address, *seeds):
             return Alertmanager(title, address, self.scratch, seeds)
 
@@ -91,7 +91,7 @@ class DiagnosisNamesTest(DiagnosisCase):
         b1.wait_peers({b1.name, b2.name})
         watcher = self.watch(a1)
         poll(lambda: len(watcher.events("sweep")) > 3, "some rounds before")
-        # A member of the one comes back where a member of the other was.
+        # A node of one cluster restarts at the former address of a node of the other.
         a2.kill()
         b2.kill()
         started = time.monotonic()

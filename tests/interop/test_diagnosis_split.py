@@ -1,5 +1,4 @@
-"""The largest thing that can be wrong, and the most harmless: a network split in two, and a rolling
-restart. What is said stays the same and true for as long as it lasts."""
+"""A partition must be reported correctly and consistently for its whole duration."""
 # runs: hosts
 # cost: 340
 
@@ -17,7 +16,7 @@ LATECOMER = 60
 
 class DiagnosisSplitTest(DiagnosisCase):
     def says_split(self, watcher, when):
-        """The one true thing: both groups by name, and nobody dead who answers."""
+        """Asserts one partition finding that names both groups, and that no node is marked dead."""
         found = graver(standing(watcher.seen(bool)))
         self.assertEqual([f["cause"] for f in found], ["split"], f"{when}: {said(found)}")
         words = found[0]["text"]
@@ -31,10 +30,10 @@ class DiagnosisSplitTest(DiagnosisCase):
         return found[0]
 
     def until(self, moment):
-        poll(lambda: time.monotonic() >= moment, "the time to look again", ceiling=200)
+        poll(lambda: time.monotonic() >= moment, "the next checkpoint", ceiling=200)
 
-    def test_a_member_that_reaches_both_sides_says_the_split_and_blames_nobody(self):
-        """It carries the gossip of each side to the other, so that all doubt each other by turns."""
+    def test_node_that_reaches_both_groups_reports_only_the_partition(self):
+        """The local node relays gossip between the groups, so all nodes are suspected in turn."""
         cluster = SplitCluster(self.hosts())
         us = SwimscopeNode("us", self.network.address(), [cluster.agents[0].address],
                            dialect="serf", timing="lan")
@@ -44,7 +43,7 @@ class DiagnosisSplitTest(DiagnosisCase):
         hold(lambda: [f["cause"] for f in graver(standing(us.seen(bool)))] == ["split"],
              "the split is all that is wrong", 60)
 
-    def test_a_split_is_said_alike_from_its_beginning_to_its_end(self):
+    def test_partition_finding_is_stable_until_resolved(self):
         cluster = SplitCluster(self.hosts())
         watcher = self.watch(cluster.agents[0])
         cut = cluster.cut()
@@ -54,7 +53,7 @@ class DiagnosisSplitTest(DiagnosisCase):
             self.until(cut + look)
             if look == LATECOMER:
                 late = self.watch(cluster.agents[0], cluster.agents[4])
-                # It is told of one side only; the other has been forgotten there.
+                # This poller has a seed in one group only, which has reaped the other group.
                 lone = self.watch(cluster.agents[0], verb="tap")
             elif look == LATECOMER + 15:
                 self.says_split(late, f"{look} s, opened at {LATECOMER} s")
@@ -70,6 +69,6 @@ class DiagnosisSplitTest(DiagnosisCase):
         wait_agreement(cluster.agents, LEFT + RIGHT, 120)
         for one in (watcher, late, lone):
             poll(lambda w=one: not graver(standing(w.seen(bool))), "all is well again")
-            # For half a minute it may come back, and is told as just over.
+            # A resolved finding is kept for 30 s in case it recurs.
             one.wait_event("findingOver", kind="split")
         self.untroubled(Once("sweep", cluster.agents[0].address))

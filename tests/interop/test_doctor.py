@@ -1,5 +1,4 @@
-"""Why a contact fails: one verdict of `swimscope-node doctor` for each way in which real programs
-refuse, with the programs unimpressed afterwards."""
+"""Verdicts of `swimscope-node doctor` for each way in which real programs reject a connection."""
 # runs: loopback new
 
 import base64
@@ -18,7 +17,7 @@ CEILING = 60
 
 
 class Doctor(JsonProcess):
-    """`swimscope-node doctor`, whose diagnosis is all that it says."""
+    """A `swimscope-node doctor` process."""
 
     def __init__(self, at, *more):
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), "doctor", at, "--json", *more]
@@ -31,7 +30,7 @@ class Doctor(JsonProcess):
 
 class QuietHandler(http.server.BaseHTTPRequestHandler):
     def log_message(self, *_):
-        """What it is asked is no news here."""
+        """Disables request logging."""
 
 
 def new_key():
@@ -50,13 +49,13 @@ class DoctorTest(Case):
         return entry
 
     def listener(self):
-        """A listening socket at an address of its own, closed with the case."""
+        """Returns a listening socket on a new address. It is closed at the end of the test."""
         server = socket.create_server((self.network.address(), PORT))
         self.addCleanup(server.close)
         return server, endpoint(server.getsockname()[0], PORT)
 
     def serve(self, server, speak):
-        """Every connection gets a thread of its own until the listener is closed."""
+        """Handles each connection in its own thread until the listener is closed."""
         def handle(connection):
             with connection:
                 try:
@@ -72,20 +71,20 @@ class DoctorTest(Case):
                     return
                 threading.Thread(target=handle, args=(connection,), daemon=True).start()
 
-        # Whoever waits in accept keeps the port, so it is woken before the listener is closed.
+        # A thread blocked in accept() keeps the port open, so wake it before closing.
         waiting = threading.Thread(target=accept, daemon=True)
         waiting.start()
         self.addCleanup(waiting.join)
         self.addCleanup(server.shutdown, socket.SHUT_RDWR)
 
-    def test_a_member_is_healthy_and_never_learns_of_us(self):
+    def test_healthy_node_is_left_unchanged(self):
         agent = SerfAgent("a", self.network.address())
         before = agent.members()
         entry = self.verdict(agent.address, "healthy", "--name", "a", status=0)
         self.assertIn("'a'", entry["text"])
         self.assertEqual(agent.members(), before)
 
-    def test_another_name_lives_there(self):
+    def test_different_node_name(self):
         agent = SerfAgent("a", self.network.address())
         self.assertIn("'a'", self.verdict(agent.address, "another-name", "--name", "b",
                                          status=1)["text"])
@@ -105,14 +104,14 @@ class DoctorTest(Case):
         self.verdict(peer.address, "label")
         self.verdict(peer.address, "label", "--label", "us")
 
-    def test_a_label_too_many(self):
+    def test_unexpected_label(self):
         agent = SerfAgent("a", self.network.address())
         self.assertIn("no label", self.verdict(agent.address, "label", "--label", "eu")["text"])
 
     def test_nothing_listens(self):
         self.verdict(endpoint(self.network.address(), PORT), "nothing-listens")
 
-    def test_a_stopped_process_accepts_and_stays_mute(self):
+    def test_stopped_process_accepts_but_does_not_respond(self):
         agent = SerfAgent("a", self.network.address())
         agent.stop()
         self.verdict(agent.address, "accepts-but-mute")
@@ -131,7 +130,7 @@ class DoctorTest(Case):
         self.verdict(peer.address, "healthy", status=0)
         self.verdict(endpoint(peer.address.split(":")[0], 9093), "http")
 
-    def test_a_server_of_something_else(self):
+    def test_unrelated_server(self):
         server, at = self.listener()
 
         def greet(connection):
@@ -141,7 +140,7 @@ class DoctorTest(Case):
         self.serve(server, greet)
         self.assertIn("ESMTP", self.verdict(at, "garbage")["text"])
 
-    def test_a_forward_of_tcp_alone(self):
+    def test_tcp_only_port_forward(self):
         agent = SerfAgent("a", self.network.address())
         at = Forwarder(self, agent.address).address
         self.verdict(at, "udp-blocked", status=1)
@@ -154,17 +153,17 @@ class DoctorTest(Case):
         at = Forwarder(self, *(agent.address for agent in agents)).address
         self.verdict(at, "balanced-address", status=1)
 
-    def test_a_proxy_without_a_member_behind_it(self):
+    def test_proxy_without_a_backend(self):
         server, at = self.listener()
         self.serve(server, lambda connection: None)
         self.assertIn("proxy", self.verdict(at, "garbage")["text"])
 
-    def test_the_port_for_commands(self):
+    def test_rpc_port(self):
         agent = SerfAgent("a", self.network.address())
         entry = self.verdict(endpoint(agent.address.split(":")[0], 7373), "rpc-port")
         self.assertIn("7946", entry["advice"])
 
-    def test_a_key_that_should_stand_first(self):
+    def test_wrong_primary_key(self):
         keys = [new_key(), new_key()]
         agent = SerfAgent("a", self.network.address(), key=keys[1])
         ring = os.path.join(self.scratch, "keys")
@@ -173,7 +172,7 @@ class DoctorTest(Case):
         entry = self.verdict(agent.address, "key-order", "--key-file", ring, status=1)
         self.assertIn("'a' reads only the second", entry["text"])
 
-    def test_two_that_advertise_each_others_address(self):
+    def test_swapped_addresses(self):
         one, other = self.network.address(), self.network.address()
         a = SerfAgent("a", one, options=[f"-advertise={endpoint(other, PORT)}"])
         b = SerfAgent("b", other, options=[f"-advertise={endpoint(one, PORT)}"])
@@ -182,8 +181,8 @@ class DoctorTest(Case):
         entry = self.verdict(a.address, "crossed-addresses", status=1)
         self.assertEqual(entry["node"], "a")
 
-    def test_a_member_that_takes_no_streams(self):
-        """As one without file handles: the kernel accepts for it, and datagrams are answered."""
+    def test_node_that_serves_udp_only(self):
+        """Simulates descriptor exhaustion: the kernel accepts connections, and UDP is answered."""
         agent = SerfAgent("a", self.network.address())
         server, at = self.listener()
         host, port = agent.address.split(":")

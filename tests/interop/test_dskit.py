@@ -1,4 +1,4 @@
-"""Loki, Mimir, Tempo and Cortex: memberlist over dskit's transport, which takes no datagrams."""
+"""Loki, Mimir, Tempo and Cortex: memberlist over dskit's TCP-only transport."""
 # runs: loopback
 
 from harness import Case, poll
@@ -15,7 +15,7 @@ class DskitTest(Case):
         return [first, *others]
 
     def read(self, verb, peer, whole):
-        """What is read once news has travelled."""
+        """Repeats the command until `whole` accepts its result."""
         reads = []
 
         def has_all():
@@ -25,7 +25,7 @@ class DskitTest(Case):
         poll(has_all, f"{verb} shows all of it")
         return reads[-1]
 
-    def test_a_peek_reads_members_rings_and_zones(self):
+    def test_fetch_lists_nodes_rings_and_zones(self):
         peers = self.ingesters()
         read = self.read("peek", peers[0], lambda r: len(r.of("ringInstance")) == 3 and
                          len(r.of("member")) == 3)
@@ -38,7 +38,7 @@ class DskitTest(Case):
                           "ingester-2": {"collectors/ring": "ACTIVE", "zone": "eu-b"}})
         self.assertIn("over TCP only", read.errors)
 
-    def test_a_sweep_finds_nothing_wrong_where_datagrams_go_nowhere(self):
+    def test_polling_without_udp_reports_no_finding(self):
         peers = self.ingesters()
         watcher = Watcher("sweep", peers[0].address)
         for _ in range(20):

@@ -1,4 +1,4 @@
-"""Both generations and us in one cluster."""
+"""Swimscope and both peer generations in one cluster."""
 
 import base64
 import os
@@ -15,7 +15,8 @@ def new_key():
 
 class GenerationsTest(Case):
     def cluster(self, key=None, timing="local"):
-        """Two of ours, one of each generation: a chain of joins with a border at each link."""
+        """Starts two Swimscope nodes and one peer per generation, each joining a different
+        implementation."""
         keys = [key] if key else []
         old = GoPeer("old", self.network.address(), key=key, meta="m-old", generation="old",
                      timing=timing)
@@ -53,7 +54,7 @@ class GenerationsTest(Case):
                     self.tell(speaker, listener, how, word)
                     self.said(listener, word, since)
 
-    def test_everybody_talks_to_everybody(self):
+    def test_all_nodes_exchange_messages(self):
         everybody = self.cluster()
         for each in everybody:
             metas = {name: m.get("meta") for name, m in each.members().items()}
@@ -61,12 +62,12 @@ class GenerationsTest(Case):
         self.everybody_talks(everybody)
         self.assertTrue(everybody[2].untroubled())
 
-    def test_everybody_talks_sealed(self):
+    def test_all_nodes_exchange_encrypted_messages(self):
         everybody = self.cluster(new_key())
         self.everybody_talks(everybody)
         self.assertTrue(everybody[3].untroubled())
 
-    def test_a_rotation_across_generations(self):
+    def test_key_rotation_across_generations(self):
         old_key, next_key = new_key(), new_key()
         everybody = self.cluster(old_key)
         for step, key in (("add", next_key), ("use", next_key), ("remove", old_key)):
@@ -76,7 +77,7 @@ class GenerationsTest(Case):
         wait_agreement(everybody, {p.name for p in everybody})
         self.assertTrue(everybody[2].untroubled())
 
-    def test_metadata_crosses_the_borders(self):
+    def test_metadata_reaches_all_implementations(self):
         everybody = self.cluster()
         for changed in everybody:
             word, marks = f"new-{changed.name}", {p: p.mark() for p in everybody}
@@ -99,9 +100,9 @@ class GenerationsTest(Case):
             self.measured(f"{victim.name} dead for all after {time.monotonic() - killed:.1f} s")
         wait_agreement([new, o1], {"new", "o1"})
 
-    def test_a_suspended_one_refutes_to_all(self):
-        # Local timing tells news twice only, and a refutation may pass one of four by: LAN timing
-        # tells it four times, so that everybody hears it.
+    def test_refutation_reaches_all_nodes(self):
+        # Local timing transmits an update only twice, which can miss one of four nodes. LAN timing
+        # transmits it four times.
         old, new, o1, o2 = self.cluster(timing="lan")
         for sleeper in (old, new):
             marks = {each: each.mark() for each in (o1, o2)}
@@ -127,7 +128,7 @@ class SerfGenerationsTest(Case):
         return old, new, ours
 
     def events_cross(self, old, new, ours, word):
-        """A user event of each at both others."""
+        """Checks that each node's user event reaches the other two."""
         ours.do(f"event from-ours-{word} x")
         new.rpc("event", "-coalesce=false", f"from-new-{word}", "x")
         old.rpc("event", "-coalesce=false", f"from-old-{word}", "x")
@@ -137,7 +138,7 @@ class SerfGenerationsTest(Case):
         ours.wait_event("userEvent", name=f"from-new-{word}")
         ours.wait_event("userEvent", name=f"from-old-{word}")
 
-    def test_events_and_tags_cross_the_borders(self):
+    def test_events_and_tags_reach_all_implementations(self):
         old, new, ours = self.cluster()
         self.events_cross(old, new, ours, "plain")
         ours.do("tag zone=ours")
@@ -149,7 +150,7 @@ class SerfGenerationsTest(Case):
         poll(lambda: all(m["tags"].get("zone") == n for n, m in ours.members().items()),
              "all three tags at ours")
 
-    def test_an_operator_at_each_generation_rotates_the_keys(self):
+    def test_key_rotation_from_each_generation(self):
         keys = [new_key() for _ in range(3)]
         old, new, ours = self.cluster(keys[0])
         since = ours.mark()
@@ -164,12 +165,11 @@ class SerfGenerationsTest(Case):
         self.assertTrue(ours.untroubled({"old", "new"}, since))
         self.measured("install, use, remove and list by serf keys of both, 3 of 3 each time")
 
-    def test_a_leave_of_each_is_seen_by_the_others(self):
+    def test_leave_of_each_generation_is_seen(self):
         old, new, ours = self.cluster()
         third = SwimscopeNode("third", self.network.address(), [new.address], "serf")
         wait_agreement([old, new, ours, third], {"old", "new", "ours", "third"})
-        # Gossip may pass one of them by, who then takes the leaver for failed until somebody's table
-        # tells better.
+        # If gossip misses a node, it lists the departed node as failed until the next push/pull.
         new.rpc("leave")
         for node in (ours, third):
             node.wait_event("status", node="new", status="left")

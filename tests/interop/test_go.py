@@ -17,23 +17,23 @@ class GoTest(Case):
         return SwimscopeNode(name, self.network.address(), join, **more)
 
     def trio(self, **more):
-        """Two Go programs and one of ours, agreed."""
+        """Starts a converged cluster of two Go nodes and one Swimscope node."""
         first = self.peer("g1", **more)
         second = self.peer("g2", first.address, **more)
         ours = self.ours("ours", [first.address], **more)
         wait_agreement([first, second, ours], {"g1", "g2", "ours"})
         return first, second, ours
 
-    def test_we_join_them(self):
+    def test_joins_a_peer(self):
         peer = self.peer("g1", meta="one")
         ours = self.ours("ours", [f"g1/{peer.address}"], meta="two")
         took = wait_agreement([peer, ours], {"g1", "ours"})
         self.assertEqual(peer.members()["ours"]["meta"], "two")
         self.assertEqual(peer.members()["ours"]["address"], ours.address)
         self.assertEqual(ours.members()["g1"]["meta"], "one")
-        self.measured(f"both list both {took:.1f} s after our start")
+        self.measured(f"converged {took:.1f} s after the start")
 
-    def test_they_join_us(self):
+    def test_accepts_a_join(self):
         ours = self.ours("ours")
         peer = self.peer("g1")
         peer.do(f"join {ours.address}")
@@ -41,7 +41,7 @@ class GoTest(Case):
         ours.wait_event("joined", node="g1")
         self.measured(f"both list both {took:.1f} s after their join")
 
-    def test_three_of_theirs_and_two_of_ours_converge(self):
+    def test_mixed_cluster_converges(self):
         first = self.peer("g1")
         everybody = [first, self.peer("g2", first.address), self.peer("g3")]
         everybody.append(self.ours("o1", [first.address]))
@@ -62,7 +62,7 @@ class GoTest(Case):
                       f"dead after {died - killed:.1f} s (bound {dead_bound:.0f}), at the other Go "
                       f"program after {theirs - killed:.1f} s")
 
-    def test_our_killed_node_is_dead_for_them(self):
+    def test_killed_local_node_is_declared_dead(self):
         first, second, ours = self.trio()
         killed = ours.kill()
         bound = dead_within("local", 3)
@@ -73,7 +73,7 @@ class GoTest(Case):
             took.append(at - killed)
         self.measured(f"dead for both after {max(took):.1f} s (bound {bound:.0f})")
 
-    def test_our_leave_is_seen_as_left(self):
+    def test_local_leave_is_seen_as_left(self):
         first, second, ours = self.trio()
         started = time.monotonic()
         ours.say("quit")
@@ -83,7 +83,7 @@ class GoTest(Case):
             self.assertEqual(event["state"], "left")
         self.measured(f"quit to left for both {time.monotonic() - started:.1f} s")
 
-    def test_their_leave_is_seen_as_left(self):
+    def test_peer_leave_is_seen_as_left(self):
         _, second, ours = self.trio()
         started = time.monotonic()
         second.do("leave")
@@ -102,9 +102,9 @@ class GoTest(Case):
         ours.do("meta green")
         took = [p.wait_event("update", node="ours", meta="green")[0] - started
                 for p in (first, second)]
-        self.measured(f"theirs after {theirs:.2f} s, ours after {max(took):.2f} s")
+        self.measured(f"peer update after {theirs:.2f} s, local update after {max(took):.2f} s")
 
-    def test_our_restart_under_the_same_name_and_address(self):
+    def test_local_restart_with_the_same_name_and_address(self):
         first = self.peer("g1")
         address = self.network.address()
         ours = SwimscopeNode("ours", address, [first.address], meta="run1")
@@ -119,7 +119,7 @@ class GoTest(Case):
         self.measured(f"back {at - started:.2f} s after the restart, incarnation "
                       f"{event['incarnation']}")
 
-    def test_their_restart_under_the_same_name_and_address(self):
+    def test_peer_restart_with_the_same_name_and_address(self):
         ours = self.ours("ours")
         address = self.network.address()
         first = GoPeer("g1", address, ours.address, meta="run1")
@@ -135,7 +135,7 @@ class GoTest(Case):
                       f"{event['incarnation']}")
 
     def test_a_suspended_peer_refutes_when_it_wakes(self):
-        # Local timing tells news twice only, and both may go to the other one.
+        # Local timing transmits an update only twice, and both copies may go to the other node.
         _, second, ours = self.trio(timing="lan")
         since, stopped = ours.mark(), second.stop()
         suspected, _ = ours.wait_event("suspected", node="g2", since=since)
@@ -149,9 +149,9 @@ class GoTest(Case):
         first = self.peer("g1")
         holder = self.peer("taken", first.address)
         ours = self.ours("taken", [first.address])
-        ours.wait(lambda e: f"taken by {holder.address}" in str(e), "who has its name")
+        ours.wait(lambda e: f"taken by {holder.address}" in str(e), "the owner of the name")
         self.assertFalse(first.seen(lambda e: e["event"] == "conflict"), "nothing was announced")
-        self.measured("it says whose the name is, and announces nothing")
+        self.measured("reports the owner of the name and announces nothing")
 
     def test_sigint_leaves_first(self):
         first, _, ours = self.trio()

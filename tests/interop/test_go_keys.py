@@ -1,4 +1,4 @@
-"""Gossip keys with Go programs: every size, a rotation step by step."""
+"""Encryption with Go nodes: every key size, and a stepwise key rotation."""
 # runs: loopback hosts new
 
 import base64
@@ -37,7 +37,7 @@ class GoKeysTest(Case):
             peer.kill()
             ours.kill()
 
-    def test_a_rotation_loses_nobody(self):
+    def test_key_rotation_keeps_all_nodes_alive(self):
         old, new = new_key(), new_key()
         peer, ours, _ = self.meet(old)
         steps = [("addkey", peer), ("add", ours), ("usekey", peer), ("use", ours),
@@ -48,4 +48,4 @@ class GoKeysTest(Case):
             self.talk(peer, ours, f"after-{step}-{who.name}")
         wait_agreement([peer, ours], {"go", "ours"})
         self.assertTrue(ours.untroubled())
-        self.measured(f"{len(steps)} steps, a message each way after each, nobody suspected")
+        self.measured(f"{len(steps)} steps, a message each way after each, no suspicion")

@@ -1,4 +1,4 @@
-"""User messages of 1 byte to 1 MiB with Go programs, by packet and by stream, plain and sealed."""
+"""User messages of 1 byte to 1 MiB with Go nodes, over UDP and TCP, with and without encryption."""
 # runs: loopback hosts new
 
 import base64
@@ -8,7 +8,8 @@ import time
 from harness import Case, pattern
 from peers import GoPeer, SwimscopeNode, wait_agreement
 
-# A msgpack integer changes its form at 128, 256 and 65536; the generations sign it differently.
+# The msgpack integer format changes at 128, 256 and 65536, and the generations differ in
+# signedness.
 PACKET_SIZES = (1, 100, 200, 300, 1000)
 STREAM_SIZES = (1, 200, 300, 1400, 65535, 70000, 1 << 20)
 
@@ -85,16 +86,16 @@ class GoMessagesTest(Case):
         fields = envelope_fields(bytes.fromhex(peer.wait_event("message")[1]["hex"]))
         self.assertEqual((fields[3], fields[7]), (b"ours", b"hello"))
 
-    def test_packets_to_us(self):
+    def test_receives_udp_messages(self):
         self.receive_all(*self.pair(), "best", PACKET_SIZES)
 
-    def test_packets_from_us(self):
+    def test_sends_udp_messages(self):
         self.send_all(*self.pair(), "--best-effort ", PACKET_SIZES)
 
-    def test_streams_to_us(self):
+    def test_receives_tcp_messages(self):
         self.receive_all(*self.pair(), "reliable", STREAM_SIZES)
 
-    def test_streams_from_us(self):
+    def test_sends_tcp_messages(self):
         self.send_all(*self.pair(), "", STREAM_SIZES)
 
     def test_encrypted_messages_both_ways(self):
@@ -104,16 +105,16 @@ class GoMessagesTest(Case):
         self.send_all(peer, ours, "--best-effort ", PACKET_SIZES)
         self.send_all(peer, ours, "", STREAM_SIZES)
 
-    def test_bytes_that_are_no_text(self):
+    def test_binary_payload(self):
         peer, ours = self.pair()
         since = ours.mark()
         peer.do("send-reliable ours 00ff80c3fe")
         ours.wait(lambda e: e["event"] == "message" and e.get("hex") == "00ff80c3fe",
                   "those five bytes in hex", since=since)
 
-    def test_a_broadcast_of_ours_reaches_everybody(self):
-        # The Local profile tells news to three members just twice, and when a ping carries one
-        # telling both may reach the same member; LAN tells it four times.
+    def test_broadcast_reaches_all_nodes(self):
+        # With three nodes, local timing transmits a broadcast only twice, and both copies may reach
+        # the same node. LAN timing transmits it four times.
         peer, ours = self.pair(timing="lan")
         other = GoPeer("other", self.network.address(), peer.address, timing="lan")
         wait_agreement([peer, other, ours], {"go", "other", "ours"})
@@ -124,11 +125,11 @@ class GoMessagesTest(Case):
         took = []
         for each in (peer, other):
             at, _ = each.wait(lambda e: e["event"] == "message" and
-                              b"hello to all".hex() in e["hex"], "our broadcast")
+                              b"hello to all".hex() in e["hex"], "the broadcast")
             took.append(at - started)
         self.measured(f"both had it after {max(took):.2f} s")
 
-    def test_our_own_nodes_understand_each_other(self):
+    def test_swimscope_nodes_exchange_messages(self):
         first = SwimscopeNode("o1", self.network.address())
         second = SwimscopeNode("o2", self.network.address(), [first.address])
         wait_agreement([first, second], {"o1", "o2"})

@@ -1,4 +1,4 @@
-"""Strangers and members that mean harm, against the running program."""
+"""Malicious input from members and non-members against the running program."""
 
 # runs: loopback
 
@@ -15,7 +15,8 @@ from watching import Once
 
 
 def bomb():
-    """2 kB that inflate to a megabyte: each code of LZW stands for one letter more than the last."""
+    """Returns 2 kB that decompress to 1 MB. Each LZW code is one byte longer than the previous
+    one."""
     bits, size = 0, 0
     codes = [256, 0xEE, *range(258, 1696), 257]
     for number, code in enumerate(codes):
@@ -26,7 +27,7 @@ def bomb():
 
 
 def tell_of_a_crowd(address, count, incarnation=1):
-    """A push/pull about members of whom none answers."""
+    """Sends a push/pull that lists `count` unresponsive nodes."""
     rows = (packed({"Name": f"n{i}", "Addr": struct.pack(">I", 0x7FF00000 + i), "Port": PORT,
                     "Meta": b"v=%d" % incarnation, "Incarnation": incarnation, "State": 0,
                     "Vsn": bytes([1, 5, 2, 0, 0, 0])}) for i in range(count))
@@ -49,7 +50,7 @@ class HostileTest(Case):
                               stdin=subprocess.DEVNULL, capture_output=True, timeout=CEILING,
                               check=False)
 
-    def test_bombs_make_nobody_dead(self):
+    def test_compression_bombs_cause_no_failure(self):
         victim = SwimscopeNode("victim", self.network.address(), timing="lan")
         other = SwimscopeNode("other", self.network.address(), [victim.address], timing="lan")
         wait_agreement([victim, other], {"victim", "other"})
@@ -62,7 +63,7 @@ class HostileTest(Case):
         hold(unharmed, "that the victim lives", seconds=10, every=0.1)
         self.assertTrue(victim.events("rejected"))
 
-    def test_a_flood_is_a_few_lines_of_log(self):
+    def test_flood_logging_is_rate_limited(self):
         ours = SwimscopeNode("ours", self.network.address())
         stranger = self.stranger()
         for _ in range(20000):
@@ -71,7 +72,7 @@ class HostileTest(Case):
         self.assertLess(len(ours.events("rejected")), 5)
         self.measured(f"{last['leftOut']} left out")
 
-    def test_silent_connections_keep_nobody_out(self):
+    def test_idle_connections_do_not_block_joins(self):
         ours = SwimscopeNode("ours", self.network.address())
         with contextlib.ExitStack() as silent:
             for _ in range(800):
@@ -80,7 +81,7 @@ class HostileTest(Case):
             late = SwimscopeNode("late", self.network.address(), [ours.address])
             wait_agreement([ours, late], {"ours", "late"})
 
-    def test_an_endless_name_pads_no_other_line(self):
+    def test_long_name_does_not_widen_other_rows(self):
         address = self.network.address()
         rows = [row(f"n{i}", address) for i in range(500)]
         evil = ToldMember(self, address, ("evil", [row("evil", address), row("x" * 60000, address),
@@ -89,7 +90,7 @@ class HostileTest(Case):
         self.assertIn(b"n499 ", seen.stdout)
         self.assertLess(len(seen.stdout), 200_000)
 
-    def test_a_table_sends_a_sweep_to_no_crowd_of_strangers(self):
+    def test_polling_skips_nodes_outside_the_seed_networks(self):
         address = self.network.address()
         strangers = [row(f"n{i}", socket.inet_ntoa(struct.pack(">I", 0x7FF00000 + i)))
                      for i in range(1000)]
@@ -100,7 +101,7 @@ class HostileTest(Case):
         self.assertIn("--everywhere", swept.errors)
         self.assertEqual(swept.status, 1)
 
-    def test_a_crowd_that_is_gone_does_not_pass_for_closed_udp(self):
+    def test_many_dead_nodes_are_not_reported_as_blocked_udp(self):
         address = self.network.address()
         peer = GoPeer("go", address, timing="lan")
         tell_of_a_crowd(address, 2000)
@@ -108,7 +109,7 @@ class HostileTest(Case):
         ours.wait_event("contact", state="joined")
         hold(lambda: not ours.events("finding", cause="udp-blocked"), "UDP is open", seconds=16)
 
-    def test_lines_that_nobody_read_in_time_are_said_to_be_lost(self):
+    def test_dropped_output_is_reported(self):
         address = self.network.address()
         with subprocess.Popen([built("SWIMSCOPE_NODE", "swimscope-node"), "--json", "--bind",
                                f"{address}:{PORT}"], stdin=subprocess.PIPE,
@@ -122,7 +123,7 @@ class HostileTest(Case):
                 ours.kill()
         self.assertTrue(told)
 
-    def test_a_script_is_refused_by_what_it_is(self):
+    def test_invalid_script_files_are_rejected(self):
         binary = os.path.join(self.scratch, "binary")
         with open(binary, "wb") as file:
             file.write(b"\x7fELF\0secret")

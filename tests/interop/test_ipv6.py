@@ -1,4 +1,4 @@
-"""Over IPv6: ::1 with a port for each on loopback, an address for each between hosts."""
+"""IPv6: one port per node on ::1, or one address per node on separate hosts."""
 # runs: loopback hosts new
 
 import base64
@@ -35,7 +35,7 @@ class Ipv6Test(Case):
             peer.wait(lambda e: e["event"] == "message" and word.hex() in e["hex"], str(word),
                       since=since)
 
-    def test_we_join_a_go_program_and_talk(self):
+    def test_joins_a_go_node_and_exchanges_messages(self):
         peer, ours = self.go_pair()
         self.assertEqual(peer.members()["ours"]["address"], ours.address)
         self.assertEqual(ours.members()["go"]["address"], peer.address)
@@ -43,10 +43,10 @@ class Ipv6Test(Case):
         ours.do("ping go")
         self.assertTrue(ours.untroubled())
 
-    def test_we_talk_sealed(self):
+    def test_exchanges_encrypted_messages(self):
         self.talk(*self.go_pair(key=base64.b64encode(os.urandom(32)).decode()))
 
-    def test_they_join_us_and_die(self):
+    def test_peer_joins_and_fails(self):
         ours = self.start(SwimscopeNode, "ours")
         peer = self.start(GoPeer, "go", join=ours.address)
         wait_agreement([peer, ours], {"go", "ours"})

@@ -1,4 +1,4 @@
-"""A live lab that programs from outside join: a Serf agent, a Go program, a node of ours."""
+"""A live lab with external nodes: a Serf agent, a Go program and a Swimscope node."""
 # runs: loopback new
 
 from bounds import dead_within
@@ -55,7 +55,7 @@ class LabTest(Case):
             agent.wait_status(name, "failed", dead_within("local", 4))
         since = lab.mark()
         lab.do("heal")
-        # The dead are not asked again by themselves; a Serf agent tries to reconnect, but rarely.
+        # memberlist does not probe dead nodes, and Serf's reconnect interval is long.
         agent.rpc("join", lab.address)
         lab.wait_node("pupil", since=since, truth="running", belief="alive")
         poll(lambda: agent.alive() == {*lab.names, "pupil"}, "the agent lists all as alive again")
@@ -74,7 +74,7 @@ class LabTest(Case):
         peer.kill()
         lab.wait_node("student", dead_within("local", 4), truth="killed", belief="dead")
 
-    def test_two_programs_from_outside_meet_in_the_lab(self):
+    def test_two_external_nodes_discover_each_other(self):
         lab = LiveLab(2)
         ours = SwimscopeNode("ours", self.network.address(), [lab.address])
         peer = GoPeer("student", self.network.address(), lab.address)

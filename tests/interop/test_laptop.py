@@ -1,4 +1,4 @@
-"""A laptop that has joined: its lid is closed, it wakes in another network, and leaves at the end."""
+"""A joined laptop is suspended, resumes in another network, and finally leaves."""
 # runs: hosts
 # cost: 100
 
@@ -12,15 +12,15 @@ from harness import Case, JsonProcess, built, hold, poll
 from peers import SerfAgent, wait_agreement, wait_left
 from watching import Once
 
-# Until the others have forgotten the laptop: half a minute after they called it dead.
+# Timeout for the agents to reap the laptop, which takes 30 s after it is declared dead.
 FORGOTTEN = 120
-# After so long a node takes it that the others have given it up.
+# After a suspend of this many seconds, the node assumes that it has been declared dead.
 LONG_SLEEP = 12
 
 
 class LaptopTest(Case):
     def agents(self, *options):
-        """Three that agree."""
+        """Starts a converged cluster of three agents."""
         first = SerfAgent("a", self.network.address(), timing="lan", options=options)
         agents = [first, *(SerfAgent(name, self.network.address(), [first.address], timing="lan",
                                      options=options) for name in "bc")]
@@ -32,17 +32,17 @@ class LaptopTest(Case):
                                   name, "--join", seed, *options], home)
 
     def joined(self):
-        """Three agents and the laptop, agreed, and where it lives."""
+        """Returns three agents, the joined laptop node, and the laptop's address."""
         agents = self.agents()
         home = self.network.address()
         laptop = self.start("laptop", home, agents[0].address)
         self.state(laptop, "joined", since=0)
         wait_agreement(agents, {"a", "b", "c", "laptop"})
-        self.assertFalse(laptop.events("finding", cause="udp-blocked"), "nobody owed it a word yet")
+        self.assertFalse(laptop.events("finding", cause="udp-blocked"), "no UDP traffic was due yet")
         return agents, laptop, home
 
     def where_another_failed(self):
-        """Agents that look for an earlier node at its address all the time, and that address."""
+        """Returns agents that keep reconnecting to a failed node's address, and that address."""
         config = os.path.join(self.scratch, "serf.json")
         with open(config, "w", encoding="ascii") as file:
             json.dump({"reconnect_interval": "200ms"}, file)
@@ -56,14 +56,14 @@ class LaptopTest(Case):
         return agents, home
 
     def examined(self, agent, home):
-        """What the doctor finds at `home` before anybody joins from there."""
+        """Returns the doctor's diagnosis from the host `home`."""
         doctor = JsonProcess("the doctor", [built("SWIMSCOPE_NODE", "swimscope-node"), "doctor",
                                             agent.address, "--json"], home)
         return doctor.wait_event("diagnosis")[1]
 
-    def test_agents_that_look_for_an_earlier_node_take_it_in(self):
+    def test_reconnecting_agents_add_the_node(self):
         agents, home = self.where_another_failed()
-        # Its own seed is silent, so that the agents are the first.
+        # The seed does not respond, so the agents initiate the first push/pull.
         laptop = self.start("laptop", home, self.network.address(), "--dialect", "serf")
         _, first = laptop.wait_event("pushPull")
         self.assertFalse(first["initiated"])
@@ -72,7 +72,7 @@ class LaptopTest(Case):
         laptop.signal(signal.SIGTERM)
         wait_left(agents, "laptop")
 
-    def test_whom_nobody_can_ping_nobody_takes_in_not_even_after_a_sleep(self):
+    def test_node_with_blocked_udp_stays_out_after_a_suspend(self):
         agents, home = self.where_another_failed()
         self.assertEqual(self.examined(agents[0], home)["pingsUs"], "yes")
         self.network.rules(home, "meta l4proto udp drop")
@@ -85,7 +85,7 @@ class LaptopTest(Case):
         def nobody_lists_it():
             return all(agent.status("laptop") in ("unknown", "left") for agent in agents)
 
-        poll(nobody_lists_it, "whoever took it in has heard its goodbye")
+        poll(nobody_lists_it, "every agent that added the node has received its leave")
         since = agents[0].mark()
         laptop.stop()
         hold(nobody_lists_it, "it sleeps", seconds=LONG_SLEEP)
@@ -93,7 +93,7 @@ class LaptopTest(Case):
         hold(nobody_lists_it, "it does not join", seconds=15)
         self.assertTrue(agents[0].seen(lambda line: "attempting reconnect" in line, since))
 
-    def test_a_dead_seed_keeps_nobody_out_of_a_cluster_that_it_reads(self):
+    def test_dead_seed_does_not_block_joining_an_observed_cluster(self):
         agents, laptop, _ = self.joined()
         laptop.say("contact peek")
         wait_left(agents, "laptop")
@@ -103,7 +103,7 @@ class LaptopTest(Case):
         self.state(laptop, "joined", since)
         agents[1].wait_status("laptop", "alive")
 
-    def test_who_looks_at_a_cluster_does_not_join_it(self):
+    def test_fetching_members_does_not_join(self):
         agents = self.agents()
         alone = JsonProcess("alone", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json",
                                       "--name", "alone"], self.network.address())
@@ -113,7 +113,7 @@ class LaptopTest(Case):
         hold(lambda: agents[0].status("alone") == "unknown", "it only reads", seconds=8)
 
     def cut_off(self, agents, home):
-        """Nothing that is sent at `home` arrives, and nobody there is told."""
+        """Silently drops all packets from `home`."""
         for agent in agents:
             self.network.rules(agent.address.split(":")[0], f"ip saddr {home} drop")
 
@@ -121,13 +121,13 @@ class LaptopTest(Case):
         for agent in agents:
             self.network.rules(agent.address.split(":")[0])
 
-    def test_a_goodbye_that_nobody_hears_is_said_again(self):
+    def test_unacknowledged_leave_is_repeated(self):
         agents, laptop, home = self.joined()
         self.cut_off(agents, home)
         since = laptop.mark()
         laptop.say("contact peek")
         laptop.wait(lambda e: e["event"] == "outcome" and not e["ok"] and
-                    "Nobody answered our goodbye" in e["text"], "it is said", since=since)
+                    "Nobody answered our goodbye" in e["text"], "the failed leave", since=since)
         self.state(laptop, "reading", since)
         agents[0].wait_status("laptop", "failed")
         since = laptop.mark()
@@ -136,7 +136,8 @@ class LaptopTest(Case):
         self.state(laptop, "reading", since)
 
     def ended_unheard(self, lose):
-        """Agents that see the laptop fail, and its former address."""
+        """Exits the laptop without a delivered leave. Returns the agents and the laptop's
+        address."""
         agents, laptop, home = self.joined()
         self.assertFalse(self.unheard())
         lose(agents, laptop, home)
@@ -150,7 +151,7 @@ class LaptopTest(Case):
         folder = os.path.join(self.scratch, "swimscope", "unheard")
         return os.listdir(folder) if os.path.exists(folder) else []
 
-    def test_who_reads_after_such_an_end_is_told_whose_remains_they_are(self):
+    def test_stale_self_entry_is_reported(self):
         def lose(_, laptop, home):
             since = laptop.mark()
             self.network.unplug(home)
@@ -167,7 +168,7 @@ class LaptopTest(Case):
             self.assertIn("serf force-leave laptop", read.of("finding")[0]["advice"])
             return "laptop" not in read.table()["a"]
 
-        poll(remains, "the others have forgotten its address", ceiling=FORGOTTEN)
+        poll(remains, "the agents have reaped its address", ceiling=FORGOTTEN)
         laptop = self.start("laptop", home, agents[0].address)
         self.state(laptop, "joined", since=0)
         laptop.signal(signal.SIGTERM)
@@ -175,11 +176,11 @@ class LaptopTest(Case):
         self.assertFalse(Once("peek", witness.address, home=home).of("finding"))
         self.assertFalse(self.unheard())
 
-    def test_who_joins_after_such_an_end_says_the_goodbye_first(self):
+    def test_pending_leave_is_sent_before_rejoining(self):
         def lose(_, laptop, home):
             since = laptop.mark()
             self.network.unplug(home)
-            # By then its node has forgotten everybody.
+            # By then the node has discarded its member list.
             laptop.wait_event("started", since=since)
 
         agents, home = self.ended_unheard(lose)
@@ -189,9 +190,9 @@ class LaptopTest(Case):
         self.state(laptop, "joined", since=0)
         poll(lambda: agents[0].members()["laptop"]["addr"].startswith("10.98.0.15:"),
              "its new address")
-        poll(lambda: not self.unheard(), "nothing is left to say")
+        poll(lambda: not self.unheard(), "no leave is pending")
 
-    def test_two_that_are_cut_off_together_are_no_company(self):
+    def test_two_isolated_nodes_on_one_host_both_report_isolation(self):
         agents, laptop, home = self.joined()
         second = self.start("second", home, agents[0].address)
         self.state(second, "joined", since=0)
@@ -205,29 +206,29 @@ class LaptopTest(Case):
             self.state(one, "joined", mark)
         wait_agreement(agents, {"a", "b", "c", "laptop", "second"})
 
-    def test_who_corrects_a_seed_is_in(self):
+    def test_joins_after_the_seed_is_corrected(self):
         agents = self.agents()
         laptop = self.start("laptop", self.network.address(), self.network.address())
         self.state(laptop, "looking", since=0)
         laptop.say(f"join {agents[0].address}")
-        laptop.wait(lambda e: e["event"] == "outcome" and e["ok"], "it hears of its join")
+        laptop.wait(lambda e: e["event"] == "outcome" and e["ok"], "the result of the join")
         self.state(laptop, "joined", since=0)
 
-    def test_it_stays_while_udp_is_closed_and_says_so(self):
+    def test_stays_joined_and_reports_blocked_udp(self):
         agents, laptop, home = self.joined()
         since = laptop.mark()
         self.network.rules(home, "meta l4proto udp drop")
         laptop.wait_event("finding", cause="udp-blocked", subject="", since=since)
         hold(lambda: all(agent.status("laptop") == "alive" for agent in agents),
-             "they ping it over TCP", seconds=15)
-        self.assertFalse(laptop.events("started", since=since), "its node was not started anew")
+             "the agents ping it over TCP", seconds=15)
+        self.assertFalse(laptop.events("started", since=since), "the node was not restarted")
         self.network.rules(home)
         laptop.wait(lambda e: e["event"] == "finding" and "until" in e, "it is over", since=since)
         wait_agreement(agents, {"a", "b", "c", "laptop"})
         laptop.signal(signal.SIGTERM)
         wait_left(agents, "laptop")
 
-    def test_it_refutes_a_suspicion_while_udp_is_closed(self):
+    def test_refutes_a_suspicion_while_udp_is_blocked(self):
         agents, laptop, home = self.joined()
         since = laptop.mark()
         self.network.rules(home, "meta l4proto udp drop")
@@ -246,7 +247,7 @@ class LaptopTest(Case):
                            incarnation)
         self.assertFalse(laptop.events("contact", state="refused"))
 
-    def test_what_it_says_while_udp_is_closed_is_heard(self):
+    def test_events_and_tags_arrive_while_udp_is_blocked(self):
         agents, laptop, home = self.joined()
         since = laptop.mark()
         self.network.rules(home, "meta l4proto udp drop")
@@ -261,7 +262,7 @@ class LaptopTest(Case):
         self.assertFalse(all(agent.seen(lambda line: "EventMemberFailed: laptop" in line)
                              for agent in agents))
 
-    def test_it_says_goodbye_at_its_old_address_when_it_wakes_in_another_network(self):
+    def test_leaves_its_old_address_after_resuming_in_another_network(self):
         agents, laptop, home = self.joined()
         laptop.stop()
         self.network.unplug(home)
@@ -273,15 +274,15 @@ class LaptopTest(Case):
             poll(lambda agent=agent: agent.members()["laptop"]["addr"].startswith("10.98.0.8:")
                  and agent.members()["laptop"]["status"] == "alive", "its new address")
         self.measured(f"back under its new address {time.monotonic() - woke:.1f} s after it woke")
-        # That somebody heard the first goodbye says nothing of the last one.
+        # The acknowledgment of the first leave must not count for the second one.
         since = laptop.mark()
         self.network.unplug(home)
         self.state(laptop, "offline", since)
         laptop.signal(signal.SIGTERM)
         laptop.wait(lambda e: e["event"] == "outcome" and not e["ok"] and
-                    "no network" in e["text"], "nobody was told", since=since)
+                    "no network" in e["text"], "the failed leave", since=since)
 
-    def test_after_a_crash_it_is_in_again_where_the_others_know_it(self):
+    def test_rejoins_at_its_known_address_after_a_crash(self):
         for reads_first in (True, False):
             agents, laptop, home = self.joined()
             laptop.kill()
@@ -292,16 +293,16 @@ class LaptopTest(Case):
                                 "--dialect", "auto" if reads_first else "serf")
             if not reads_first:
                 laptop.wait(lambda e: e["event"] == "notice" and "Still alone" in e["text"],
-                            "it has asked them to let it in")
+                            "the first join attempt")
                 self.network.rules(home)
                 laptop.wait(lambda e: e["event"] == "notice" and "know us at" in e["text"],
-                            "it has heard where they know it")
+                            "the notice about its known address")
             self.state(laptop, "joined", since=0)
             for agent in agents:
                 self.assertEqual(agent.members()["laptop"]["addr"], f"{home}:7946")
                 self.assertEqual(agent.status("laptop"), "alive")
 
-    def test_it_is_back_by_itself_and_never_failed_at_the_end(self):
+    def test_rejoins_automatically_and_leaves_gracefully(self):
         agents, laptop, home = self.joined()
         first = agents[0]
         since = laptop.mark()
@@ -309,7 +310,7 @@ class LaptopTest(Case):
         self.state(laptop, "offline", since)
         first.wait_status("laptop", "failed")
         poll(lambda: "laptop" not in Once("peek", first.address).table()["a"],
-             "the others have forgotten it", ceiling=FORGOTTEN)
+             "the agents have reaped it", ceiling=FORGOTTEN)
         since = laptop.mark()
         self.network.plug(home, "10.98.0.7")
         began = time.monotonic()

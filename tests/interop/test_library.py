@@ -1,4 +1,4 @@
-"""Programs on the installed library with Go programs and Serf agents."""
+"""Programs built on the installed library, against Go nodes and Serf agents."""
 # runs: loopback hosts new
 # needs: example_programs
 
@@ -10,7 +10,7 @@ from peers import PORT, GoPeer, SerfAgent
 
 
 class Example(Process):
-    """One of the example programs, by name, as a member."""
+    """Runs one of the example programs as a node."""
 
     def __init__(self, example, name, address, seed):
         folder = os.path.join(os.environ["SWIMSCOPE_EXAMPLES"], example)
@@ -39,18 +39,18 @@ class LibraryTest(Case):
         peer = Process("hello.go", [built("SWIMSCOPE_HELLO_GO", "hello.go"), "go", address,
                                     str(PORT)], address)
         ours = Example("hello", "ours", self.network.address(), f"{address}:{PORT}")
-        peer.wait(lambda line: line == "heard: hello from ours", "our greeting")
+        peer.wait(lambda line: line == "heard: hello from ours", "the greeting")
         ours.hear("heard: hello from go")
 
-    def test_a_serf_agent_lets_us_in_and_notices_that_we_go(self):
+    def test_serf_agent_accepts_the_node_and_detects_its_exit(self):
         agent = SerfAgent("serf", self.network.address())
         ours = Example("serf_member", "ours", self.network.address(), agent.address)
         ours.hear("serf is here")
         agent.wait_status("ours", "alive")
         ours.signal(signal.SIGTERM)
-        # Without the goodbye of Serf's own, which a plain member does not know.
+        # A plain memberlist node sends no Serf leave intent.
         agent.wait_status("ours", "failed")
 
-    def test_whom_a_serf_agent_refuses_is_told_the_setting(self):
+    def test_refusal_by_serf_names_the_setting(self):
         agent = SerfAgent("serf", self.network.address())
         Example("hello", "ours", self.network.address(), agent.address).hear("delegateVersion")

@@ -1,4 +1,4 @@
-"""A program on the installed library in a network of its own."""
+"""A program built on the installed library, on a separate host."""
 # runs: hosts
 # needs: example_programs
 
@@ -9,13 +9,13 @@ from peers import PORT, GoPeer
 
 
 class LibraryHostsTest(Case):
-    def test_without_a_default_route_it_tells_an_address_that_others_reach(self):
+    def test_advertises_a_reachable_address_without_a_default_route(self):
         address = self.network.address()
         self.network.on(address, "ip", "-batch", "-",
                         text="route del default\nroute add 10.99.0.0/24 via 169.254.1.1\n")
         hello = os.path.join(os.environ["SWIMSCOPE_EXAMPLES"], "hello", "hello")
         ours = Process("hello ours", [hello, "ours", f"0.0.0.0:{PORT}"], address)
-        ours.wait(lambda line: line == "ours is here", "our own start")
+        ours.wait(lambda line: line == "ours is here", "the start")
         peer = GoPeer("go", self.network.address(), timing="lan")
         peer.do(f"join {address}:{PORT}")
         peer.do("send-reliable ours " + b"good morning".hex())

@@ -1,4 +1,4 @@
-"""Nodes that know each other by link-local addresses, which mean nothing without an interface."""
+"""Nodes with link-local addresses, which need a zone ID."""
 # runs: hosts
 
 from harness import Case
@@ -7,10 +7,10 @@ from watching import Once
 
 
 class LinkLocalTest(Case):
-    def test_nodes_meet_and_are_read_on_one_cable(self):
+    def test_nodes_join_and_are_polled_on_one_link(self):
         here, there = self.network.neighbours()
         first = SwimscopeNode("first", there)
-        # Each host has a name of its own for the cable.
+        # Each host has its own interface name for the link.
         seed = "fe80::1%eth0"
         second = SwimscopeNode("second", here, [seed])
         wait_agreement([first, second], {"first", "second"})

@@ -1,4 +1,4 @@
-"""Bad links between hosts: packets lost at random, cut one way, a network in two halves."""
+"""Network faults between hosts: random loss, one-way drops, blocked UDP and delay."""
 # runs: hosts new
 
 import time
@@ -18,7 +18,7 @@ class LinksTest(Case):
         return kind(name, self.network.address(), join, timing=timing, **more)
 
     def four(self):
-        """Two of ours, two of theirs of this run's generation."""
+        """Starts two Swimscope nodes and two Go nodes of the current generation."""
         first = self.start(GoPeer, "g1")
         everybody = [first, self.start(GoPeer, "g2", first.address)]
         everybody += [self.start(SwimscopeNode, name, first.address) for name in ("o1", "o2")]
@@ -29,7 +29,7 @@ class LinksTest(Case):
         return peer.address.split(":")[0]
 
     def deaf_to(self, listener, *speakers):
-        """All that these speakers send to that listener is lost; the other way works."""
+        """Drops all packets from `speakers` to `listener`. The reverse direction still works."""
         names = ", ".join(self.host_of(speaker) for speaker in speakers)
         self.hosts().rules(self.host_of(listener), f"ip saddr {{ {names} }} drop")
 
@@ -57,19 +57,19 @@ class LinksTest(Case):
         took = wait_agreement([*everybody, newcomer], {"g1", "g2", "o1", "o2", "late"}, 120)
         self.measured(f"{LOST_PERCENT} % lost at each host: a newcomer is known to all after "
                       f"{took:.1f} s")
-        # Streams repair themselves, so what is sent reliably arrives and push/pull spreads news.
+        # TCP retransmits, so reliable messages and push/pull still work.
         poll(lambda: g1.ask("sized-reliable o1 70000")["event"] == "done", "a connection to o1")
         o1.wait(lambda e: e["event"] == "message" and len(o1.text_of(e)) == 70000, "70000 bytes")
         o2.do("meta changed")
         for peer in everybody[:3]:
             poll(lambda p=peer: p.members()["o2"].get("meta") == "changed",
-                 f"our new metadata at {peer.title}", 120)
+                 f"the new metadata at {peer.title}", 120)
         helped = ("indirect", "stream")
         poll(lambda: self.probes([o1, o2], helped) >= INDIRECT_ACKS, "probes that needed help", 120)
         suspected = sum(len(o.events("suspected")) for o in (o1, o2))
         self.heal(everybody)
         wait_agreement([*everybody, newcomer], {"g1", "g2", "o1", "o2", "late"}, 120)
-        self.measured(f"{self.probes([o1, o2], helped)} probes of ours needed help, {suspected} "
+        self.measured(f"{self.probes([o1, o2], helped)} indirect or TCP probes, {suspected} "
                       "suspicions, all alive")
 
     def test_random_loss_among_agents(self):
@@ -94,16 +94,16 @@ class LinksTest(Case):
                       f"{time.monotonic() - started:.1f} s")
         ours[1].do("tag zone=b")
         poll(lambda: all(a.members()["o2"]["tags"].get("zone") == "b" for a in (first, second)),
-             "our tag at both agents", 120)
+             "the new tag at both agents", 120)
         self.heal(everybody)
         wait_agreement(everybody, names, 120)
 
     def wait_indirect(self, prober, node):
-        """Until several probes found a way around; none may fail."""
+        """Waits for several successful indirect probes."""
         poll(lambda: len(prober.events("ping", node=node, kind="indirect")) >= INDIRECT_ACKS,
              f"indirect acks of {node} at {prober.title}", 120)
 
-    def test_we_are_deaf_to_one(self):
+    def test_inbound_drop_from_one_peer(self):
         everybody = self.four()
         g1, _, o1, o2 = everybody
         self.deaf_to(o1, g1)
@@ -113,9 +113,9 @@ class LinksTest(Case):
         since = o1.mark()
         o1.wait_event("ping", node="g1", kind="direct", since=since)
         wait_agreement(everybody, {"g1", "g2", "o1", "o2"})
-        self.measured(f"{INDIRECT_ACKS} probes went around, nobody died")
+        self.measured(f"{INDIRECT_ACKS} indirect probes, no failure")
 
-    def test_one_is_deaf_to_us(self):
+    def test_outbound_drop_to_one_peer(self):
         everybody = self.four()
         g1, _, o1, _ = everybody
         self.deaf_to(g1, o1)
@@ -124,16 +124,16 @@ class LinksTest(Case):
         self.heal(everybody)
         since = o1.mark()
         o1.wait_event("ping", node="g1", kind="direct", since=since)
-        self.measured(f"{INDIRECT_ACKS} probes went around, nobody died")
+        self.measured(f"{INDIRECT_ACKS} indirect probes, no failure")
 
-    def test_udp_is_blocked_towards_us(self):
+    def test_inbound_udp_blocked(self):
         self.udp_blocked(lambda peer, ours: (ours, peer))
 
-    def test_udp_is_blocked_towards_them(self):
+    def test_outbound_udp_blocked(self):
         self.udp_blocked(lambda peer, ours: (peer, ours))
 
     def udp_blocked(self, direction):
-        """Only the two of them, so a probe has no way around but TCP."""
+        """With only two nodes, the TCP fallback is the only alternative probe path."""
         peer = self.start(GoPeer, "go", timing="local")
         ours = self.start(SwimscopeNode, "ours", peer.address, timing="local")
         wait_agreement([peer, ours], {"go", "ours"})
@@ -141,7 +141,7 @@ class LinksTest(Case):
         self.hosts().rules(self.host_of(listener),
                            f"ip saddr {self.host_of(speaker)} meta l4proto udp drop")
         ours.wait_event("udpBlocked", node="go")
-        # "... over TCP but UDP probes failed" now, "... but other probes failed" once.
+        # The rest of this log message differs between memberlist versions.
         peer.wait(lambda e: "Was able to connect to ours" in e.get("line", ""),
                   "that TCP works and UDP does not")
         poll(lambda: len(ours.events("ping", node="go", kind="stream")) >= INDIRECT_ACKS,
@@ -151,7 +151,7 @@ class LinksTest(Case):
         self.heal([peer, ours])
         since = ours.mark()
         ours.wait_event("ping", node="go", kind="direct", since=since)
-        self.measured("we and they report it, TCP probes keep both alive")
+        self.measured("both nodes report it, and TCP probes keep both alive")
 
     def test_delay(self):
         everybody = self.four()
@@ -166,7 +166,7 @@ class LinksTest(Case):
         started = time.monotonic()
         o1.do("meta changed")
         for peer in (p for p in everybody if p is not o1):
-            poll(lambda p=peer: p.members()["o1"].get("meta") == "changed", "our new metadata")
+            poll(lambda p=peer: p.members()["o1"].get("meta") == "changed", "the new metadata")
         self.nobody_died(everybody)
-        self.measured(f"a probe takes {ping['rttMs']:.0f} ms, news {time.monotonic() - started:.1f}"
-                      " s, nobody died")
+        self.measured(f"a probe takes {ping['rttMs']:.0f} ms, an update {time.monotonic() - started:.1f}"
+                      " s, no failure")

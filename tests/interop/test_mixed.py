@@ -1,4 +1,4 @@
-"""30 members of mixed kinds, ours and both generations of theirs, killed at random."""
+"""Random crashes in a 30-node cluster of Swimscope and both peer generations."""
 # runs: hosts
 # cost: 200
 
@@ -6,7 +6,7 @@ from chaos import Chaos, Kind
 from peers import GoPeer, SerfAgent, SwimscopeNode
 
 
-# LAN timing, as a cluster of this size has in earnest.
+# LAN timing, as in a production cluster of this size.
 def ours(dialect):
     return lambda name, address, seeds: SwimscopeNode(name, address, seeds, dialect, timing="lan")
 
@@ -26,7 +26,7 @@ class MixedGoTest(Chaos):
              Kind("new", 10, 4, program("new")))
     SECONDS = 40
 
-    def test_thirty_go_programs_and_us(self):
+    def test_thirty_nodes_with_go_peers(self):
         self.survive()
 
 
@@ -35,5 +35,5 @@ class MixedSerfTest(Chaos):
              Kind("new", 10, 4, agent("new")))
     SECONDS = 40
 
-    def test_thirty_agents_and_us(self):
+    def test_thirty_nodes_with_serf_agents(self):
         self.survive()

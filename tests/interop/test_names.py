@@ -1,4 +1,4 @@
-"""A seed's name that leads to addresses of both families, of which only one answers."""
+"""A seed name that resolves to an IPv4 and an IPv6 address, of which only one responds."""
 # runs: hosts
 
 import os
@@ -13,7 +13,7 @@ ANY, A, AAAA = 255, 1, 28
 
 
 class NameServer:
-    """Tells these addresses for every name, by TCP as memberlist asks."""
+    """A DNS server that returns these addresses for every name. It uses TCP, as memberlist does."""
 
     def __init__(self, address, told):
         self._told = told
@@ -44,7 +44,7 @@ class NameServer:
 
 
 class NamesTest(Case):
-    def test_a_name_of_both_families_leads_into_a_cluster_of_one(self):
+    def test_dual_stack_name_joins_a_single_stack_cluster(self):
         there, port = self.network.endpoint6()
         peer = GoPeer("go", there, port=port)
         server = NameServer(self.network.CONSOLE, [self.network.address(), there])

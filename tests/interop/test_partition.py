@@ -1,5 +1,4 @@
-"""A real cut through a network: a short one heals by itself as soon as there is news, a long one
-only when someone joins again."""
+"""Network partitions. A short one heals with the next gossip, and a long one needs a new join."""
 # runs: hosts
 # cost: 300
 
@@ -10,13 +9,13 @@ from peers import GoPeer, SerfAgent, SwimscopeNode, wait_agreement
 
 SHORT = 20
 LONG = 180
-# So long our watcher looks for the lost, and must not bring the halves together.
+# For this many seconds the poller retries the lost nodes, which must not merge the groups.
 APART = 25
 CEILING = 180
 
 
 class PartitionTest(Case):
-    """Two halves, each with one of ours and one of theirs of each generation."""
+    """Two groups, each with one Swimscope node and one peer of each generation."""
 
     def start(self, kind, name, join, timing, dialect):
         address, seeds = self.network.address(), [join] if join else ()
@@ -56,13 +55,14 @@ class PartitionTest(Case):
         return all(peer.alive() == self.names(half) for half in self.halves for peer in half)
 
     def nobody_across(self):
-        """Nobody has anybody of the other half; a suspicion inside a half is the machine's."""
+        """Returns whether no node lists a node of the other group as alive. Suspicions within a
+        group are ignored, because CPU load can cause them."""
         left, right = self.halves
         return not any(peer.alive() & self.names(others)
                        for half, others in ((left, right), (right, left)) for peer in half)
 
     def news(self, word):
-        """Something to gossip about on each side: who has no news sends no gossip."""
+        """Queues an update in each group, because a node without updates sends no gossip."""
         for half in self.halves:
             half[0].do(f"meta {word}")
             half[1].ask(f"update {word}")
@@ -84,19 +84,19 @@ class PartitionTest(Case):
         self.nobody_of_their_own_died()
         self.heal()
         healed = time.monotonic()
-        # LAN nodes gossip to the dead for 30 s, so any news is enough to hear of one another.
+        # With LAN timing, nodes gossip to dead nodes for 30 s, so any update heals the partition.
         self.news("after")
         wait_agreement(self.everybody, self.names(self.everybody), CEILING)
         self.measured(f"apart {took:.1f} s after the cut, healed at {lasted:.1f} s, all agree "
                       f"{time.monotonic() - healed:.1f} s later")
 
-    def test_agents_reconnect_by_themselves(self):
+    def test_agents_reconnect_automatically(self):
         self.build("local", "serf")
         self.cut()
         poll(self.apart, "each half holds the other for failed", CEILING)
         self.heal()
         healed = time.monotonic()
-        # A Serf agent asks its failed members again every 30 s, which brings us back as well.
+        # Serf retries failed members every 30 s, which also reconnects the Swimscope nodes.
         wait_agreement(self.everybody, self.names(self.everybody), CEILING)
         self.measured(f"all agree {time.monotonic() - healed:.1f} s after the heal")
 
@@ -108,12 +108,12 @@ class PartitionTest(Case):
         ours = self.halves[0][0]
         for other in self.names(self.halves[1]):
             ours.wait_event("reaped", node=other, ceiling=CEILING)
-            # The protocol forgets the dead, an operator does not.
+            # Swimscope still lists a node that memberlist has reaped.
             poll(lambda n=other: ours.members().get(n, {}).get("state") == "dead",
                  f"{other} is listed as dead")
         hold(self.nobody_across, "two halves", max(0.0, LONG - (time.monotonic() - cut)), every=5)
         self.heal()
-        # The network is whole again, nobody speaks across, whatever there is to tell.
+        # The network is healed, but no gossip crosses between the groups.
         self.news("after")
         hold(self.nobody_across, "two halves after the heal", APART)
         self.nobody_of_their_own_died()

@@ -1,4 +1,4 @@
-"""The peers among themselves: if one of these fails, no other interop failure is ours."""
+"""The peers without Swimscope. If one of these tests fails, the environment is at fault."""
 # runs: loopback hosts new
 
 from harness import Case
@@ -6,12 +6,12 @@ from peers import Alertmanager, GoPeer, SerfAgent, wait_agreement
 
 
 class PeersTest(Case):
-    def test_two_serf_agents_meet(self):
+    def test_two_serf_agents_converge(self):
         one = SerfAgent("one", self.network.address())
         two = SerfAgent("two", self.network.address(), join=[one.address])
         self.measured(f"agreed after {wait_agreement([one, two], {'one', 'two'}):.1f} s")
 
-    def test_two_go_programs_meet_and_talk(self):
+    def test_two_go_nodes_converge_and_exchange_messages(self):
         one = GoPeer("one", self.network.address())
         two = GoPeer("two", self.network.address(), join=one.address)
         wait_agreement([one, two], {"one", "two"})
@@ -20,7 +20,7 @@ class PeersTest(Case):
         two.do("leave")
         one.wait_event("leave", node="two", state="left")
 
-    def test_two_alertmanagers_meet(self):
+    def test_two_alertmanagers_converge(self):
         one = Alertmanager("one", self.network.address(), self.scratch)
         two = Alertmanager("two", self.network.address(), self.scratch, [one.address])
         one.wait_peers({one.name, two.name})

@@ -1,4 +1,4 @@
-"""swimscope-node as a program: its words when something is wrong, labels, late seeds."""
+"""The swimscope-node program: error messages, labels, and seeds that start late."""
 
 import subprocess
 
@@ -8,7 +8,7 @@ from peers import PORT, GoPeer, SwimscopeNode, wait_agreement
 
 class ProgramTest(Case):
     def refused(self, status, words, *arguments, address=None):
-        """One line on standard error with these words, and this exit status."""
+        """Asserts the exit status and one matching line on standard error."""
         path = built("SWIMSCOPE_NODE", "swimscope-node")
         result = subprocess.run([path, *arguments], stdin=subprocess.DEVNULL, capture_output=True,
                                 text=True, timeout=CEILING, check=False,
@@ -24,7 +24,7 @@ class ProgramTest(Case):
     def test_a_bad_key_is_one_line(self):
         self.refused(2, "(?i)key", "--bind", self.network.address(), "--key", "dGlueQ==")
 
-    def test_a_port_in_use_is_a_clear_sentence(self):
+    def test_port_in_use_is_reported(self):
         address = self.network.address()
         first = SwimscopeNode("first", address)
         self.refused(1, "(?i)in use", "--bind", first.address, "--name", "late", address=address)
@@ -51,7 +51,7 @@ class ProgramTest(Case):
         self.assertEqual(other.alive(), {"o3"})
         self.assertEqual(first.alive(), {"o1", "o2"})
 
-    def test_a_suspended_node_of_ours_refutes_to_ours(self):
+    def test_suspended_node_refutes_to_another_swimscope_node(self):
         first = SwimscopeNode("o1", self.network.address())
         second = SwimscopeNode("o2", self.network.address(), [first.address])
         wait_agreement([first, second], {"o1", "o2"})

@@ -1,4 +1,4 @@
-"""Clusters that do not take us in as we are: we say why, and are in once that has changed."""
+"""Refused joins: Swimscope reports the reason and joins once the cause is removed."""
 # runs: loopback
 
 import base64
@@ -14,7 +14,7 @@ def new_key():
 
 class RefusedTest(Case):
     def refused(self, agent, words, dialect="auto", keys=()):
-        """Our node at a cluster that keeps it out."""
+        """Starts a node whose join is refused with the given text."""
         ours = SwimscopeNode("ours", self.network.address(), [agent.address], dialect,
                              timing="lan", keys=keys)
         _, state = ours.wait(lambda e: e["event"] == "contact" and e["state"] == "refused",
@@ -49,22 +49,22 @@ class RefusedTest(Case):
         ours.do(f"keys add {key}")
         wait_agreement([agent, ours], {"agent", "ours"})
 
-    def test_another_dialect(self):
+    def test_wrong_application_protocol_is_refused(self):
         ours = self.refused(self.agent(), "speaks application protocol 0", dialect="plain")
         ours.say("quit")
         _, ended = ours.wait_event("ended")
         self.assertIn("no cluster had taken us in", ended["reason"])
 
-    def test_another_dialect_that_is_let_in(self):
+    def test_wrong_application_protocol_gives_a_warning(self):
         peer = GoPeer("go", self.network.address())
         ours = SwimscopeNode("ours", self.network.address(), [peer.address], "serf", timing="lan")
         _, notice = ours.wait_event("notice", severity="warning")
         self.assertIn("speaks plain memberlist, and we were told to speak Serf", notice["text"])
 
-    def test_a_pool_of_servers_until_a_person_wants_in(self):
+    def test_server_pool_needs_confirmation(self):
         agent = self.agent("db-1.dc1", tags={"role": "consul", "dc": "dc1"})
         ours = self.refused(agent, "Consul's WAN pool")
-        # Two rounds later each has told all its verdicts.
+        # After two more rounds, all verdicts have been printed.
         mark = since = ours.mark()
         for _ in range(3):
             _, verdict = ours.wait_event("verdict", node="db-1.dc1", since=since)
@@ -82,13 +82,13 @@ class RefusedTest(Case):
             wait_agreement(clusters[-1], set(names))
         return clusters
 
-    def test_who_starts_to_merge_two_clusters_makes_them_one(self):
+    def test_merge_option_merges_two_clusters(self):
         (a, _), (c, _) = self.two_clusters()
         SwimscopeNode("ours", self.network.address(), [a.address, c.address], "auto",
                       more=["--merge"], timing="lan")
-        poll(lambda: "a" in c.alive() or "c" in a.alive(), "one has heard of the other")
+        poll(lambda: "a" in c.alive() or "c" in a.alive(), "one cluster lists a node of the other")
 
-    def test_two_clusters_stay_two_until_a_person_wants_one(self):
+    def test_two_clusters_are_not_merged_without_confirmation(self):
         (a, b), (c, d) = self.two_clusters()
         seeds = [a.address, c.address]
         ours = SwimscopeNode("ours", self.network.address(), seeds, "auto", timing="lan")

@@ -1,4 +1,4 @@
-"""Membership with Serf agents: meeting, dying, leaving, tags, events, restarts, pauses."""
+"""Membership with Serf agents: joins, failures, leaves, tags, events, restarts and pauses."""
 # runs: loopback hosts new
 
 import signal
@@ -17,13 +17,13 @@ class SerfTest(Case):
         return SwimscopeNode(name, self.network.address(), join, dialect="serf", **more)
 
     def pair(self):
-        """One agent and one of ours, agreed."""
+        """Starts a converged cluster of one agent and one Swimscope node."""
         agent = self.agent("agent")
         ours = self.ours("ours", [agent.address])
         wait_agreement([agent, ours], {"agent", "ours"})
         return agent, ours
 
-    def test_we_join_them(self):
+    def test_joins_a_peer(self):
         agent = self.agent("agent", tags={"role": "db"})
         ours = self.ours("ours", [agent.address], tags={"role": "watch"})
         took = wait_agreement([agent, ours], {"agent", "ours"})
@@ -31,11 +31,11 @@ class SerfTest(Case):
         listed = agent.members()["ours"]
         self.assertEqual(listed["addr"], ours.address)
         self.assertEqual(listed["tags"]["role"], "watch")
-        self.assertIn("swimscope", listed["tags"], "ours say what they are")
+        self.assertIn("swimscope", listed["tags"], "a Swimscope node identifies itself")
         self.assertEqual(ours.members()["agent"]["address"], agent.address)
-        self.measured(f"both list both {took:.1f} s after our start")
+        self.measured(f"converged {took:.1f} s after the start")
 
-    def test_they_join_us(self):
+    def test_accepts_a_join(self):
         ours = self.ours("ours")
         agent = self.agent("agent")
         agent.rpc("join", ours.address)
@@ -43,14 +43,14 @@ class SerfTest(Case):
         ours.wait_event("joined", node="agent")
         self.measured(f"both list both {took:.1f} s after serf join")
 
-    def test_three_of_theirs_and_two_of_ours_converge(self):
-        # In the Local profile news is told twice only; when both went to those who knew, the next
-        # push/pull brings it (at most 15 s on). Five agents alone show the same two outcomes.
+    def test_mixed_cluster_converges(self):
+        # Local timing transmits an update only twice. If both copies are redundant, the next
+        # push/pull delivers it within 15 s. A cluster of five agents behaves the same way.
         first = self.agent("a1")
         everybody = [first, self.agent("a2", [first.address]), self.agent("a3")]
         everybody.append(self.ours("o1", [first.address]))
         everybody.append(self.ours("o2", [everybody[2].address]))
-        # Two islands so far: a3 with o2, the rest; one join makes them one.
+        # So far a3 and o2 form a separate cluster. One join merges the two.
         everybody[4].do(f"join --merge {everybody[3].address}")
         took = wait_agreement(everybody, {"a1", "a2", "a3", "o1", "o2"})
         self.measured(f"five agree {took:.1f} s after two islands met")
@@ -70,7 +70,7 @@ class SerfTest(Case):
                       f"dead after {died - killed:.1f} s (bound {dead_bound:.0f}, suspicion alone "
                       f"{suspicion('local', 3)[0]:.0f} to {suspicion('local', 3)[1]:.0f})")
 
-    def test_our_killed_node_is_dead_for_them(self):
+    def test_killed_local_node_is_declared_dead(self):
         first = self.agent("a1")
         second = self.agent("a2", [first.address])
         ours = self.ours("ours", [first.address])
@@ -81,7 +81,7 @@ class SerfTest(Case):
         took = max(agent.wait_status("ours", "failed", bound) for agent in (first, second)) - killed
         self.measured(f"failed for both agents after {took:.1f} s (bound {bound:.0f})")
 
-    def test_our_leave_is_seen_as_left(self):
+    def test_local_leave_is_seen_as_left(self):
         first = self.agent("a1")
         second = self.agent("a2", [first.address])
         ours = self.ours("ours", [first.address])
@@ -91,7 +91,7 @@ class SerfTest(Case):
         self.assertEqual(ours.wait_exit(), 0)
         left = time.monotonic() - started
         wait_left([first, second], "ours")
-        # Gossip may spare one of them our intent to leave, but not both.
+        # Gossip may miss one agent with the leave intent, but not both.
         told = [agent for agent in (first, second)
                 if agent.seen(lambda line: "messageLeaveType: ours" in line)]
         self.assertTrue(told)
@@ -101,7 +101,7 @@ class SerfTest(Case):
             self.assertIn("messageLeaveType", ends[0], agent.title)
         self.measured(f"SIGTERM to exit {left:.1f} s, {len(told)} of 2 agents received the intent")
 
-    def test_their_leave_is_seen_as_left(self):
+    def test_peer_leave_is_seen_as_left(self):
         agent, ours = self.pair()
         started = time.monotonic()
         agent.rpc("leave")
@@ -119,8 +119,8 @@ class SerfTest(Case):
         theirs = at - started
         started = time.monotonic()
         ours.do("tag zone=b")
-        poll(lambda: agent.members()["ours"]["tags"].get("zone") == "b", "our tag at the agent")
-        self.measured(f"theirs after {theirs:.2f} s, ours after {time.monotonic() - started:.2f} s")
+        poll(lambda: agent.members()["ours"]["tags"].get("zone") == "b", "the new tag at the agent")
+        self.measured(f"peer update after {theirs:.2f} s, local update after {time.monotonic() - started:.2f} s")
 
     def test_user_events_go_both_ways(self):
         # The agent runs the handler for each user event and logs what it printed.
@@ -137,7 +137,7 @@ class SerfTest(Case):
                   b"apples and pears".hex() in str(e), "its payload", since=since)
         self.measured("deploy/version-7 out, restock/apples and pears in")
 
-    def test_what_an_agent_throws_away_is_refused_and_an_event_arrives(self):
+    def test_messages_are_refused_and_events_arrive(self):
         agent = self.agent("agent", handler="user=cat")
         ours = self.ours("ours", [agent.address])
         wait_agreement([agent, ours], {"agent", "ours"})
@@ -156,7 +156,7 @@ class SerfTest(Case):
         agent.wait_status("ours", "alive")
         self.assertEqual(agent.members()["ours"]["tags"], {"role": "free text"})
 
-    def test_our_restart_under_the_same_name_and_address(self):
+    def test_local_restart_with_the_same_name_and_address(self):
         agent = self.agent("agent")
         address = self.network.address()
         first = SwimscopeNode("ours", address, [agent.address], "serf",
@@ -174,7 +174,7 @@ class SerfTest(Case):
         self.assertGreater(again.members()["ours"]["incarnation"], 1)
         self.measured(f"alive with its new tag {took:.1f} s after the restart")
 
-    def test_our_quick_restart_inside_the_suspicion(self):
+    def test_local_restart_within_the_suspicion_timeout(self):
         agent = self.agent("agent")
         address = self.network.address()
         first = SwimscopeNode("ours", address, [agent.address], "serf",
@@ -186,7 +186,7 @@ class SerfTest(Case):
         self.assertFalse(agent.seen(lambda line: "EventMemberFailed: ours" in line))
         self.measured("taken as an update, no flap")
 
-    def test_their_restart_under_the_same_name_and_address(self):
+    def test_peer_restart_with_the_same_name_and_address(self):
         ours = self.ours("ours")
         address = self.network.address()
         first = SerfAgent("agent", address, [ours.address], tags={"run": "1"})
@@ -202,7 +202,7 @@ class SerfTest(Case):
                       f"{event['incarnation']}")
 
     def test_a_suspended_agent_refutes_when_it_wakes(self):
-        # Local timing tells news twice only, and both may go to the other one.
+        # Local timing transmits an update only twice, and both copies may go to the other node.
         first = self.agent("a1", timing="lan")
         sleeper = self.agent("a2", [first.address], timing="lan")
         ours = self.ours("ours", [first.address], timing="lan")
@@ -216,7 +216,7 @@ class SerfTest(Case):
         self.measured(f"suspected after {suspected - stopped:.1f} s, refuted "
                       f"{refuted - woken:.2f} s after it woke, incarnation {event['incarnation']}")
 
-    def test_we_refute_when_we_wake(self):
+    def test_local_node_refutes_after_resuming(self):
         first = self.agent("a1")
         second = self.agent("a2", [first.address])
         ours = self.ours("ours", [first.address])
@@ -224,11 +224,11 @@ class SerfTest(Case):
         before = ours.members()["ours"]["incarnation"]
         marks = {agent: agent.mark() for agent in (first, second)}
         ours.stop()
-        # Whoever is first: seconds later the other's own probe may make it a death at once.
+        # Resume at the first suspicion, because a second one can confirm the failure immediately.
         poll(lambda: any(agent.seen(lambda line: "Suspect ours has failed" in line, mark)
-                         for agent, mark in marks.items()), "ours is suspected")
+                         for agent, mark in marks.items()), "the local node is suspected")
         ours.resume()
-        poll(lambda: ours.members()["ours"]["incarnation"] > before, "our higher incarnation")
+        poll(lambda: ours.members()["ours"]["incarnation"] > before, "the incremented incarnation")
         wait_agreement([first, second, ours], {"a1", "a2", "ours"})
         for agent in (first, second):
             self.assertFalse(agent.seen(lambda line: "EventMemberFailed: ours" in line))

@@ -1,4 +1,4 @@
-"""Serf clusters with gossip keys: every size, a rotation by the operator, refusals."""
+"""Encrypted Serf clusters: every key size, key rotation, and key mismatches."""
 # runs: loopback hosts new
 
 import base64
@@ -22,7 +22,7 @@ class SerfKeysTest(Case):
         return SwimscopeNode(name, self.network.address(), join, dialect="serf", **more)
 
     def with_ring(self, name, *keys, join=()):
-        """An agent that keeps these keys in a file, the first in use; and the file."""
+        """Starts an agent with these keys (primary first). Returns it and its keyring file."""
         ring = os.path.join(self.scratch, f"{name}.keyring")
         with open(ring, "w", encoding="ascii") as file:
             json.dump(keys, file)
@@ -49,12 +49,12 @@ class SerfKeysTest(Case):
     def test_a_key_of_32_bytes(self):
         self.meet_and_talk(32)
 
-    def test_we_read_the_keyring_file_of_an_agent(self):
+    def test_reads_the_keyring_file_of_an_agent(self):
         agent, ring = self.with_ring("agent", new_key(), new_key())
         read = Once("peek", agent.address, more=["--key-file", ring])
         self.assertEqual(read.table(), {"agent": {"agent": "alive"}}, read.errors)
 
-    def test_who_still_encrypts_with_the_old_key_is_named(self):
+    def test_node_with_the_old_primary_key_is_named(self):
         old, new = new_key(), new_key()
         first, _ = self.with_ring("a1", new, old)
         second, _ = self.with_ring("a2", new, old, join=[first.address])
@@ -64,7 +64,7 @@ class SerfKeysTest(Case):
         self.assertEqual([f["text"] for f in swept.of("finding", cause="key-behind")],
                          ["a3 still encrypts with the old key, 2 other members with the new one"])
 
-    def test_we_join_with_the_key_that_is_read(self):
+    def test_joins_with_the_accepted_key(self):
         old, new = new_key(), new_key()
         agent = self.agent("agent", key=new)
         ours = self.ours("ours", [agent.address], keys=[old, new])
@@ -84,7 +84,7 @@ class SerfKeysTest(Case):
         self.assertLess(max(known, spoken), met)
         self.measured(f"in {met - known:.1f} s after the key was known")
 
-    def test_an_operator_rotates_the_keys_with_us_as_a_member(self):
+    def test_operator_key_rotation_includes_the_local_node(self):
         old, new = new_key(), new_key()
         first = self.agent("a1", key=old)
         second = self.agent("a2", [first.address], key=old)
@@ -104,8 +104,8 @@ class SerfKeysTest(Case):
         self.assertTrue(ours.untroubled(names, since))
         for line in ours.seen(lambda e: True):
             self.assertNotIn(new, str(line))
-        self.measured("install, use, remove and list succeeded for 3 of 3, nobody suspected, the "
-                      "key is in none of our lines")
+        self.measured("install, use, remove and list succeeded for 3 of 3, no suspicion, the "
+                      "key does not appear in the output")
 
     def test_keys_from_the_console_follow_an_operator(self):
         old, new = new_key(), new_key()
@@ -125,7 +125,7 @@ class SerfKeysTest(Case):
 
 
 class SerfRefusalTest(Case):
-    """The table of key mismatches, dialled from both sides. Each must name the trouble in words."""
+    """Key mismatches in both directions. Each must produce an explanatory message."""
 
     CASES = {
         "other key": ("wrong key", "No installed keys could decrypt the message"),
@@ -135,7 +135,7 @@ class SerfRefusalTest(Case):
     }
 
     def sentences(self, node, since=0):
-        """All texts a person would read in these events."""
+        """Returns the user-visible text of the node's events."""
         kinds = ("notice", "rejected", "outcome")
         return [str(e.get("text", "")) + " " + str(e.get("reason", ""))
                 for e in node.seen(lambda e: e["event"] in kinds, since)]
@@ -148,16 +148,16 @@ class SerfRefusalTest(Case):
         outcome = ours.ask(f"join {agent.address}")
         self.assertFalse(outcome["ok"], outcome)
         said = poll(lambda: [s for s in self.sentences(ours) if our_words in s],
-                    f"a sentence of ours with '{our_words}'; we said {self.sentences(ours)}")[0]
+                    f"a message with '{our_words}' among {self.sentences(ours)}")[0]
         agent.wait_log(their_words)
         since = ours.mark()
         joined = agent.try_rpc("join", ours.address)
         self.assertNotEqual(joined.returncode, 0, joined.stdout)
-        # Said in one of the two directions in any case; a peer that dials us shows up as rejected.
+        # An inbound connection with the wrong key is reported as rejected.
         ours.wait_event("rejected", since=since)
         self.assertEqual(agent.alive(), {"agent"})
         self.assertEqual(ours.alive(), {"ours"})
-        self.measured(f"dialling we said: '{said.strip()}'; dialled we said: "
+        self.measured(f"outbound: '{said.strip()}'; inbound: "
                       f"'{ours.events('rejected', since)[0].get('reason')}'")
 
     def test_another_key(self):

@@ -1,4 +1,4 @@
-"""A Serf agent must have nothing more to complain of with us than with another agent."""
+"""Swimscope must cause no Serf log warnings that another agent would not cause."""
 # runs: loopback hosts new
 # cost: 60
 
@@ -12,7 +12,7 @@ _SEVERE = re.compile(r"\[(WARN|ERR)\]")
 
 class SerfLogTest(Case):
     def complaints(self, agents, guest_name, guest_address):
-        """Warnings and errors that name the guest, without what differs between two runs."""
+        """Returns the warnings and errors about the guest, with addresses and names normalized."""
         found = set()
         for agent in agents:
             for line in agent.seen(_SEVERE.search):
@@ -24,12 +24,12 @@ class SerfLogTest(Case):
         return found
 
     def life(self, make_guest, rename, retag, leave):
-        """A guest joins two agents, is synchronised with, changes a tag, hears and says an event,
-        and leaves. Returns what the agents complained of."""
+        """Runs a guest through join, push/pull, a tag change, an event, a query and a leave.
+        Returns the agents' warnings about it."""
         first = SerfAgent("a1", self.network.address())
         guest = make_guest(rename, self.network.address(), [first.address])
         wait_agreement([first, guest], {"a1", rename})
-        # Alone with the guest the agent's periodic push/pull can only go there.
+        # The guest is the only peer, so the agent's periodic push/pull must go to it.
         first.wait(lambda line: "Initiating push/pull sync with" in line and guest.address in line,
                    "that it initiates a push/pull with the guest")
         second = SerfAgent("a2", self.network.address(), [first.address])
@@ -40,28 +40,28 @@ class SerfLogTest(Case):
         first.rpc("event", "-coalesce=false", "hello", "world")
         second.wait_log("user-event: hello")
         second.rpc("query", "-timeout=1s", "anybody", "there")
-        # Its query is gossip, which may pass a member by even among agents alone.
-        poll(lambda: first.try_rpc("reachability").returncode == 0, "everybody is reachable")
+        # The query is gossiped and can miss a node, even in a cluster of agents only.
+        poll(lambda: first.try_rpc("reachability").returncode == 0, "all nodes are reachable")
         leave(guest)
         wait_left(agents, rename)
         return self.complaints(agents, rename, guest.address)
 
-    def test_no_complaint_about_us_that_an_agent_would_not_get(self):
+    def test_causes_no_additional_warnings(self):
         guests = ((SerfAgent, "guestagent", lambda guest: guest.rpc("tags", "-set", "zone=b"),
                    lambda guest: guest.rpc("leave")),
                   (lambda *given: SwimscopeNode(*given, dialect="serf"), "guestours",
                    lambda guest: guest.do("tag zone=b"), lambda guest: guest.do("leave")))
         theirs, ours = (self.life(*guest) for guest in guests)
         if ours - theirs:
-            # A busy machine delays a probe in one life and not in the other. What is our doing
-            # comes back in every life of ours and in none of an agent.
+            # CPU load can delay a probe in one run only. A warning that Swimscope causes appears in
+            # every Swimscope run and in no agent run.
             ours &= self.life(*guests[1])
             theirs |= self.life(*guests[0])
         self.assertLessEqual(ours, theirs)
-        self.measured(f"{len(ours)} kinds of warnings about us, {len(theirs)} about an agent in "
-                      "our place")
+        self.measured(f"{len(ours)} kinds of warnings about Swimscope, {len(theirs)} about an agent in "
+                      "its place")
 
-    def test_a_leave_is_told_once_and_not_at_every_push_pull(self):
+    def test_leave_is_not_rebroadcast_at_every_push_pull(self):
         first = SerfAgent("a1", self.network.address())
         second = SerfAgent("a2", self.network.address(), [first.address])
         ours = SwimscopeNode("ours", self.network.address(), [first.address], "serf")
@@ -69,8 +69,7 @@ class SerfLogTest(Case):
         second.rpc("leave")
         first.wait_status("a2", "left")
         ours.wait_event("left", node="a2")
-        # From the first exchange after the leave on, a2 is among the left members of each. That
-        # one may follow at once, while gossip still tells of the leave; the second does not.
+        # The first push/pull after the leave may overlap with its gossip, so wait for the second.
         since = ours.mark()
         for _ in range(2):
             ours.wait_event("pushPull", since=since)
@@ -80,7 +79,7 @@ class SerfLogTest(Case):
             ours.wait_event("pushPull", since=since)
             since = ours.mark()
         self.assertEqual(len(self.leaves(first)), told)
-        self.measured(f"told {told} times, and not again in three push/pulls")
+        self.measured(f"{told} leave intents, and no more in three push/pulls")
 
     def leaves(self, agent):
         return list(agent.seen(lambda line: "messageLeaveType: a2" in line))

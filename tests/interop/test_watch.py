@@ -1,5 +1,4 @@
-"""Reading a cluster without joining it: what agents say of themselves, and that they notice
-nothing."""
+"""Observing a cluster without joining it: the reported state, and the absence of side effects."""
 # runs: loopback new
 
 import base64
@@ -15,7 +14,7 @@ from harness import CEILING, Case, poll
 from peers import Alertmanager, GoPeer, SerfAgent, SwimscopeNode, wait_agreement
 from watching import Once, Watcher, read_in_peace, suspects
 
-# One look every five seconds for an hour.
+# The number of polls in one hour at a 5 s interval.
 LOOKS = 720
 
 
@@ -24,7 +23,7 @@ def new_key():
 
 
 class QuietHandler(http.server.SimpleHTTPRequestHandler):
-    """A web server that keeps its complaints to itself."""
+    """An HTTP handler without request logging."""
 
     def log_message(self, *_):
         pass
@@ -39,7 +38,7 @@ class WatchTest(Case):
         wait_agreement(agents, {agent.name for agent in agents})
         return agents
 
-    def test_a_peek_reads_the_whole_table(self):
+    def test_fetch_reads_the_complete_member_list(self):
         agents = self.agents()
         read = read_in_peace(agents, "peek", agents[0].address)
         self.assertEqual(read.status, 0, read.errors)
@@ -56,14 +55,14 @@ class WatchTest(Case):
         self.measured(f"a whole peek, process included, took {1000 * sorted(took)[10]:.0f} ms "
                       f"(median of 20)")
 
-    def test_a_sweep_reads_everybody(self):
+    def test_polling_reads_every_node(self):
         agents = self.agents(5)
         read = read_in_peace(agents, "sweep", agents[3].address)
         self.assertEqual(read.status, 0, read.objects)
         names = {agent.name for agent in agents}
         self.assertEqual({o: set(t) for o, t in read.table().items()}, dict.fromkeys(names, names))
 
-    def test_an_hour_of_looking_leaves_no_trace(self):
+    def test_an_hour_of_polling_has_no_side_effects(self):
         agents = self.agents()
         before = [self.members(agent) for agent in agents]
         marks = [agent.mark() for agent in agents]
@@ -80,12 +79,12 @@ class WatchTest(Case):
             self.assertTrue(watcher.events("ping") or watcher.events("link"), watcher.title)
         self.assertEqual([self.members(agent) for agent in agents], before)
         for agent, mark in zip(agents, marks):
-            # Serf's own news of members; a slow probe among themselves is none.
+            # Check only membership events. A slow probe between the agents is harmless.
             self.assertEqual(agent.seen(lambda line: "EventMember" in line, mark), [], agent.title)
         self.measured(f"{sum(answers.values())} tables read, every agent lists the same three")
 
     def members(self, agent):
-        """The whole table of an agent, whose order is as Go's maps have it."""
+        """Returns an agent's member list, sorted because Go's map order is random."""
         listed = json.loads(agent.rpc("members", "-format=json"))["members"]
         return sorted(listed, key=lambda member: member["name"])
 
@@ -97,7 +96,7 @@ class WatchTest(Case):
             answers[row["observer"]] += 1
         return max(mark, position + 1)
 
-    def test_a_killed_one_is_suspect_before_its_agents_say_so(self):
+    def test_suspicion_is_visible_before_serf_reports_the_failure(self):
         agents = self.agents()
         watcher = Watcher("sweep", agents[0].address, every="100ms")
         watcher.wait_event("member", observer="b", node="c", state="alive")
@@ -106,41 +105,41 @@ class WatchTest(Case):
                                e["state"] == "suspect", "c is suspect")
         said = agents[0].status("c")
         if said != "alive":
-            # It took so long to ask that the suspicion was over: then its log says when.
+            # The suspicion ended before the RPC returned, so take the time from the log.
             failed, _ = agents[0].wait(lambda line: "EventMemberFailed: c" in line, "that c failed")
             self.assertLess(at, failed)
         dead, _ = watcher.wait(lambda e: e["event"] == "member" and e["node"] == "c" and
                                e["state"] == "dead", "c is dead")
         watcher.wait_finding("dead", "c")
         self.measured(f"suspect {at - killed:.1f} s after the kill at {row['observer']}, while its "
-                      f"serf members said alive; dead {dead - killed:.1f} s")
+                      f"serf members showed alive; dead {dead - killed:.1f} s")
 
-    def test_a_forced_leave_leaves_a_ghost_with_its_holders(self):
+    def test_force_leave_gives_a_stale_member_finding(self):
         agents = self.agents(4)
-        # Watched from before its end: agents forget the dead after a quarter of a minute.
+        # Start polling before the crash, because these agents reap a dead node after 15 s.
         watcher = Watcher("sweep", agents[0].address)
         agents[3].kill()
         for agent in agents[:3]:
             agent.wait_status("d", "failed")
-        # Said to each of them: gossip may miss one until its next table exchange.
+        # Run it on each agent, because gossip may miss one until the next push/pull.
         for agent in agents[:3]:
             agent.rpc("force-leave", "d")
             agent.wait_status("d", "left")
         _, ghost = watcher.wait_finding("ghost", "made to leave")
-        # Gossip may have spared one of them the death too, so their own tables say who holds it.
+        # Gossip of the failure may also have missed an agent, so compare with the member lists.
         said = watcher.seen(lambda e: e == ghost or (e["event"] == "member" and e["node"] == "d"))
         tables = {row["observer"]: row["state"] for row in said[:said.index(ghost)]}
         holders = {name for name in "abc" if f"{name} holds it dead" in json.dumps(ghost)}
         self.assertTrue(holders)
         held = {name for name in "abc" if tables.get(name) == "dead"}
         self.assertLessEqual(holders, held)
-        # Whoever heard of its death long before the last one has forgotten it since, and only so.
+        # An agent may be missing from the finding only if it has already reaped the node.
         for agent in agents[:3]:
             if agent.name in held - holders:
                 self.assertNotIn("d", Once("peek", agent.address).table()[agent.name])
         self.measured(ghost["text"])
 
-    def test_one_sweep_finds_the_ghost(self):
+    def test_single_poll_finds_the_stale_member(self):
         agents = self.agents(4)
         agents[3].kill()
         for agent in agents[:3]:
@@ -150,7 +149,7 @@ class WatchTest(Case):
             agent.wait_status("d", "left")
         read = Once("sweep", agents[0].address)
         rows = [(row["observer"], row["node"]) for row in read.of("member")]
-        self.assertEqual(len(rows), len(set(rows)), "every row is told once")
+        self.assertEqual(len(rows), len(set(rows)), "every row is printed once")
         self.assertEqual(len(read.of("finding", kind="ghost")), 1, read.objects)
         self.measured(f"{read.of('finding', kind='ghost')[0]['text']} {read.errors.strip()}")
 
@@ -207,12 +206,12 @@ class WatchTest(Case):
         self.assertEqual({(o["from"], o["to"]) for o in read.of("link", reachable=True)},
                          {("one", "two"), ("two", "one")})
 
-    def test_nobody_there(self):
+    def test_connection_refused(self):
         read = Once("peek", f"{self.network.address()}:7946")
         self.assertEqual(read.status, 3)
         self.assertRegex(read.errors, "(?i)nothing listens|refused")
 
-    def test_a_web_server_is_recognised(self):
+    def test_http_server_is_recognized(self):
         server = http.server.ThreadingHTTPServer((self.network.address(), 0), QuietHandler)
         threading.Thread(target=server.serve_forever, daemon=True).start()
         try:
@@ -224,7 +223,7 @@ class WatchTest(Case):
         self.assertEqual(read.status, 3)
         self.assertRegex(read.errors + json.dumps(read.objects), "(?i)http")
 
-    def test_both_generations_and_us_are_read_alike(self):
+    def test_all_implementations_are_polled_alike(self):
         old = GoPeer("old", self.network.address(), generation="old", meta="m-old")
         new = GoPeer("new", self.network.address(), old.address, generation="new", meta="m-new")
         ours = SwimscopeNode("ours", self.network.address(), [old.address], meta="m-ours")
@@ -234,7 +233,7 @@ class WatchTest(Case):
         self.assertEqual({o: set(t) for o, t in read.table().items()}, dict.fromkeys(names, names))
         self.assertEqual({row["meta"] for row in read.of("member")}, {"m-old", "m-new", "m-ours"})
 
-    def test_tables_of_every_kind_of_agent_stay_as_they_are(self):
+    def test_member_lists_of_all_peer_types_are_unchanged(self):
         network = self.network
         old = GoPeer("old", network.address(), generation="old", meta="m-old")
         serf = SerfAgent("serf", network.address())
@@ -248,26 +247,26 @@ class WatchTest(Case):
             for verb in ("peek", "sweep", "tap", "links", "doctor"):
                 read = Once(verb, kind.address, more=["--for", "1s", "--watch", "100ms"])
                 self.assertIn(read.status, (0, 1, 3), read.errors)
-        # Whom a busy machine made suspect among themselves has refuted that with a new incarnation.
+        # A node that was suspected because of CPU load has refuted with a new incarnation.
         doubted = set().union(*(suspects(kind) for kind in kinds))
         poll(lambda: all(row[2] == "alive" for kind in kinds for row in self.rows_of(kind)),
-             "nobody is suspect")
+             "no node is suspect")
         after = [self.rows_of(kind) for kind in kinds]
         self.assertEqual([self.but_for(doubted, rows) for rows in after],
                          [self.but_for(doubted, rows) for rows in before])
         self.measured(f"tables as before, {len(doubted)} suspected among themselves")
 
     def rows_of(self, agent):
-        """Every row of its table with all that it says, but for the age."""
+        """Returns the agent's member list with all fields except the age."""
         return sorted((row["node"], row["address"], row["state"], row["incarnation"],
                        json.dumps(row["tags"]), row.get("meta"))
                       for row in Once("peek", agent.address).of("member"))
 
     def but_for(self, doubted, rows):
-        """Without the incarnations of these."""
+        """Returns the rows without the incarnation of the given nodes."""
         return [(*row[:3], None if row[0] in doubted else row[3], *row[4:]) for row in rows]
 
-    def test_wrong_words_are_status_2(self):
+    def test_usage_errors_exit_with_2(self):
         for words in (["peek"], ["peek", "a:b:c:d:"], ["sweep", "127.0.0.1", "--watch", "soon"],
                       ["links", "127.0.0.1", "--dialect", "klingon"]):
             done = subprocess.run([os.environ["SWIMSCOPE_NODE"], *words], capture_output=True,

@@ -1,4 +1,4 @@
-"""Faults between hosts, found by a watcher that no host has as a member."""
+"""Network faults between hosts, diagnosed without joining."""
 # runs: hosts new
 
 import json
@@ -26,7 +26,7 @@ class WatchHostsTest(Case):
         wait_agreement(agents, {agent.name for agent in agents})
         return agents
 
-    def test_a_split_is_two_islands(self):
+    def test_partition_names_both_groups(self):
         agents = self.agents(5)
         watcher = Watcher("sweep", agents[0].address, agents[4].address)
         watcher.wait_event("member", observer="a5", node="a1", state="alive")
@@ -35,7 +35,8 @@ class WatchHostsTest(Case):
             for agent in one:
                 self.deaf_to(agent, *other)
         cut = time.monotonic()
-        # What is found first may be a stage on the way there, with one who still hears both sides.
+        # The first finding may show an intermediate state in which one node still lists both
+        # groups.
         at, found = watcher.wait(
             lambda e: e["event"] == "finding" and e["kind"] == "split" and
             all(agent.name in json.dumps(e) for agent in agents), "two islands of all five")
@@ -46,7 +47,7 @@ class WatchHostsTest(Case):
         watcher = Watcher("links", agents[0].address, every="2s")
         watcher.wait(lambda e: e["event"] == "link" and e["from"] == "a2" and e["to"] == "a3" and
                      e["reachable"], "a2 reaches a3")
-        # What a2 sends never arrives at a3.
+        # Drop all packets from a2 to a3.
         self.deaf_to(agents[2], agents[1])
         cut = time.monotonic()
         at, found = watcher.wait_finding("link-one-way", "a3")
@@ -67,7 +68,7 @@ class WatchHostsTest(Case):
         self.assertIn(second.name, json.dumps(found))
         self.measured(found["text"])
 
-    def test_blocked_udp_is_told_from_a_dead_host(self):
+    def test_blocked_udp_is_distinguished_from_a_dead_host(self):
         agents = self.agents(2)
         home = self.network.address()
         self.assertEqual(Once("doctor", agents[0].address, home=home).status, 0)
@@ -80,7 +81,7 @@ class WatchHostsTest(Case):
         self.assertEqual(cut.of("diagnosis")[0]["verdict"], "no-route", cut.objects)
         self.assertEqual(cut.status, 3)
 
-    def test_the_watchers_own_firewall_is_not_the_members_fault(self):
+    def test_local_firewall_is_not_blamed_on_the_node(self):
         agent = SerfAgent("a", self.network.address())
         home = self.network.address()
         for verdict in ("reject", "drop"):

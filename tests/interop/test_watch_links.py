@@ -1,5 +1,4 @@
-"""Links between members, measured by asking them: nobody joins, and a drop in one direction is told
-from one in both."""
+"""Connectivity between nodes, measured with indirect probes, including the direction of a drop."""
 # runs: hosts new
 
 import time
@@ -11,7 +10,7 @@ NAMED_WITHIN = 30
 
 
 class Links(JsonProcess):
-    """`swimscope-node links`, from a host of its own."""
+    """A `swimscope-node links` process on its own host."""
 
     def __init__(self, home, at, *more):
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), "links", at, "--json",
@@ -19,7 +18,7 @@ class Links(JsonProcess):
         super().__init__("links", command, home)
 
     def delivers(self, sender, receiver):
-        """What the last test of that direction gave; None before there was one."""
+        """Returns the last result for that direction, or None if it has not been tested."""
         tests = [link["delivers"] for link in self.events("link") if "delivers" in link and
                  (link["from"], link["to"]) == (sender, receiver)]
         return tests[-1] if tests else None

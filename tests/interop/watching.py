@@ -1,4 +1,4 @@
-"""Our own program where it only reads: what it says in JSON lines, running or to its end."""
+"""Wrappers for the CLI's read-only commands with JSON output."""
 
 import json
 import re
@@ -10,22 +10,22 @@ from peers import SwimscopeNode
 
 
 def watchers_home():
-    """Where a watcher runs: faults never touch it."""
+    """Returns the poller's host, which faults never affect."""
     return Hosts.CONSOLE if place() == "hosts" else None
 
 
 def binding():
-    """Where members can reach it."""
+    """Returns a --bind option that the nodes can reach."""
     return ["--bind", Hosts.CONSOLE if place() == "hosts" else "127.0.0.1"]
 
 
 class Watcher(JsonProcess):
-    """`swimscope-node VERB ADDRESS ... --json --watch INTERVAL`, until it is ended."""
+    """Runs `swimscope-node COMMAND ADDRESS ... --json --watch INTERVAL` until it is killed."""
 
     def __init__(self, verb, *addresses, every="200ms", more=(), home=None):
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), verb, *addresses, "--json",
                    "--watch", every, *(["--bind", home] if home else binding()), *more]
-        super().__init__(f"our {verb}", command, home or watchers_home())
+        super().__init__(f"swimscope-node {verb}", command, home or watchers_home())
 
     def wait_finding(self, kind, about="", ceiling=CEILING, since=0):
         return self.wait(lambda e: e["event"] == "finding" and e["kind"] == kind and
@@ -33,7 +33,8 @@ class Watcher(JsonProcess):
 
 
 class Once:
-    """`swimscope-node VERB ADDRESS ... --json` to its end: status, objects, words of complaint."""
+    """Runs `swimscope-node COMMAND ADDRESS ... --json` and stores the status, objects and
+    stderr."""
 
     def __init__(self, verb, *addresses, more=(), home=None):
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), verb, *addresses, "--json",
@@ -58,7 +59,7 @@ class Once:
 
 
 def suspects(process):
-    """The names of those whom this member's own probes once did not reach."""
+    """Returns the names of the nodes that failed a probe of `process`."""
     if isinstance(process, SwimscopeNode):
         return {event["node"] for event in process.events("suspected")}
     found = (re.search(r"Suspect (\S+) has failed", str(entry)) for entry in process.seen(bool))
@@ -70,9 +71,8 @@ def at_peace(read):
 
 
 def read_in_peace(members, verb, *addresses, **more):
-    """What `verb` says of members that nothing disturbs. On a machine with too much to do members
-    suspect one another for a moment, and what is then read of it is true: it is asked again if one
-    of them said so itself. Whatever else is found stands."""
+    """Runs the command against an undisturbed cluster. Under CPU load the nodes may briefly suspect
+    each other, so the command is repeated if a node logged a suspicion."""
     tries = []
 
     def answered():
