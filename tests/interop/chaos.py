@@ -9,23 +9,23 @@ import threading
 import time
 
 from harness import Case, repeat_command
-from peers import GoPeer, SerfAgent, SwimscopeNode, wait_agreement
+from peers import GoPeer, SerfAgent, SwimscopeNode, wait_converged
 
-AGREEMENT_CEILING = 120
+CONVERGENCE_TIMEOUT = 120
 
 
 class Kind:
     """A node type: the total count, the number of undisturbed nodes, and start(name, address,
     seeds)."""
 
-    def __init__(self, name, count, left_alone, start):
+    def __init__(self, name, count, stable_count, start):
         self.name = name
         self.count = count
-        self.left_alone = left_alone
+        self.stable_count = stable_count
         self.start = start
 
 
-def says_dead(process, name):
+def declared_dead(process, name):
     """Returns whether `process` ever declared the node `name` dead."""
     if isinstance(process, SwimscopeNode):
         return bool(process.events("died", node=name))
@@ -38,7 +38,7 @@ def says_dead(process, name):
 
 class Chaos(Case):
     KINDS = ()
-    MOST_DOWN = 5
+    MAX_DOWN = 5
     SECONDS = 60
     # Range of the uniformly distributed delay between faults, in seconds.
     PACE = (0.5, 3.0)
@@ -54,7 +54,7 @@ class Chaos(Case):
         self.random = random.Random(self.seed)
         self.kinds = {f"{kind.name}{i}": kind for kind in self.KINDS for i in range(kind.count)}
         self.addresses = {name: self.network.address() for name in self.kinds}
-        self.alone = [f"{kind.name}{i}" for kind in self.KINDS for i in range(kind.left_alone)]
+        self.alone = [f"{kind.name}{i}" for kind in self.KINDS for i in range(kind.stable_count)]
         self.victims = [name for name in self.kinds if name not in self.alone]
         self.up = {}
         self.down = []
@@ -69,17 +69,17 @@ class Chaos(Case):
     def build(self):
         for name in self.kinds:
             self.launch(name)
-        return wait_agreement(self.up.values(), set(self.kinds), AGREEMENT_CEILING)
+        return wait_converged(self.up.values(), set(self.kinds), CONVERGENCE_TIMEOUT)
 
-    def one_blow(self):
+    def inject_fault(self):
         """Kills a running node or restarts a stopped one, as determined by the seed."""
-        standing = [name for name in self.victims if name in self.up]
-        if self.down and (len(self.down) >= self.MOST_DOWN or self.random.random() < 0.5):
+        candidates = [name for name in self.victims if name in self.up]
+        if self.down and (len(self.down) >= self.MAX_DOWN or self.random.random() < 0.5):
             name = self.down.pop(self.random.randrange(len(self.down)))
             self.launch(name)
             self.restarts += 1
         else:
-            name = self.random.choice(standing)
+            name = self.random.choice(candidates)
             self.up.pop(name).kill()
             self.down.append(name)
             self.kills += 1
@@ -87,31 +87,31 @@ class Chaos(Case):
     def sample(self, share):
         """Called periodically with the elapsed fraction of the run."""
 
-    def rage(self):
+    def run_faults(self):
         pace = threading.Event()
         started = time.monotonic()
-        next_blow = started
+        next_fault = started
         while (elapsed := time.monotonic() - started) < self.seconds:
-            if time.monotonic() >= next_blow:
-                self.one_blow()
-                next_blow += self.random.uniform(*self.PACE)
+            if time.monotonic() >= next_fault:
+                self.inject_fault()
+                next_fault += self.random.uniform(*self.PACE)
             self.sample(elapsed / self.seconds)
-            pace.wait(max(0.05, min(0.5, next_blow - time.monotonic())))
+            pace.wait(max(0.05, min(0.5, next_fault - time.monotonic())))
 
     def false_deaths(self):
         return [(process.title, name) for process in self.processes for name in self.alone
-                if says_dead(process, name)]
+                if declared_dead(process, name)]
 
     def suspicions(self):
         return sum(e["node"] in self.alone for p in self.processes
                    if isinstance(p, SwimscopeNode) for e in p.events("suspected"))
 
-    def survive(self):
+    def run_and_check(self):
         mix = ", ".join(f"{kind.count} {kind.name}" for kind in self.KINDS)
         self.measured(f"seed {self.seed}; {mix} agreed {self.build():.1f} s after the last start")
-        self.rage()
+        self.run_faults()
         self.measured(f"{self.kills} kills, {self.restarts} restarts in {self.seconds:.0f} s")
-        took = wait_agreement(self.up.values(), set(self.up), AGREEMENT_CEILING)
+        took = wait_converged(self.up.values(), set(self.up), CONVERGENCE_TIMEOUT)
         self.measured(f"{len(self.up)} survivors agree {took:.1f} s after the last blow")
         self.assertEqual(self.false_deaths(), [])
         self.measured(f"no false death, {self.suspicions()} suspicions of nodes left alone")

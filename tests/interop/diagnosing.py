@@ -3,25 +3,25 @@
 import json
 import re
 
-from harness import CEILING, Case, poll
-from peers import SerfAgent, wait_agreement
-from watching import Once, Watcher
+from harness import TIMEOUT, Case, poll
+from peers import SerfAgent, wait_converged
+from watching import CliRun, Poller
 
 # Advice that removes a node. It must never name a running node.
 _REMOVAL = r"(?:force-leave(?: -prune)?|remove-peer|forget|throw out) '?{}\b"
 
 
-def graver(findings):
+def active_problems(findings):
     """Returns the active warning and critical findings."""
     return [f for f in findings if f["severity"] != "info" and not f.get("until")]
 
 
-def said(findings):
+def describe(findings):
     return "\n".join(f"{f['severity']} {f.get('cause')} {f['nodes']}: {f['text']} {f['advice']}"
                      for f in findings) or "no finding"
 
 
-def standing(objects):
+def active_findings(objects):
     """Returns the findings that are active after these JSON lines, in output order."""
     held = {}
     for o in objects:
@@ -47,35 +47,35 @@ class DiagnosisCase(Case):
         for name in names or "abc":
             seeds = [agents[0].address] if agents else []
             agents.append(SerfAgent(name, self.network.address(), seeds, **more))
-        wait_agreement(agents, {agent.name for agent in agents})
+        wait_converged(agents, {agent.name for agent in agents})
         return agents
 
-    def watch(self, *peers, verb="sweep", every="1s", home=None):
+    def watch(self, *peers, subcommand="sweep", every="1s", home=None):
         """Starts a poller with these seeds and waits for its first verdict."""
-        watcher = Watcher(verb, *(peer.address for peer in peers), every=every, home=home)
-        watcher.wait_event("verdict")
-        return watcher
+        poller = Poller(subcommand, *(peer.address for peer in peers), every=every, home=home)
+        poller.wait_event("verdict")
+        return poller
 
-    def concludes(self, watcher, cause, *culprits, ceiling=CEILING, living=()):
+    def wait_diagnosis(self, poller, cause, *culprits, timeout=TIMEOUT, running_nodes=()):
         """Waits until `cause` is the only active problem and lists the culprits first."""
         def settled():
-            found = graver(standing(watcher.seen(bool)))
+            found = active_problems(active_findings(poller.seen(bool)))
             return len(found) == 1 and self._names(found[0], cause, culprits) and found[0]
         try:
-            finding = poll(settled, f"{cause} of {culprits} and nothing else", ceiling)
+            finding = poll(settled, f"{cause} of {culprits} and nothing else", timeout)
         except AssertionError as error:
-            raise AssertionError(f"{error}\n{said(standing(watcher.seen(bool)))}") from None
-        self.spares(watcher.seen(bool), living)
+            raise AssertionError(f"{error}\n{describe(active_findings(poller.seen(bool)))}") from None
+        self.assert_not_blamed(poller.seen(bool), running_nodes)
         self.measured(finding["text"])
         return finding
 
-    def concluded(self, read, cause, *culprits, living=(), status=1):
+    def assert_diagnosis(self, read, cause, *culprits, running_nodes=(), status=1):
         """Asserts that a single run reports `cause` as the only problem and exits with `status`."""
-        found = graver(standing(read.objects))
-        self.assertEqual(len(found), 1, said(found))
-        self.assertTrue(self._names(found[0], cause, culprits), said(found))
-        self.assertEqual(read.status, status, said(found))
-        self.spares(read.objects, living)
+        found = active_problems(active_findings(read.objects))
+        self.assertEqual(len(found), 1, describe(found))
+        self.assertTrue(self._names(found[0], cause, culprits), describe(found))
+        self.assertEqual(read.status, status, describe(found))
+        self.assert_not_blamed(read.objects, running_nodes)
         self.measured(found[0]["text"])
         return found[0]
 
@@ -83,23 +83,23 @@ class DiagnosisCase(Case):
         first = finding["nodes"][:len(culprits)]
         return finding["cause"] == cause and set(first) == set(culprits)
 
-    def untroubled(self, read):
+    def no_problems(self, read):
         """Asserts that there is no warning or critical finding and that the exit status is 0."""
-        self.assertEqual(graver(standing(read.objects)), [], said(standing(read.objects)))
+        self.assertEqual(active_problems(active_findings(read.objects)), [], describe(active_findings(read.objects)))
         self.assertEqual(read.status, 0, read.errors)
 
-    def never_alarmed(self, watcher, since=0):
-        found = graver(watcher.events("finding", since))
-        self.assertEqual(found, [], said(found))
+    def assert_no_alarm(self, poller, since=0):
+        found = active_problems(poller.events("finding", since))
+        self.assertEqual(found, [], describe(found))
 
-    def spares(self, objects, living):
+    def assert_not_blamed(self, objects, running_nodes):
         """Asserts that no advice removes a running node and that no verdict marks it dead or
         left."""
         for o in objects:
             if o["event"] == "finding":
-                for name in living:
+                for name in running_nodes:
                     self.assertNotRegex(o["advice"], _REMOVAL.format(re.escape(name)))
-            elif o["event"] == "verdict" and o["node"] in living:
+            elif o["event"] == "verdict" and o["node"] in running_nodes:
                 self.assertNotIn(o["verdict"], ("dead", "left"), o)
 
     def verdicts(self, source, **wanted):
@@ -108,9 +108,9 @@ class DiagnosisCase(Case):
         wanted = {name.replace("_", "-"): verdict for name, verdict in wanted.items()}
 
         def now():
-            lines = last_verdicts(source.objects if isinstance(source, Once) else source.seen(bool))
+            lines = last_verdicts(source.objects if isinstance(source, CliRun) else source.seen(bool))
             return {name: lines.get(name, {}).get("verdict") for name in wanted}
-        if isinstance(source, Once):
+        if isinstance(source, CliRun):
             self.assertEqual(now(), wanted)
             return
         try:

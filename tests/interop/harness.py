@@ -15,10 +15,10 @@ import threading
 import time
 import unittest
 
-from networks import NotHere, make_network, place
+from networks import Unsupported, make_network, place
 
 # Responses normally take a second or two. This timeout only ends a broken run.
-CEILING = 60.0
+TIMEOUT = 60.0
 TAIL_LINES = 40
 TAIL_WIDTH = 400
 _PR_SET_PDEATHSIG = 1
@@ -31,27 +31,27 @@ def pattern(size):
     return bytes(ord("a") + (i * 7 + i // 251) % 26 for i in range(size)).decode()
 
 
-def poll(check, what, ceiling=CEILING, every=0.2):
+def poll(check, description, timeout=TIMEOUT, every=0.2):
     """Calls `check` until it returns a true value. Use it for peers that emit no events. The
     interval only limits the CPU load."""
     pause = threading.Event()
-    end = time.monotonic() + ceiling
+    end = time.monotonic() + timeout
     while True:
         value = check()
         if value:
             return value
         if time.monotonic() > end:
-            raise AssertionError(f"not within {ceiling:.0f} s: {what}")
+            raise AssertionError(f"not within {timeout:.0f} s: {description}")
         pause.wait(every)
 
 
-def hold(check, what, seconds, every=1.0):
+def hold(check, description, seconds, every=1.0):
     """Asserts that `check` stays true for `seconds`."""
     pause = threading.Event()
     end = time.monotonic() + seconds
     while True:
         if not check():
-            raise AssertionError(f"did not stay so for {seconds:.0f} s: {what}")
+            raise AssertionError(f"did not stay so for {seconds:.0f} s: {description}")
         if time.monotonic() >= end:
             return
         pause.wait(every)
@@ -68,7 +68,7 @@ def _die_with_parent():
     _libc.prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
 
 
-def at_home(address):
+def enter_host(address):
     """Returns a preexec_fn that moves the child to the host of `address` and ties it to this
     process."""
     def prepare():
@@ -87,7 +87,7 @@ class Process:
         self._changed = threading.Condition()
         self._child = subprocess.Popen(
             command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-            start_new_session=True, preexec_fn=at_home(address),
+            start_new_session=True, preexec_fn=enter_host(address),
             env={**os.environ, **(env or {})})
         _started.append(self)
         self._readers = [threading.Thread(target=self._read, args=(pipe,), daemon=True)
@@ -121,9 +121,9 @@ class Process:
         with self._changed:
             return [entry for _, entry in self.lines[since:] if predicate(entry)]
 
-    def wait(self, predicate, what, ceiling=CEILING, since=0):
+    def wait(self, predicate, description, timeout=TIMEOUT, since=0):
         """Waits for the first matching entry and returns (monotonic seconds, entry)."""
-        end = time.monotonic() + ceiling
+        end = time.monotonic() + timeout
         position = since
         with self._changed:
             while True:
@@ -134,13 +134,13 @@ class Process:
                         return at, entry
                 left = end - time.monotonic()
                 if left <= 0:
-                    raise AssertionError(f"{self.title} timed out after {ceiling:.0f} s waiting for: {what}")
+                    raise AssertionError(f"{self.title} timed out after {timeout:.0f} s waiting for: {description}")
                 if self._child.poll() is not None and not any(r.is_alive() for r in self._readers):
                     raise AssertionError(f"{self.title} ended with {self._child.returncode} before "
-                                         f"printing: {what}")
+                                         f"printing: {description}")
                 self._changed.wait(min(left, 1.0))
 
-    def say(self, line):
+    def write_line(self, line):
         self._child.stdin.write(line.encode() + b"\n")
         self._child.stdin.flush()
 
@@ -162,14 +162,14 @@ class Process:
         self.signal(signal.SIGCONT)
         return time.monotonic()
 
-    def wait_exit(self, ceiling=CEILING):
+    def wait_exit(self, timeout=TIMEOUT):
         """Returns the exit status after the process has ended and all its output has been read."""
         try:
-            status = self._child.wait(ceiling)
+            status = self._child.wait(timeout)
         except subprocess.TimeoutExpired:
-            raise AssertionError(f"{self.title} did not end within {ceiling:.0f} s") from None
+            raise AssertionError(f"{self.title} did not end within {timeout:.0f} s") from None
         for reader in self._readers:
-            reader.join(ceiling)
+            reader.join(timeout)
         return status
 
     def running(self):
@@ -209,11 +209,11 @@ class JsonProcess(Process):
             pass
         return {"event": "", "line": line}
 
-    def wait_event(self, event, what="", ceiling=CEILING, since=0, **fields):
+    def wait_event(self, event, description="", timeout=TIMEOUT, since=0, **fields):
         """Waits for the first event of this type whose fields have the given values."""
         def matches(entry):
             return entry["event"] == event and all(entry.get(k) == v for k, v in fields.items())
-        return self.wait(matches, what or f"{event} {fields}", ceiling, since)
+        return self.wait(matches, description or f"{event} {fields}", timeout, since)
 
     def events(self, event, since=0, **fields):
         return self.seen(lambda e: e["event"] == event and
@@ -244,7 +244,7 @@ class Case(unittest.TestCase):
         result = result or self.defaultTestResult()
         try:
             self.network = make_network()
-        except NotHere as reason:
+        except Unsupported as reason:
             result.addSkip(self, str(reason))
             self._not_run(reason)
             return result
@@ -311,10 +311,10 @@ def program(path, package):
     return path
 
 
-def built(variable, what):
+def built(variable, description):
     path = os.environ.get(variable, "")
     if not os.access(path, os.X_OK):
-        raise AssertionError(f"{variable} does not name {what}; build it and run through ctest")
+        raise AssertionError(f"{variable} does not name {description}; build it and run through ctest")
     return path
 
 
@@ -322,16 +322,16 @@ def unavailable(reason):
     """Skips the test because a peer is missing, or fails it if SWIMSCOPE_ALL_PEERS is set."""
     if os.environ.get("SWIMSCOPE_ALL_PEERS"):
         raise AssertionError(reason)
-    raise NotHere(reason)
+    raise Unsupported(reason)
 
 
-def built_if_possible(variable, what):
+def built_if_possible(variable, description):
     """Returns the path of an optional peer. If it was not built, calls unavailable() with the
     reason that the build recorded."""
     path = os.environ.get(variable, "")
     if os.access(path, os.X_OK):
         return path
-    reason = f"{what} was not built"
+    reason = f"{description} was not built"
     if os.path.exists(path + ".reason"):
         with open(path + ".reason", encoding="utf-8") as file:
             reason += ": " + file.read().strip()

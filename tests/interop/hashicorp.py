@@ -10,7 +10,7 @@ import os
 import shutil
 import urllib.request
 
-from harness import CEILING, Process, poll, unavailable
+from harness import TIMEOUT, Process, poll, unavailable
 
 
 def _find(name):
@@ -46,7 +46,7 @@ class _Agent(Process):
         request = urllib.request.Request(self._url + path, data=body,
                                          method="GET" if body is None else "PUT")
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        with opener.open(request, timeout=CEILING) as response:
+        with opener.open(request, timeout=TIMEOUT) as response:
             return json.loads(response.read() or "null")
 
     def status(self, name):
@@ -56,8 +56,8 @@ class _Agent(Process):
     def alive(self):
         return {name for name, member in self.members().items() if member["Status"] == "alive"}
 
-    def wait_status(self, name, status, ceiling=CEILING):
-        poll(lambda: self.status(name) == status, f"{self.title} lists {name} as {status}", ceiling)
+    def wait_status(self, name, status, timeout=TIMEOUT):
+        poll(lambda: self.status(name) == status, f"{self.title} lists {name} as {status}", timeout)
 
     def wait_leader(self):
         def leader():

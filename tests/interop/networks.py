@@ -13,7 +13,7 @@ _CLONE_NEWNET = 0x40000000
 _libc = ctypes.CDLL(None, use_errno=True)
 
 
-class NotHere(unittest.SkipTest):
+class Unsupported(unittest.SkipTest):
     """Raised if this host cannot run the test. CTest reports the test as skipped."""
 
 
@@ -98,7 +98,7 @@ def _become_root_of_a_user_namespace():
 def _unshare():
     """Moves this thread into a new network namespace and returns its handle."""
     if _libc.unshare(_CLONE_NEWNET) != 0:
-        raise NotHere("no network namespaces: " + os.strerror(ctypes.get_errno()))
+        raise Unsupported("no network namespaces: " + os.strerror(ctypes.get_errno()))
     return _namespace_handle()
 
 
@@ -112,14 +112,14 @@ def _home():
     os.close(before)
     if os.getuid() != 0 and _become_root_of_a_user_namespace():
         return _unshare()
-    raise NotHere("no network namespaces without root: " + os.strerror(ctypes.get_errno()))
+    raise Unsupported("no network namespaces without root: " + os.strerror(ctypes.get_errno()))
 
 
 def _tool(*command, text="", may_fail=False):
     try:
         result = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
     except FileNotFoundError:
-        raise NotHere(f"the program {command[0]} is not installed") from None
+        raise Unsupported(f"the program {command[0]} is not installed") from None
     if result.returncode != 0 and not may_fail:
         raise AssertionError(f"{' '.join(command)}: {result.stderr.strip()}\n{text}")
     return result
@@ -173,7 +173,7 @@ class Hosts:
         self.address()
         return f"fd99::{self._count:x}", 7946
 
-    def neighbours(self):
+    def link_local_pair(self):
         """Creates a host and returns its link-local address and the router's, each with a zone
         ID."""
         host = self.address()
@@ -199,7 +199,7 @@ class Hosts:
             text += "".join(f"add rule inet faults arriving {rule}\n" for rule in rules)
         done = self.on(address, "nft", "-f", "-", text=text, may_fail=True)
         if done.returncode != 0:
-            raise NotHere(f"no packet rules inside namespaces: {done.stderr.strip()}")
+            raise Unsupported(f"no packet rules inside namespaces: {done.stderr.strip()}")
 
     def on(self, address, *command, text="", may_fail=False):
         """Runs a short command on a host."""
@@ -230,7 +230,7 @@ class Hosts:
                 with open(f"/proc/sys/net/{switch}", "w", encoding="ascii") as file:
                     file.write("1")
         except OSError as error:
-            raise NotHere(f"a namespace may not become a router: {error}") from None
+            raise Unsupported(f"a namespace may not become a router: {error}") from None
 
     def _attach(self, address, address6):
         """Creates a host behind the router and leaves this thread in its namespace."""
@@ -243,7 +243,7 @@ class Hosts:
                      f"addr add {address}/32 dev eth0\naddr add {address6}/128 dev eth0 nodad\n"
                      "link set eth0 up\n")
         if made.returncode != 0:
-            raise NotHere(f"no veth between namespaces: {made.stderr.strip()}")
+            raise Unsupported(f"no veth between namespaces: {made.stderr.strip()}")
         self._go_to(self._router)
         _tool("ip", "-batch", "-", text=f"link set {port} up\n"
               f"addr add {self._GATEWAY}/32 dev {port}\naddr add fe80::1/64 dev {port} nodad\n"

@@ -6,7 +6,7 @@ import subprocess
 import time
 import urllib.request
 
-from harness import CEILING, JsonProcess, Process, built, built_if_possible, poll, program
+from harness import TIMEOUT, JsonProcess, Process, built, built_if_possible, poll, program
 
 PORT = 7946
 
@@ -42,16 +42,16 @@ class SwimscopeNode(JsonProcess):
         super().__init__(f"Swimscope node {name}", [*command, *more], address)
         self.wait_event("started")
 
-    def ask(self, line, ceiling=CEILING):
+    def ask(self, line, timeout=TIMEOUT):
         """Sends a console command and returns its final result."""
         since = self.mark()
-        self.say(line)
+        self.write_line(line)
         _, outcome = self.wait(lambda e: e["event"] == "outcome" and e.get("final", True),
-                               f"the outcome of '{line[:60]}'", ceiling, since)
+                               f"the outcome of '{line[:60]}'", timeout, since)
         return outcome
 
-    def do(self, line, ceiling=CEILING):
-        outcome = self.ask(line, ceiling)
+    def do(self, line, timeout=TIMEOUT):
+        outcome = self.ask(line, timeout)
         if not outcome.get("ok"):
             raise AssertionError(f"{self.title} refused '{line[:60]}': {outcome}")
         return outcome
@@ -71,11 +71,11 @@ class SwimscopeNode(JsonProcess):
             return bytes.fromhex(entry["hex"]).decode(errors="replace")
         return entry.get("text", "")
 
-    def wait_text(self, text, ceiling=CEILING, since=0):
+    def wait_text(self, text, timeout=TIMEOUT, since=0):
         return self.wait(lambda e: e["event"] == "message" and text in self.text_of(e),
-                         f"a message with {len(text)} bytes '{text[:40]}'", ceiling, since)
+                         f"a message with {len(text)} bytes '{text[:40]}'", timeout, since)
 
-    def untroubled(self, names=None, since=0):
+    def no_problems(self, names=None, since=0):
         """Returns whether none of these nodes was suspected or declared dead."""
         return not self.seen(lambda e: e["event"] in ("suspected", "died") and
                              (names is None or e.get("node") in names), since)
@@ -94,22 +94,22 @@ class LiveLab(JsonProcess):
         for name in self.names[1:]:
             self.wait_node(name, belief="alive")
 
-    def wait_node(self, name, ceiling=CEILING, since=0, **fields):
+    def wait_node(self, name, timeout=TIMEOUT, since=0, **fields):
         """Waits until the lab reports the node with these fields."""
         return self.wait(lambda e: e["event"] == "lab_node" and e["node"] == name and
                          all(e.get(k) == v for k, v in fields.items()),
-                         f"{name} as {fields}", ceiling, since)
+                         f"{name} as {fields}", timeout, since)
 
     def program(self, language):
         """Returns the source of the example program that joins this lab."""
         since = self.mark()
-        self.say(f"program {language}")
+        self.write_line(f"program {language}")
         return self.wait_event("program", since=since)[1]["text"]
 
     def ask(self, line):
         """Sends a console command and returns its final result."""
         since = self.mark()
-        self.say(line)
+        self.write_line(line)
         return self.wait(lambda e: e["event"] == "outcome" and e.get("final", True),
                          f"the outcome of '{line}'", since=since)[1]
 
@@ -148,7 +148,7 @@ class SerfAgent(Process):
 
     def try_rpc(self, command, *arguments):
         return subprocess.run([self.path, command, self._rpc, *arguments], capture_output=True,
-                              text=True, timeout=CEILING, check=False)
+                              text=True, timeout=TIMEOUT, check=False)
 
     def rpc(self, command, *arguments):
         result = self.try_rpc(command, *arguments)
@@ -160,18 +160,18 @@ class SerfAgent(Process):
     def keys(self, *arguments):
         """Repeats `serf keys` until every node has responded, and returns its output. The query is
         gossiped and can miss a node; repeating it is harmless."""
-        said = []
+        outputs = []
 
         def answered():
             result = self.try_rpc("keys", *arguments)
-            said.append(result.stdout + result.stderr)
+            outputs.append(result.stdout + result.stderr)
             return result.returncode == 0
 
         try:
             poll(answered, f"all answer serf keys {arguments[0].split('=')[0]} at {self.name}")
         except AssertionError as error:
-            raise AssertionError(f"{error}: {said[-1]}") from None
-        return said[-1]
+            raise AssertionError(f"{error}: {outputs[-1]}") from None
+        return outputs[-1]
 
     def members(self):
         """name -> {"addr", "status", "tags", ...}"""
@@ -181,15 +181,15 @@ class SerfAgent(Process):
     def status(self, name):
         return self.members().get(name, {}).get("status", "unknown")
 
-    def wait_status(self, name, status, ceiling=CEILING):
+    def wait_status(self, name, status, timeout=TIMEOUT):
         """Waits until `serf members` shows the status and returns the time (up to 0.2 s late)."""
-        poll(lambda: self.status(name) == status, f"{self.name} lists {name} as {status}", ceiling)
+        poll(lambda: self.status(name) == status, f"{self.name} lists {name} as {status}", timeout)
         return time.monotonic()
 
-    def wait_log(self, text, ceiling=CEILING, since=0):
+    def wait_log(self, text, timeout=TIMEOUT, since=0):
         # The log messages of the two generations differ only in capitalization.
         return self.wait(lambda line: text.lower() in line.lower(), f"'{text}' in its log",
-                         ceiling, since)[0]
+                         timeout, since)[0]
 
     def alive(self):
         return {n for n, m in self.members().items() if m["status"] == "alive"}
@@ -229,7 +229,7 @@ class Alertmanager(Process):
         request = urllib.request.Request(
             f"http://{self._web}/api/v2/{path}", headers={"Content-Type": "application/json"},
             data=None if body is None else json.dumps(body).encode())
-        with urllib.request.urlopen(request, timeout=CEILING) as answer:
+        with urllib.request.urlopen(request, timeout=TIMEOUT) as answer:
             return json.load(answer)
 
     def status(self):
@@ -239,9 +239,9 @@ class Alertmanager(Process):
         """Returns name -> host:port for all listed peers, including this one."""
         return {p["name"]: p["address"] for p in self.status()["peers"]}
 
-    def wait_peers(self, names, ceiling=CEILING):
+    def wait_peers(self, names, timeout=TIMEOUT):
         poll(lambda: set(self.peers()) == set(names), f"{self.title} lists {sorted(names)}",
-             ceiling)
+             timeout)
         return time.monotonic()
 
     def silence(self, comment):
@@ -281,7 +281,7 @@ class GoPeer(JsonProcess):
 
     def ask(self, line):
         since = self.mark()
-        self.say(line)
+        self.write_line(line)
         return self.wait(lambda e: e["event"] in ("done", "error"), f"the end of '{line[:60]}'",
                          since=since)[1]
 
@@ -316,12 +316,12 @@ class DskitPeer(JsonProcess):
         self.wait_event("started")
 
 
-def wait_agreement(peers, names, ceiling=CEILING):
+def wait_converged(peers, names, timeout=TIMEOUT):
     """Waits until each peer lists exactly `names` as alive. Returns the elapsed seconds."""
     start = time.monotonic()
     for peer in peers:
         poll(lambda p=peer: p.alive() == set(names), f"{peer.title} has {sorted(names)} alive",
-             ceiling)
+             timeout)
     return time.monotonic() - start
 
 
@@ -330,8 +330,8 @@ def wait_left(agents, name):
 
     Serf occasionally shows a graceful leave as failed on single agents (protocol.md 8.5).
     """
-    def witness():
+    def left_agent():
         statuses = [agent.status(name) for agent in agents]
         complete = "left" in statuses and set(statuses) <= {"left", "failed"}
         return agents[statuses.index("left")] if complete else None
-    return poll(witness, f"{name} has left")
+    return poll(left_agent, f"{name} has left")

@@ -45,5 +45,5 @@ class Soak(Chaos):
                       f"{100 * (worst - 1):+.1f} %")
 
     def test_random_crashes(self):
-        self.survive()
+        self.run_and_check()
         self.check_memory()

@@ -11,9 +11,9 @@ import subprocess
 import sys
 import time
 
-from harness import at_home, running_in
+from harness import enter_host, running_in
 from networks import Hosts
-from peers import SerfAgent, wait_agreement
+from peers import SerfAgent, wait_converged
 
 LEFT = ("db-1", "db-2", "db-3", "web-1")
 RIGHT = ("cache-1", "web-2", "web-3")
@@ -29,15 +29,15 @@ class SplitCluster:
             seeds = [self.agents[0].address] if self.agents else []
             self.agents.append(SerfAgent(name, network.address(), seeds, timing=timing,
                                          tags={"role": name.split("-")[0]}))
-        wait_agreement(self.agents, LEFT + RIGHT)
+        wait_converged(self.agents, LEFT + RIGHT)
 
     def side(self, names):
         return [agent for agent in self.agents if agent.name in names]
 
     def cut(self):
         """Starts the partition and returns the monotonic time."""
-        for half, others in ((LEFT, RIGHT), (RIGHT, LEFT)):
-            hosts = ", ".join(host_of(agent) for agent in self.side(others))
+        for half, rest in ((LEFT, RIGHT), (RIGHT, LEFT)):
+            hosts = ", ".join(host_of(agent) for agent in self.side(rest))
             for agent in self.side(half):
                 self._network.rules(host_of(agent), f"ip saddr {{ {hosts} }} drop")
         return time.monotonic()
@@ -61,8 +61,8 @@ def ended_within(child, seconds):
         return False
 
 
-def say(words):
-    print(f"{time.strftime('%H:%M:%S')} {words}", file=sys.stderr, flush=True)
+def log(text):
+    print(f"{time.strftime('%H:%M:%S')} {text}", file=sys.stderr, flush=True)
 
 
 def main():
@@ -75,17 +75,17 @@ def main():
     options = parser.parse_args()
     with running_in(Hosts()) as network:
         cluster = SplitCluster(network, options.timing)
-        say(f"seven agents agree, at {cluster.agents[0].address} and the six addresses after it")
+        log(f"seven agents agree, at {cluster.agents[0].address} and the six addresses after it")
         if options.split == 0:
             cluster.cut()
-            say("cut")
-        with subprocess.Popen(options.command, preexec_fn=at_home(None)) as child:
+            log("cut")
+        with subprocess.Popen(options.command, preexec_fn=enter_host(None)) as child:
             if options.split > 0 and not ended_within(child, options.split):
                 cluster.cut()
-                say(f"cut: {', '.join(LEFT)} | {', '.join(RIGHT)}")
+                log(f"cut: {', '.join(LEFT)} | {', '.join(RIGHT)}")
             if options.heal is not None and not ended_within(child, options.heal):
                 cluster.heal()
-                say("healed")
+                log("healed")
             ended_within(child, None)
         return child.returncode
 

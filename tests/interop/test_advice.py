@@ -1,11 +1,11 @@
 """Healthy Consul and Nomad servers must not get advice that would damage them."""
 # runs: hosts
 
-from diagnosing import DiagnosisCase, graver, said
+from diagnosing import DiagnosisCase, active_problems, describe
 from harness import poll
 from hashicorp import ConsulAgent, NomadAgent
 from networks import Hosts
-from watching import Once, Watcher
+from watching import CliRun, Poller
 
 DOCKER_BRIDGE = "172.17.0.1"
 
@@ -19,9 +19,9 @@ class AdviceTest(DiagnosisCase):
         for server in servers:
             poll(lambda s=server: len(s.alive()) == len(s.members(wan=True)) == 2,
                  f"{server.title} lists both servers in both pools")
-        read = Once("sweep", servers[0].address, servers[0].wan_address)
+        read = CliRun("sweep", servers[0].address, servers[0].wan_address)
         self.verdicts(read, **dict.fromkeys(("n1", "n2", "n1.dc1", "n2.dc1"), "alive"))
-        self.assertEqual(graver(read.of("finding")), [], said(read.of("finding")))
+        self.assertEqual(active_problems(read.of("finding")), [], describe(read.of("finding")))
         self.assertEqual(read.of("finding", cause="same-id"), [])
 
     def test_a_nomad_server_that_advertises_an_address_of_this_host_is_not_dead(self):
@@ -29,14 +29,14 @@ class AdviceTest(DiagnosisCase):
         for host in (Hosts.CONSOLE, first, second):
             self.hosts().on(host, "ip", "addr", "add", f"{DOCKER_BRIDGE}/32", "dev", "eth0")
         seed = NomadAgent("n1", first, self.scratch, expect=3)
-        watcher = Watcher("sweep", seed.address)
+        poller = Poller("sweep", seed.address)
         NomadAgent("n2", second, self.scratch, [seed.address], expect=3, advertise=DOCKER_BRIDGE)
-        watcher.wait_event("unanswered", node="n2.global", how="refused")
-        watcher.wait_event("verdict", node="n2.global", verdict="dead")
+        poller.wait_event("unanswered", node="n2.global", how="refused")
+        poller.wait_event("verdict", node="n2.global", verdict="dead")
         for _ in range(3):
-            watcher.wait_event("sweep", since=watcher.mark())
-        findings = watcher.events("finding")
-        self.assertTrue(graver(findings))
+            poller.wait_event("sweep", since=poller.mark())
+        findings = poller.events("finding")
+        self.assertTrue(active_problems(findings))
         for cause in ("dead", "restarting"):
-            self.assertEqual(watcher.events("finding", cause=cause), [], said(findings))
-        self.assertNotIn("force-leave", said(findings))
+            self.assertEqual(poller.events("finding", cause=cause), [], describe(findings))
+        self.assertNotIn("force-leave", describe(findings))

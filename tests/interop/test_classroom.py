@@ -12,7 +12,7 @@ from peers import GoPeer, LiveLab, SwimscopeNode
 CLASS = 30
 
 
-class Guest(Process):
+class ExternalNode(Process):
     """The lab's Python example program, on its own host if the network has separate hosts."""
 
     def __init__(self, case, lab, name, address):
@@ -32,7 +32,7 @@ class ClassroomTest(Case):
         return LiveLab(nodes, timing="lan", on=on, more=more)
 
     def guest(self, lab, name):
-        return Guest(self, lab, name, self.network.address())
+        return ExternalNode(self, lab, name, self.network.address())
 
     def test_thirty_external_nodes_join_at_once(self):
         lab = self.lab(5)

@@ -7,7 +7,7 @@ import sys
 
 from harness import Case, Process, built_if_possible
 from peers import LiveLab
-from test_classroom import Guest
+from test_classroom import ExternalNode
 
 
 class ClassroomNetworkTest(Case):
@@ -32,15 +32,15 @@ class ClassroomNetworkTest(Case):
         lab = LiveLab(3, timing="lan", on=self.network.address())
         homes = [self.network.address() for _ in range(4)]
         for home in homes:
-            others = ", ".join(other for other in homes if other != home)
-            self.hosts().rules(home, f"ip saddr {{ {others} }} drop")
+            rest = ", ".join(other for other in homes if other != home)
+            self.hosts().rules(home, f"ip saddr {{ {rest} }} drop")
         for number, home in enumerate(homes):
-            Guest(self, lab, f"pupil-{number}", home)
+            ExternalNode(self, lab, f"pupil-{number}", home)
         at, _ = lab.wait_event("notice", severity="warning")
         self.assertIn("keeps its computers apart", lab.events("notice")[-1]["text"])
         for home in homes:
             self.hosts().rules(home)
         healed = lab.mark()
-        said, _ = lab.wait(lambda e: e["event"] == "notice" and "reach each other" in e["text"],
-                           "the nodes reach each other", since=healed, ceiling=180)
-        self.assertGreater(said, at)
+        healed_at, _ = lab.wait(lambda e: e["event"] == "notice" and "reach each other" in e["text"],
+                                "the nodes reach each other", since=healed, timeout=180)
+        self.assertGreater(healed_at, at)

@@ -5,8 +5,8 @@ import base64
 
 from harness import Case, poll
 from hashicorp import ConsulAgent
-from peers import SwimscopeNode, wait_agreement
-from watching import Once
+from peers import SwimscopeNode, wait_converged
+from watching import CliRun
 
 
 class ConsulEventsTest(Case):
@@ -14,7 +14,7 @@ class ConsulEventsTest(Case):
         consul = ConsulAgent("server", self.network.address(), self.scratch, expect=1)
         consul.wait_leader()
         local = SwimscopeNode("local", self.network.address(), [consul.address], "auto", "lan")
-        wait_agreement([consul], {"server", "local"})
+        wait_converged([consul], {"server", "local"})
         local.wait_event("contact", state="joined")
         return consul, local
 
@@ -24,7 +24,7 @@ class ConsulEventsTest(Case):
         _, event = local.wait_event("userEvent", name="deploy")
         self.assertEqual((event["text"], event["consulId"], event["consulFilters"]),
                          ("v1.2.3", fired["ID"], "-node=serv.*"))
-        polled = {e["name"]: e.get("text") for e in Once("peek", consul.address).of("userEvent")}
+        polled = {e["name"]: e.get("text") for e in CliRun("peek", consul.address).of("userEvent")}
         self.assertEqual(polled["deploy"], "v1.2.3")
 
     def test_outgoing_event_is_listed_by_consul(self):

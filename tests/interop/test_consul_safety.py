@@ -7,10 +7,10 @@ import signal
 
 from harness import Case, JsonProcess, built, poll
 from hashicorp import ConsulAgent
-from peers import SwimscopeNode, wait_agreement, wait_left
-from watching import Once
+from peers import SwimscopeNode, wait_converged, wait_left
+from watching import CliRun
 
-REAP_CEILING = 180
+REAP_TIMEOUT = 180
 
 
 class ConsulSafetyTest(Case):
@@ -18,14 +18,14 @@ class ConsulSafetyTest(Case):
         server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
         agents = [server, *(ConsulAgent(name, self.network.address(), self.scratch, [server.address])
                             for name in ("n2", last))]
-        wait_agreement(agents, {"n1", "n2", last})
+        wait_converged(agents, {"n1", "n2", last})
         return agents
 
     def join(self, seed, host, *options):
-        ours = JsonProcess("ours", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json", "--bind",
-                                    f"{host}:7946", "--join", seed.address, *options], host)
-        ours.wait_event("contact", state="joined")
-        return ours
+        local = JsonProcess("ours", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json", "--bind",
+                                     f"{host}:7946", "--join", seed.address, *options], host)
+        local.wait_event("contact", state="joined")
+        return local
 
     def test_a_crashed_agent_restarts_on_the_host_of_the_local_node(self):
         name = os.uname().nodename
@@ -33,11 +33,11 @@ class ConsulSafetyTest(Case):
         host = crashed.address.split(":")[0]
         crashed.kill()
         for agent in (server, client):
-            poll(lambda agent=agent: name not in Once("peek", agent.address).table()[agent.name],
-                 f"memberlist at {agent.name} reaps {name}", REAP_CEILING, every=2)
+            poll(lambda agent=agent: name not in CliRun("peek", agent.address).table()[agent.name],
+                 f"memberlist at {agent.name} reaps {name}", REAP_TIMEOUT, every=2)
         self.join(server, host)
         restarted = ConsulAgent(name, host, self.scratch, [server.address])
-        wait_agreement([server, client, restarted], {"n1", "n2", name, f"swimscope-{name}"})
+        wait_converged([server, client, restarted], {"n1", "n2", name, f"swimscope-{name}"})
         self.assertEqual(server.members()[name]["Port"], 8301)
         self.assertFalse(restarted.seen(lambda line: "name conflicts" in line))
 
@@ -48,39 +48,39 @@ class ConsulSafetyTest(Case):
             return sum(int(agent.api("agent/self")["Stats"]["serf_lan"]["intent_queue"])
                        for agent in agents)
 
-        for leave in (lambda ours: ours.say("quit"), lambda ours: ours.say("contact peek"),
-                      lambda ours: ours.signal(signal.SIGTERM)):
-            ours = self.join(agents[0], self.network.address(), "--name", "watcher")
-            wait_agreement(agents, {"n1", "n2", "n3", "watcher"})
-            leave(ours)
+        for leave in (lambda local: local.write_line("quit"), lambda local: local.write_line("contact peek"),
+                      lambda local: local.signal(signal.SIGTERM)):
+            local = self.join(agents[0], self.network.address(), "--name", "watcher")
+            wait_converged(agents, {"n1", "n2", "n3", "watcher"})
+            leave(local)
             wait_left(agents, "watcher")
             poll(lambda: queued() == 0, "the intent queues are empty")
 
     def test_role_node_without_a_datacenter_is_rejected_with_the_reason(self):
         server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
-        ours = SwimscopeNode("watcher", self.network.address(), [server.address], "auto", "lan",
-                             meta="node")
-        ours.wait(lambda e: "serfHealth" in e.get("text", ""), "the catalog warning")
-        self.assertIn("matching dc tag", ours.wait_event("contact", state="refused")[1]["text"])
+        local = SwimscopeNode("watcher", self.network.address(), [server.address], "auto", "lan",
+                              meta="node")
+        local.wait(lambda e: "serfHealth" in e.get("text", ""), "the catalog warning")
+        self.assertIn("matching dc tag", local.wait_event("contact", state="refused")[1]["text"])
         self.assertEqual(server.status("watcher"), "unknown")
 
     def test_a_tag_update_that_consul_would_discard_is_refused(self):
         server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
-        ours = SwimscopeNode("watcher", self.network.address(), [server.address], "auto", "lan")
-        ours.wait_event("contact", state="joined")
+        local = SwimscopeNode("watcher", self.network.address(), [server.address], "auto", "lan")
+        local.wait_event("contact", state="joined")
         for line in ("tag role=node", "tag role=node dc=dc2", "meta node"):
-            self.assertIn("without dc=dc1", ours.ask(line)["text"])
-        ours.do("tag role=node dc=dc1")
+            self.assertIn("without dc=dc1", local.ask(line)["text"])
+        local.do("tag role=node dc=dc1")
         poll(lambda: server.api("health/node/watcher"), "the catalog has the node")
 
     def test_role_node_is_registered_in_the_catalog_after_a_warning(self):
         server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
         server.wait_leader()
-        ours = self.join(server, self.network.address(), "--name", "watcher", "--tag", "role=node",
-                         "--tag", "dc=dc1")
-        first = ours.seen(lambda e: e["event"] == "pushPull" or "serfHealth" in e.get("text", ""))[0]
+        local = self.join(server, self.network.address(), "--name", "watcher", "--tag", "role=node",
+                          "--tag", "dc=dc1")
+        first = local.seen(lambda e: e["event"] == "pushPull" or "serfHealth" in e.get("text", ""))[0]
         self.assertEqual((first["event"], first.get("severity")), ("notice", "warning"))
         poll(lambda: server.api("health/node/watcher"), "the catalog has the node")
-        ours.kill()
+        local.kill()
         poll(lambda: server.api("health/node/watcher")[0]["Status"] == "critical",
              "serfHealth is critical")

@@ -15,14 +15,14 @@ class CrowdTest(Case):
         # WAN timing keeps the CPU load of many nodes in one process low.
         crowd = GoPeer("go", self.network.address(), extra=CROWD, state=state, timing="wan")
         started = time.monotonic()
-        ours = SwimscopeNode("ours", self.network.address(), [crowd.address], timing="wan")
-        _, exchange = ours.wait_event("pushPull", initiated=True, join=True)
+        local = SwimscopeNode("ours", self.network.address(), [crowd.address], timing="wan")
+        _, exchange = local.wait_event("pushPull", initiated=True, join=True)
         self.assertGreater(exchange["nodes"], CROWD)
         self.assertEqual(exchange["stateBytes"], state)
-        poll(lambda: len(ours.alive()) == CROWD + 2, "the local node lists all nodes")
+        poll(lambda: len(local.alive()) == CROWD + 2, "the local node lists all nodes")
         self.measured(f"{exchange['nodes']} nodes and {state} bytes of state in one exchange, all "
                       f"known {time.monotonic() - started:.1f} s after the start")
-        return ours
+        return local
 
     def test_a_state_of_200_bytes(self):
         self.learn_all(200)
@@ -31,9 +31,9 @@ class CrowdTest(Case):
         self.learn_all(70000)
 
     def test_new_node_learns_all_nodes_from_swimscope(self):
-        ours = self.learn_all(300)
-        newcomer = GoPeer("newcomer", self.network.address(), ours.address, state=70000,
+        local = self.learn_all(300)
+        newcomer = GoPeer("newcomer", self.network.address(), local.address, state=70000,
                           timing="wan")
         poll(lambda: len(newcomer.alive()) == CROWD + 3, "the new node lists all nodes")
-        ours.wait_event("pushPull", initiated=False, join=True, stateBytes=70000)
-        poll(lambda: len(ours.alive()) == CROWD + 3, "the local node lists the new node")
+        local.wait_event("pushPull", initiated=False, join=True, stateBytes=70000)
+        poll(lambda: len(local.alive()) == CROWD + 3, "the local node lists the new node")

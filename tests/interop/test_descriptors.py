@@ -4,7 +4,7 @@
 import resource
 import subprocess
 
-from harness import CEILING, Case, built
+from harness import TIMEOUT, Case, built
 from peers import GoPeer
 
 
@@ -14,7 +14,7 @@ class DescriptorsTest(Case):
         for limit in [*range(4, 33), 64]:
             done = subprocess.run(
                 [built("SWIMSCOPE_NODE", "swimscope-node"), *arguments], input="quit\n",
-                capture_output=True, text=True, timeout=CEILING, check=False,
+                capture_output=True, text=True, timeout=TIMEOUT, check=False,
                 preexec_fn=lambda n=limit: resource.setrlimit(resource.RLIMIT_NOFILE, (n, n)))
             context = f"ulimit -n {limit}: {done.stdout}{done.stderr}"
             if done.returncode != 0:

@@ -6,38 +6,38 @@ import threading
 
 from diagnosing import DiagnosisCase
 from peers import PORT, Alertmanager, SerfAgent, SwimscopeNode, endpoint
-from watching import Once
+from watching import CliRun
 
 # RPC ports of the products. They close a gossip connection without a response.
 RPC_PORTS = {"Consul": 8300, "Serf in Consul": 8400, "Nomad": 4647}
 
 
 class DiagnosisContactTest(DiagnosisCase):
-    def refused(self, at, cause, words, status=3):
+    def refused(self, at, cause, expected, status=3):
         """Asserts that doctor, peek and sweep report the same cause."""
-        for verb in ("doctor", "peek", "sweep"):
-            read = Once(verb, at)
+        for subcommand in ("doctor", "peek", "sweep"):
+            read = CliRun(subcommand, at)
             found = read.of("diagnosis") + read.of("finding")
-            self.assertTrue(found, f"{verb}: {read.errors}")
-            self.assertEqual({o["cause"] for o in found}, {cause}, f"{verb}: {found}")
-            self.assertRegex(found[0]["text"] + found[0]["advice"], words)
-            self.assertEqual(read.status, status, f"{verb}: {read.errors}")
+            self.assertTrue(found, f"{subcommand}: {read.errors}")
+            self.assertEqual({o["cause"] for o in found}, {cause}, f"{subcommand}: {found}")
+            self.assertRegex(found[0]["text"] + found[0]["advice"], expected)
+            self.assertEqual(read.status, status, f"{subcommand}: {read.errors}")
         self.measured(f"{found[0]['text']} {found[0]['advice']}")
 
     def test_serf_rpc_port(self):
         agent = SerfAgent("a", self.network.address())
         at = endpoint(agent.address.split(":")[0], PORT - 573)
         self.refused(at, "rpc-port", "(?i)serf.*7946")
-        ours = SwimscopeNode("ours", self.network.address(), [at], "serf")
-        ours.wait(lambda e: "RPC" in str(e), "that this is an RPC port")
+        local = SwimscopeNode("ours", self.network.address(), [at], "serf")
+        local.wait(lambda e: "RPC" in str(e), "that this is an RPC port")
 
     def test_http_port(self):
         manager = Alertmanager("am", self.network.address(), self.scratch)
         at = endpoint(manager.address.split(":")[0], 9093)
         self.refused(at, "http", "(?i)http|web")
-        ours = SwimscopeNode("ours", self.network.address(), [at])
-        _, told = ours.wait(lambda e: e["event"] == "notice" and at in str(e), "why it cannot join")
-        self.assertRegex(str(told), "(?i)http|web")
+        local = SwimscopeNode("ours", self.network.address(), [at])
+        _, result = local.wait(lambda e: e["event"] == "notice" and at in str(e), "why it cannot join")
+        self.assertRegex(str(result), "(?i)http|web")
 
     def test_ports_that_close_without_a_response(self):
         for product, port in RPC_PORTS.items():

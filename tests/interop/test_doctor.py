@@ -10,10 +10,10 @@ import threading
 
 from forwarding import Forwarder
 from harness import Case, JsonProcess, built, poll
-from peers import Alertmanager, GoPeer, SerfAgent, endpoint, wait_agreement
+from peers import Alertmanager, GoPeer, SerfAgent, endpoint, wait_converged
 
 PORT = 7946
-CEILING = 60
+TIMEOUT = 60
 
 
 class Doctor(JsonProcess):
@@ -24,7 +24,7 @@ class Doctor(JsonProcess):
         super().__init__(f"doctor of {at}", command, at.rsplit(":", 1)[0])
 
     def diagnosis(self):
-        _, entry = self.wait_event("diagnosis", ceiling=CEILING)
+        _, entry = self.wait_event("diagnosis", timeout=TIMEOUT)
         return entry, self.wait_exit()
 
 
@@ -87,7 +87,7 @@ class DoctorTest(Case):
     def test_different_node_name(self):
         agent = SerfAgent("a", self.network.address())
         self.assertIn("'a'", self.verdict(agent.address, "another-name", "--name", "b",
-                                         status=1)["text"])
+                                          status=1)["text"])
 
     def test_keys(self):
         key = new_key()
@@ -149,7 +149,7 @@ class DoctorTest(Case):
         first = SerfAgent("a", self.network.address())
         agents = [first] + [SerfAgent(name, self.network.address(), [first.address])
                             for name in ("b", "c")]
-        wait_agreement(agents, {"a", "b", "c"})
+        wait_converged(agents, {"a", "b", "c"})
         at = Forwarder(self, *(agent.address for agent in agents)).address
         self.verdict(at, "balanced-address", status=1)
 
@@ -195,7 +195,7 @@ class DoctorTest(Case):
                 if not data:
                     return
                 with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as further:
-                    further.settimeout(CEILING)
+                    further.settimeout(TIMEOUT)
                     further.sendto(data, (host, int(port)))
                     here.sendto(further.recv(65536), asker)
 

@@ -6,156 +6,156 @@ import time
 
 from bounds import dead_within, suspect_within
 from harness import Case, poll
-from peers import GoPeer, SwimscopeNode, wait_agreement
+from peers import GoPeer, SwimscopeNode, wait_converged
 
 
 class GoTest(Case):
     def peer(self, name, join=None, **more):
         return GoPeer(name, self.network.address(), join, **more)
 
-    def ours(self, name, join=(), **more):
+    def local(self, name, join=(), **more):
         return SwimscopeNode(name, self.network.address(), join, **more)
 
     def trio(self, **more):
         """Starts a converged cluster of two Go nodes and one Swimscope node."""
         first = self.peer("g1", **more)
         second = self.peer("g2", first.address, **more)
-        ours = self.ours("ours", [first.address], **more)
-        wait_agreement([first, second, ours], {"g1", "g2", "ours"})
-        return first, second, ours
+        local = self.local("ours", [first.address], **more)
+        wait_converged([first, second, local], {"g1", "g2", "ours"})
+        return first, second, local
 
     def test_joins_a_peer(self):
         peer = self.peer("g1", meta="one")
-        ours = self.ours("ours", [f"g1/{peer.address}"], meta="two")
-        took = wait_agreement([peer, ours], {"g1", "ours"})
+        local = self.local("ours", [f"g1/{peer.address}"], meta="two")
+        took = wait_converged([peer, local], {"g1", "ours"})
         self.assertEqual(peer.members()["ours"]["meta"], "two")
-        self.assertEqual(peer.members()["ours"]["address"], ours.address)
-        self.assertEqual(ours.members()["g1"]["meta"], "one")
+        self.assertEqual(peer.members()["ours"]["address"], local.address)
+        self.assertEqual(local.members()["g1"]["meta"], "one")
         self.measured(f"converged {took:.1f} s after the start")
 
     def test_accepts_a_join(self):
-        ours = self.ours("ours")
+        local = self.local("ours")
         peer = self.peer("g1")
-        peer.do(f"join {ours.address}")
-        took = wait_agreement([peer, ours], {"g1", "ours"})
-        ours.wait_event("joined", node="g1")
+        peer.do(f"join {local.address}")
+        took = wait_converged([peer, local], {"g1", "ours"})
+        local.wait_event("joined", node="g1")
         self.measured(f"both list both {took:.1f} s after their join")
 
     def test_mixed_cluster_converges(self):
         first = self.peer("g1")
-        everybody = [first, self.peer("g2", first.address), self.peer("g3")]
-        everybody.append(self.ours("o1", [first.address]))
-        everybody.append(self.ours("o2", [everybody[2].address]))
-        everybody[4].do(f"join --merge {everybody[3].address}")
-        took = wait_agreement(everybody, {"g1", "g2", "g3", "o1", "o2"})
+        all_nodes = [first, self.peer("g2", first.address), self.peer("g3")]
+        all_nodes.append(self.local("o1", [first.address]))
+        all_nodes.append(self.local("o2", [all_nodes[2].address]))
+        all_nodes[4].do(f"join --merge {all_nodes[3].address}")
+        took = wait_converged(all_nodes, {"g1", "g2", "g3", "o1", "o2"})
         self.measured(f"five agree {took:.1f} s after two islands met")
 
     def test_a_killed_peer_is_suspected_then_dead(self):
-        first, second, ours = self.trio()
+        first, second, local = self.trio()
         killed = second.kill()
         suspect_bound, dead_bound = suspect_within("local", 3), dead_within("local", 3)
-        suspected, _ = ours.wait_event("suspected", node="g2", ceiling=suspect_bound)
-        died, _ = ours.wait_event("died", node="g2", ceiling=dead_bound)
-        theirs, event = first.wait_event("leave", node="g2", ceiling=dead_bound)
+        suspected, _ = local.wait_event("suspected", node="g2", timeout=suspect_bound)
+        died, _ = local.wait_event("died", node="g2", timeout=dead_bound)
+        remote, event = first.wait_event("leave", node="g2", timeout=dead_bound)
         self.assertEqual(event["state"], "dead")
         self.measured(f"suspected after {suspected - killed:.1f} s (bound {suspect_bound:.0f}), "
                       f"dead after {died - killed:.1f} s (bound {dead_bound:.0f}), at the other Go "
-                      f"program after {theirs - killed:.1f} s")
+                      f"program after {remote - killed:.1f} s")
 
     def test_killed_local_node_is_declared_dead(self):
-        first, second, ours = self.trio()
-        killed = ours.kill()
+        first, second, local = self.trio()
+        killed = local.kill()
         bound = dead_within("local", 3)
         took = []
         for peer in (first, second):
-            at, event = peer.wait_event("leave", node="ours", ceiling=bound)
+            at, event = peer.wait_event("leave", node="ours", timeout=bound)
             self.assertEqual(event["state"], "dead")
             took.append(at - killed)
         self.measured(f"dead for both after {max(took):.1f} s (bound {bound:.0f})")
 
     def test_local_leave_is_seen_as_left(self):
-        first, second, ours = self.trio()
+        first, second, local = self.trio()
         started = time.monotonic()
-        ours.say("quit")
-        self.assertEqual(ours.wait_exit(), 0)
+        local.write_line("quit")
+        self.assertEqual(local.wait_exit(), 0)
         for peer in (first, second):
             _, event = peer.wait_event("leave", node="ours")
             self.assertEqual(event["state"], "left")
         self.measured(f"quit to left for both {time.monotonic() - started:.1f} s")
 
     def test_peer_leave_is_seen_as_left(self):
-        _, second, ours = self.trio()
+        _, second, local = self.trio()
         started = time.monotonic()
         second.do("leave")
-        at, _ = ours.wait_event("left", node="g2")
-        self.assertFalse(ours.events("died", node="g2"))
+        at, _ = local.wait_event("left", node="g2")
+        self.assertFalse(local.events("died", node="g2"))
         self.measured(f"left event {at - started:.2f} s after their leave")
 
     def test_metadata_changes_are_seen_both_ways(self):
-        first, second, ours = self.trio()
-        since, started = ours.mark(), time.monotonic()
+        first, second, local = self.trio()
+        since, started = local.mark(), time.monotonic()
         second.do("update blue")
-        at, event = ours.wait_event("updated", node="g2", since=since)
+        at, event = local.wait_event("updated", node="g2", since=since)
         self.assertEqual(event["meta"], "blue")
-        theirs = at - started
+        remote = at - started
         started = time.monotonic()
-        ours.do("meta green")
+        local.do("meta green")
         took = [p.wait_event("update", node="ours", meta="green")[0] - started
                 for p in (first, second)]
-        self.measured(f"peer update after {theirs:.2f} s, local update after {max(took):.2f} s")
+        self.measured(f"peer update after {remote:.2f} s, local update after {max(took):.2f} s")
 
     def test_local_restart_with_the_same_name_and_address(self):
         first = self.peer("g1")
         address = self.network.address()
-        ours = SwimscopeNode("ours", address, [first.address], meta="run1")
-        wait_agreement([first, ours], {"g1", "ours"})
-        ours.kill()
-        first.wait_event("leave", node="ours", ceiling=dead_within("local", 2))
+        local = SwimscopeNode("ours", address, [first.address], meta="run1")
+        wait_converged([first, local], {"g1", "ours"})
+        local.kill()
+        first.wait_event("leave", node="ours", timeout=dead_within("local", 2))
         since, started = first.mark(), time.monotonic()
         again = SwimscopeNode("ours", address, [first.address], meta="run2")
         at, event = first.wait_event("join", node="ours", since=since)
         poll(lambda: first.members()["ours"]["meta"] == "run2", "the second run's metadata")
-        wait_agreement([first, again], {"g1", "ours"})
+        wait_converged([first, again], {"g1", "ours"})
         self.measured(f"back {at - started:.2f} s after the restart, incarnation "
                       f"{event['incarnation']}")
 
     def test_peer_restart_with_the_same_name_and_address(self):
-        ours = self.ours("ours")
+        local = self.local("ours")
         address = self.network.address()
-        first = GoPeer("g1", address, ours.address, meta="run1")
-        wait_agreement([first, ours], {"g1", "ours"})
+        first = GoPeer("g1", address, local.address, meta="run1")
+        wait_converged([first, local], {"g1", "ours"})
         first.kill()
-        ours.wait_event("died", node="g1", ceiling=dead_within("local", 2))
-        since, started = ours.mark(), time.monotonic()
-        again = GoPeer("g1", address, ours.address, meta="run2")
-        at, event = ours.wait_event("joined", node="g1", since=since)
-        poll(lambda: ours.members()["g1"].get("meta") == "run2", "the second run's metadata")
-        wait_agreement([again, ours], {"g1", "ours"})
+        local.wait_event("died", node="g1", timeout=dead_within("local", 2))
+        since, started = local.mark(), time.monotonic()
+        again = GoPeer("g1", address, local.address, meta="run2")
+        at, event = local.wait_event("joined", node="g1", since=since)
+        poll(lambda: local.members()["g1"].get("meta") == "run2", "the second run's metadata")
+        wait_converged([again, local], {"g1", "ours"})
         self.measured(f"back {at - started:.2f} s after its start, incarnation "
                       f"{event['incarnation']}")
 
     def test_a_suspended_peer_refutes_when_it_wakes(self):
         # Local timing transmits an update only twice, and both copies may go to the other node.
-        _, second, ours = self.trio(timing="lan")
-        since, stopped = ours.mark(), second.stop()
-        suspected, _ = ours.wait_event("suspected", node="g2", since=since)
+        _, second, local = self.trio(timing="lan")
+        since, stopped = local.mark(), second.stop()
+        suspected, _ = local.wait_event("suspected", node="g2", since=since)
         woken = second.resume()
-        refuted, event = ours.wait_event("refuted", node="g2", since=since)
-        self.assertFalse(ours.events("died", node="g2"))
+        refuted, event = local.wait_event("refuted", node="g2", since=since)
+        self.assertFalse(local.events("died", node="g2"))
         self.measured(f"suspected after {suspected - stopped:.1f} s, refuted "
                       f"{refuted - woken:.2f} s after it woke, incarnation {event['incarnation']}")
 
     def test_a_name_that_is_taken_is_reported(self):
         first = self.peer("g1")
         holder = self.peer("taken", first.address)
-        ours = self.ours("taken", [first.address])
-        ours.wait(lambda e: f"taken by {holder.address}" in str(e), "the owner of the name")
+        local = self.local("taken", [first.address])
+        local.wait(lambda e: f"taken by {holder.address}" in str(e), "the owner of the name")
         self.assertFalse(first.seen(lambda e: e["event"] == "conflict"), "nothing was announced")
         self.measured("reports the owner of the name and announces nothing")
 
     def test_sigint_leaves_first(self):
-        first, _, ours = self.trio()
-        ours.signal(signal.SIGINT)
-        self.assertEqual(ours.wait_exit(), 0)
+        first, _, local = self.trio()
+        local.signal(signal.SIGINT)
+        self.assertEqual(local.wait_exit(), 0)
         _, event = first.wait_event("leave", node="ours")
         self.assertEqual(event["state"], "left")

@@ -5,7 +5,7 @@ import base64
 import os
 
 from harness import Case
-from peers import GoPeer, SwimscopeNode, wait_agreement
+from peers import GoPeer, SwimscopeNode, wait_converged
 
 
 def new_key(size=32):
@@ -15,37 +15,37 @@ def new_key(size=32):
 class GoKeysTest(Case):
     def meet(self, key):
         peer = GoPeer("go", self.network.address(), key=key)
-        ours = SwimscopeNode("ours", self.network.address(), [peer.address], keys=[key])
-        took = wait_agreement([peer, ours], {"go", "ours"})
-        return peer, ours, took
+        local = SwimscopeNode("ours", self.network.address(), [peer.address], keys=[key])
+        took = wait_converged([peer, local], {"go", "ours"})
+        return peer, local, took
 
-    def talk(self, peer, ours, word):
-        since = ours.mark()
+    def exchange_messages(self, peer, local, word):
+        since = local.mark()
         peer.do(f"send-best ours {word.encode().hex()}")
-        ours.wait_text(word, since=since)
+        local.wait_text(word, since=since)
         since = peer.mark()
-        ours.do(f"send --best-effort go {word}")
+        local.do(f"send --best-effort go {word}")
         peer.wait(lambda e: e["event"] == "message" and word.encode().hex() in e["hex"],
                   f"'{word}'", since=since)
 
     def test_every_key_size(self):
         for size in (16, 24, 32):
-            peer, ours, took = self.meet(new_key(size))
-            self.talk(peer, ours, f"sealed-with-{size}")
-            self.assertTrue(ours.untroubled())
+            peer, local, took = self.meet(new_key(size))
+            self.exchange_messages(peer, local, f"sealed-with-{size}")
+            self.assertTrue(local.no_problems())
             self.measured(f"{size} bytes agreed after {took:.1f} s")
             peer.kill()
-            ours.kill()
+            local.kill()
 
     def test_key_rotation_keeps_all_nodes_alive(self):
         old, new = new_key(), new_key()
-        peer, ours, _ = self.meet(old)
-        steps = [("addkey", peer), ("add", ours), ("usekey", peer), ("use", ours),
-                 ("removekey", peer), ("remove", ours)]
-        for step, who in steps:
+        peer, local, _ = self.meet(old)
+        steps = [("addkey", peer), ("add", local), ("usekey", peer), ("use", local),
+                 ("removekey", peer), ("remove", local)]
+        for step, target in steps:
             key = old if step.startswith("remove") else new
-            who.do(f"{step} {key}" if who is peer else f"keys {step} {key}")
-            self.talk(peer, ours, f"after-{step}-{who.name}")
-        wait_agreement([peer, ours], {"go", "ours"})
-        self.assertTrue(ours.untroubled())
+            target.do(f"{step} {key}" if target is peer else f"keys {step} {key}")
+            self.exchange_messages(peer, local, f"after-{step}-{target.name}")
+        wait_converged([peer, local], {"go", "ours"})
+        self.assertTrue(local.no_problems())
         self.measured(f"{len(steps)} steps, a message each way after each, no suspicion")

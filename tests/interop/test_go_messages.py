@@ -6,7 +6,7 @@ import os
 import time
 
 from harness import Case, pattern
-from peers import GoPeer, SwimscopeNode, wait_agreement
+from peers import GoPeer, SwimscopeNode, wait_converged
 
 # The msgpack integer format changes at 128, 256 and 65536, and the generations differ in
 # signedness.
@@ -45,44 +45,44 @@ def envelope_fields(data):
 class GoMessagesTest(Case):
     def pair(self, key=None, timing="local"):
         peer = GoPeer("go", self.network.address(), key=key, timing=timing)
-        ours = SwimscopeNode("ours", self.network.address(), [peer.address], timing=timing,
-                             keys=[key] if key else [])
-        wait_agreement([peer, ours], {"go", "ours"})
-        return peer, ours
+        local = SwimscopeNode("ours", self.network.address(), [peer.address], timing=timing,
+                              keys=[key] if key else [])
+        wait_converged([peer, local], {"go", "ours"})
+        return peer, local
 
-    def receive_all(self, peer, ours, how, sizes):
+    def receive_all(self, peer, local, how, sizes):
         for size in sizes:
-            since, started = ours.mark(), time.monotonic()
+            since, started = local.mark(), time.monotonic()
             peer.do(f"sized-{how} ours {size}")
-            at, event = ours.wait(lambda e: e["event"] == "message" and
-                                  len(ours.text_of(e)) == size, f"{size} bytes", since=since)
-            self.assertEqual(ours.text_of(event), pattern(size))
+            at, event = local.wait(lambda e: e["event"] == "message" and
+                                   len(local.text_of(e)) == size, f"{size} bytes", since=since)
+            self.assertEqual(local.text_of(event), pattern(size))
             self.measured(f"in {size} B {1000 * (at - started):.0f} ms")
 
-    def send_all(self, peer, ours, option, sizes):
+    def send_all(self, peer, local, option, sizes):
         for size in sizes:
             since, started, text = peer.mark(), time.monotonic(), pattern(size)
-            ours.do(f"send {option}go {text}")
+            local.do(f"send {option}go {text}")
             at, event = peer.wait(lambda e: e["event"] == "message" and e["size"] >= size,
                                   f"{size} bytes", since=since)
             self.assertEqual(bytes.fromhex(event["hex"]), text.encode())
             self.measured(f"out {size} B {1000 * (at - started):.0f} ms")
 
     def test_exact_payload(self):
-        peer, ours = self.pair()
+        peer, local = self.pair()
         for line, expected in (("send go hello", b"hello"),
                                ('send --best-effort go {"a":1}', b'{"a":1}'),
                                ('send go " padded "', b" padded "),
                                ("send --hex go 00ff0a", b"\x00\xff\n"),
                                ("broadcast to-all", b"to-all")):
             since = peer.mark()
-            ours.do(line)
+            local.do(line)
             _, event = peer.wait_event("message", since=since)
             self.assertEqual(bytes.fromhex(event["hex"]), expected, line)
 
     def test_envelope_is_added_on_request(self):
-        peer, ours = self.pair()
-        ours.do("send --envelope go hello")
+        peer, local = self.pair()
+        local.do("send --envelope go hello")
         fields = envelope_fields(bytes.fromhex(peer.wait_event("message")[1]["hex"]))
         self.assertEqual((fields[3], fields[7]), (b"ours", b"hello"))
 
@@ -99,29 +99,29 @@ class GoMessagesTest(Case):
         self.send_all(*self.pair(), "", STREAM_SIZES)
 
     def test_encrypted_messages_both_ways(self):
-        peer, ours = self.pair(base64.b64encode(os.urandom(16)).decode())
-        self.receive_all(peer, ours, "best", PACKET_SIZES)
-        self.receive_all(peer, ours, "reliable", STREAM_SIZES)
-        self.send_all(peer, ours, "--best-effort ", PACKET_SIZES)
-        self.send_all(peer, ours, "", STREAM_SIZES)
+        peer, local = self.pair(base64.b64encode(os.urandom(16)).decode())
+        self.receive_all(peer, local, "best", PACKET_SIZES)
+        self.receive_all(peer, local, "reliable", STREAM_SIZES)
+        self.send_all(peer, local, "--best-effort ", PACKET_SIZES)
+        self.send_all(peer, local, "", STREAM_SIZES)
 
     def test_binary_payload(self):
-        peer, ours = self.pair()
-        since = ours.mark()
+        peer, local = self.pair()
+        since = local.mark()
         peer.do("send-reliable ours 00ff80c3fe")
-        ours.wait(lambda e: e["event"] == "message" and e.get("hex") == "00ff80c3fe",
-                  "those five bytes in hex", since=since)
+        local.wait(lambda e: e["event"] == "message" and e.get("hex") == "00ff80c3fe",
+                   "those five bytes in hex", since=since)
 
     def test_broadcast_reaches_all_nodes(self):
         # With three nodes, local timing transmits a broadcast only twice, and both copies may reach
         # the same node. LAN timing transmits it four times.
-        peer, ours = self.pair(timing="lan")
+        peer, local = self.pair(timing="lan")
         other = GoPeer("other", self.network.address(), peer.address, timing="lan")
-        wait_agreement([peer, other, ours], {"go", "other", "ours"})
+        wait_converged([peer, other, local], {"go", "other", "ours"})
         started = time.monotonic()
-        told = ours.do("broadcast hello to all")
-        self.assertEqual(told["others"], 2)
-        self.assertIn(told["sentTo"], (1, 2))
+        result = local.do("broadcast hello to all")
+        self.assertEqual(result["others"], 2)
+        self.assertIn(result["sentTo"], (1, 2))
         took = []
         for each in (peer, other):
             at, _ = each.wait(lambda e: e["event"] == "message" and
@@ -132,7 +132,7 @@ class GoMessagesTest(Case):
     def test_swimscope_nodes_exchange_messages(self):
         first = SwimscopeNode("o1", self.network.address())
         second = SwimscopeNode("o2", self.network.address(), [first.address])
-        wait_agreement([first, second], {"o1", "o2"})
+        wait_converged([first, second], {"o1", "o2"})
         first.do("send --envelope o2 good morning")
         second.do("send --best-effort o1 good evening")
         _, event = second.wait_text("good morning")

@@ -4,14 +4,14 @@
 from harness import Case
 from hashicorp import ConsulAgent, NomadAgent
 from peers import SwimscopeNode
-from watching import Once
+from watching import CliRun
 
 
 class HashicorpTest(Case):
     def check_member_list(self, first, names):
         for name in names:
             first.wait_status(name, "alive")
-        result = Once("peek", first.address)
+        result = CliRun("peek", first.address)
         self.assertEqual(result.status, 0, result.errors)
         self.assertEqual(result.table(), {names[0]: dict.fromkeys(names, "alive")})
 
@@ -27,8 +27,8 @@ class HashicorpTest(Case):
 
     def test_messages_and_events_to_nomad_are_refused(self):
         server = NomadAgent("n1", self.network.address(), self.scratch, expect=1)
-        ours = SwimscopeNode("watcher", self.network.address(), [server.address], "auto", "lan",
-                             more=["--allow-server-tags"])
-        ours.wait_event("joined", node="n1.global")
+        local = SwimscopeNode("watcher", self.network.address(), [server.address], "auto", "lan",
+                              more=["--allow-server-tags"])
+        local.wait_event("joined", node="n1.global")
         for line in ("send n1.global hello", "broadcast hello", "event deploy"):
-            self.assertIn("Cannot send: Nomad servers", ours.ask(line)["text"])
+            self.assertIn("Cannot send: Nomad servers", local.ask(line)["text"])

@@ -6,7 +6,7 @@ import os
 
 from bounds import dead_within
 from harness import Case
-from peers import GoPeer, SerfAgent, SwimscopeNode, wait_agreement, wait_left
+from peers import GoPeer, SerfAgent, SwimscopeNode, wait_converged, wait_left
 
 
 class Ipv6Test(Case):
@@ -17,49 +17,49 @@ class Ipv6Test(Case):
     def go_pair(self, **more):
         peer = self.start(GoPeer, "go", **more)
         keys = [more["key"]] if more else []
-        ours = self.start(SwimscopeNode, "ours", join=[peer.address], keys=keys)
-        took = wait_agreement([peer, ours], {"go", "ours"})
-        self.measured(f"{peer.address} and {ours.address} agree after {took:.1f} s")
-        return peer, ours
+        local = self.start(SwimscopeNode, "ours", join=[peer.address], keys=keys)
+        took = wait_converged([peer, local], {"go", "ours"})
+        self.measured(f"{peer.address} and {local.address} agree after {took:.1f} s")
+        return peer, local
 
-    def talk(self, peer, ours):
+    def exchange_messages(self, peer, local):
         for how, size in (("best", 1000), ("reliable", 70000)):
-            since = ours.mark()
+            since = local.mark()
             peer.do(f"sized-{how} ours {size}")
-            ours.wait(lambda e: e["event"] == "message" and len(ours.text_of(e)) == size,
-                      f"{size} bytes", since=since)
+            local.wait(lambda e: e["event"] == "message" and len(local.text_of(e)) == size,
+                       f"{size} bytes", since=since)
         since = peer.mark()
-        ours.do("send --best-effort go by-packet")
-        ours.do("send go by-stream")
+        local.do("send --best-effort go by-packet")
+        local.do("send go by-stream")
         for word in (b"by-packet", b"by-stream"):
             peer.wait(lambda e: e["event"] == "message" and word.hex() in e["hex"], str(word),
                       since=since)
 
     def test_joins_a_go_node_and_exchanges_messages(self):
-        peer, ours = self.go_pair()
-        self.assertEqual(peer.members()["ours"]["address"], ours.address)
-        self.assertEqual(ours.members()["go"]["address"], peer.address)
-        self.talk(peer, ours)
-        ours.do("ping go")
-        self.assertTrue(ours.untroubled())
+        peer, local = self.go_pair()
+        self.assertEqual(peer.members()["ours"]["address"], local.address)
+        self.assertEqual(local.members()["go"]["address"], peer.address)
+        self.exchange_messages(peer, local)
+        local.do("ping go")
+        self.assertTrue(local.no_problems())
 
     def test_exchanges_encrypted_messages(self):
-        self.talk(*self.go_pair(key=base64.b64encode(os.urandom(32)).decode()))
+        self.exchange_messages(*self.go_pair(key=base64.b64encode(os.urandom(32)).decode()))
 
     def test_peer_joins_and_fails(self):
-        ours = self.start(SwimscopeNode, "ours")
-        peer = self.start(GoPeer, "go", join=ours.address)
-        wait_agreement([peer, ours], {"go", "ours"})
+        local = self.start(SwimscopeNode, "ours")
+        peer = self.start(GoPeer, "go", join=local.address)
+        wait_converged([peer, local], {"go", "ours"})
         peer.kill()
-        ours.wait_event("died", node="go", ceiling=dead_within("local", 2))
+        local.wait_event("died", node="go", timeout=dead_within("local", 2))
 
     def test_serf_agents(self):
         first = self.start(SerfAgent, "a1")
-        ours = self.start(SwimscopeNode, "ours", join=[first.address], dialect="serf")
-        second = self.start(SerfAgent, "a2", join=[ours.address])
-        wait_agreement([first, second, ours], {"a1", "a2", "ours"})
-        self.assertEqual(first.members()["ours"]["addr"], ours.address)
-        ours.do("event over-six x")
+        local = self.start(SwimscopeNode, "ours", join=[first.address], dialect="serf")
+        second = self.start(SerfAgent, "a2", join=[local.address])
+        wait_converged([first, second, local], {"a1", "a2", "ours"})
+        self.assertEqual(first.members()["ours"]["addr"], local.address)
+        local.do("event over-six x")
         second.wait_log("user-event: over-six")
-        ours.do("leave")
+        local.do("leave")
         wait_left([first, second], "ours")

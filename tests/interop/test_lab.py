@@ -76,10 +76,10 @@ class LabTest(Case):
 
     def test_two_external_nodes_discover_each_other(self):
         lab = LiveLab(2)
-        ours = SwimscopeNode("ours", self.network.address(), [lab.address])
+        local = SwimscopeNode("ours", self.network.address(), [lab.address])
         peer = GoPeer("student", self.network.address(), lab.address)
-        everybody = {*lab.names, "ours", "student"}
-        poll(lambda: ours.alive() == everybody and peer.alive() == everybody, "all list all")
+        all_nodes = {*lab.names, "ours", "student"}
+        poll(lambda: local.alive() == all_nodes and peer.alive() == all_nodes, "all list all")
         refused = lab.ask("kill student")
         self.assertFalse(refused["ok"])
         self.assertIn("program from outside", refused["text"])

@@ -4,61 +4,61 @@ import base64
 import os
 
 from harness import Case
-from peers import GoPeer, SwimscopeNode, wait_agreement
+from peers import GoPeer, SwimscopeNode, wait_converged
 
 
 class LabelsTest(Case):
     def peer(self, label=None, **more):
         return GoPeer("go", self.network.address(), label=label, generation="new", **more)
 
-    def ours(self, label=None, **more):
+    def local(self, label=None, **more):
         return SwimscopeNode("ours", self.network.address(), label=label, **more)
 
-    def talk(self, peer, ours):
+    def exchange_messages(self, peer, local):
         for how in ("best", "reliable"):
-            since = ours.mark()
+            since = local.mark()
             peer.do(f"sized-{how} ours 300")
-            ours.wait(lambda e: e["event"] == "message" and len(ours.text_of(e)) == 300,
-                      f"300 bytes ({how})", since=since)
+            local.wait(lambda e: e["event"] == "message" and len(local.text_of(e)) == 300,
+                       f"300 bytes ({how})", since=since)
         for option in ("--best-effort ", ""):
             since = peer.mark()
-            ours.do(f"send {option}go hello-{len(option)}")
+            local.do(f"send {option}go hello-{len(option)}")
             peer.wait(lambda e: e["event"] == "message" and
                       f"hello-{len(option)}".encode().hex() in e["hex"], "the message", since=since)
 
-    def refused_both_ways(self, their_label, our_label):
+    def refused_both_ways(self, peer_label, local_label):
         """Asserts that neither node can join the other."""
-        peer, ours = self.peer(their_label), self.ours(our_label)
-        outcome = ours.ask(f"join {peer.address}")
+        peer, local = self.peer(peer_label), self.local(local_label)
+        outcome = local.ask(f"join {peer.address}")
         self.assertFalse(outcome["ok"], outcome)
-        since = ours.mark()
-        self.assertEqual(peer.ask(f"join {ours.address}")["event"], "error")
-        _, rejected = ours.wait_event("rejected", since=since)
-        self.assertEqual(ours.alive(), {"ours"})
+        since = local.mark()
+        self.assertEqual(peer.ask(f"join {local.address}")["event"], "error")
+        _, rejected = local.wait_event("rejected", since=since)
+        self.assertEqual(local.alive(), {"ours"})
         self.assertEqual(peer.alive(), {"go"})
         self.measured(f"outbound: '{outcome['text']}'; inbound: '{rejected['reason']}'")
 
     def test_matching_labels(self):
         peer = self.peer("blue")
-        ours = self.ours("blue", join=[peer.address])
-        wait_agreement([peer, ours], {"go", "ours"})
-        self.talk(peer, ours)
-        self.assertTrue(ours.untroubled())
+        local = self.local("blue", join=[peer.address])
+        wait_converged([peer, local], {"go", "ours"})
+        self.exchange_messages(peer, local)
+        self.assertTrue(local.no_problems())
 
     def test_accepts_a_join_with_the_longest_label(self):
-        ours = self.ours("l" * 255)
-        peer = self.peer("l" * 255, join=ours.address)
-        wait_agreement([peer, ours], {"go", "ours"})
-        self.talk(peer, ours)
-        self.assertTrue(ours.untroubled())
+        local = self.local("l" * 255)
+        peer = self.peer("l" * 255, join=local.address)
+        wait_converged([peer, local], {"go", "ours"})
+        self.exchange_messages(peer, local)
+        self.assertTrue(local.no_problems())
 
     def test_label_with_encryption(self):
         key = base64.b64encode(os.urandom(32)).decode()
         peer = self.peer("blue", key=key)
-        ours = self.ours("blue", join=[peer.address], keys=[key])
-        wait_agreement([peer, ours], {"go", "ours"})
-        self.talk(peer, ours)
-        self.assertTrue(ours.untroubled())
+        local = self.local("blue", join=[peer.address], keys=[key])
+        wait_converged([peer, local], {"go", "ours"})
+        self.exchange_messages(peer, local)
+        self.assertTrue(local.no_problems())
 
     def test_label_missing_locally(self):
         self.refused_both_ways("blue", None)
@@ -73,21 +73,21 @@ class LabelsTest(Case):
     # but still sends the label, so only the unlabeled node can initiate the join.
     def test_peer_skips_the_label_check(self):
         peer = self.peer("blue", skip_label_check=True)
-        ours = self.ours()
-        ours.do(f"join {peer.address}")
+        local = self.local()
+        local.do(f"join {peer.address}")
         peer.wait_event("join", node="ours")
-        ours.wait_event("joined", node="go")
+        local.wait_event("joined", node="go")
 
     def test_local_node_skips_the_label_check(self):
-        ours = self.ours("blue", more=["--skip-inbound-label-check"])
+        local = self.local("blue", more=["--skip-inbound-label-check"])
         peer = self.peer()
-        peer.do(f"join {ours.address}")
-        ours.wait_event("joined", node="go")
+        peer.do(f"join {local.address}")
+        local.wait_event("joined", node="go")
         peer.wait_event("join", node="ours")
 
     def test_skipped_check_rejects_a_label_header(self):
-        ours = self.ours("blue", more=["--skip-inbound-label-check"])
+        local = self.local("blue", more=["--skip-inbound-label-check"])
         peer = self.peer("blue")
-        since = ours.mark()
-        self.assertEqual(peer.ask(f"join {ours.address}")["event"], "error")
-        ours.wait_event("rejected", since=since)
+        since = local.mark()
+        self.assertEqual(peer.ask(f"join {local.address}")["event"], "error")
+        local.wait_event("rejected", since=since)

@@ -9,11 +9,11 @@ import socket
 import time
 
 from harness import Case, JsonProcess, built, hold, poll
-from peers import SerfAgent, wait_agreement, wait_left
-from watching import Once
+from peers import SerfAgent, wait_converged, wait_left
+from watching import CliRun
 
 # Timeout for the agents to reap the laptop, which takes 30 s after it is declared dead.
-FORGOTTEN = 120
+REAP_TIMEOUT = 120
 # After a suspend of this many seconds, the node assumes that it has been declared dead.
 LONG_SLEEP = 12
 
@@ -24,7 +24,7 @@ class LaptopTest(Case):
         first = SerfAgent("a", self.network.address(), timing="lan", options=options)
         agents = [first, *(SerfAgent(name, self.network.address(), [first.address], timing="lan",
                                      options=options) for name in "bc")]
-        wait_agreement(agents, {"a", "b", "c"})
+        wait_converged(agents, {"a", "b", "c"})
         return agents
 
     def start(self, name, home, seed, *options):
@@ -37,11 +37,11 @@ class LaptopTest(Case):
         home = self.network.address()
         laptop = self.start("laptop", home, agents[0].address)
         self.state(laptop, "joined", since=0)
-        wait_agreement(agents, {"a", "b", "c", "laptop"})
+        wait_converged(agents, {"a", "b", "c", "laptop"})
         self.assertFalse(laptop.events("finding", cause="udp-blocked"), "no UDP traffic was due yet")
         return agents, laptop, home
 
-    def where_another_failed(self):
+    def agents_with_failed_node(self):
         """Returns agents that keep reconnecting to a failed node's address, and that address."""
         config = os.path.join(self.scratch, "serf.json")
         with open(config, "w", encoding="ascii") as file:
@@ -50,7 +50,7 @@ class LaptopTest(Case):
         home = self.network.address()
         earlier = self.start("earlier", home, agents[0].address)
         self.state(earlier, "joined", since=0)
-        wait_agreement(agents, {"a", "b", "c", "earlier"})
+        wait_converged(agents, {"a", "b", "c", "earlier"})
         earlier.kill()
         agents[0].wait_status("earlier", "failed")
         return agents, home
@@ -62,18 +62,18 @@ class LaptopTest(Case):
         return doctor.wait_event("diagnosis")[1]
 
     def test_reconnecting_agents_add_the_node(self):
-        agents, home = self.where_another_failed()
+        agents, home = self.agents_with_failed_node()
         # The seed does not respond, so the agents initiate the first push/pull.
         laptop = self.start("laptop", home, self.network.address(), "--dialect", "serf")
         _, first = laptop.wait_event("pushPull")
         self.assertFalse(first["initiated"])
         self.state(laptop, "joined", since=0)
-        wait_agreement(agents, {"a", "b", "c", "laptop"})
+        wait_converged(agents, {"a", "b", "c", "laptop"})
         laptop.signal(signal.SIGTERM)
         wait_left(agents, "laptop")
 
     def test_node_with_blocked_udp_stays_out_after_a_suspend(self):
-        agents, home = self.where_another_failed()
+        agents, home = self.agents_with_failed_node()
         self.assertEqual(self.examined(agents[0], home)["pingsUs"], "yes")
         self.network.rules(home, "meta l4proto udp drop")
         blocked = self.examined(agents[0], home)
@@ -82,24 +82,24 @@ class LaptopTest(Case):
         laptop = self.start("laptop", home, agents[0].address)
         self.state(laptop, "refused", since=0)
 
-        def nobody_lists_it():
+        def is_unlisted():
             return all(agent.status("laptop") in ("unknown", "left") for agent in agents)
 
-        poll(nobody_lists_it, "every agent that added the node has received its leave")
+        poll(is_unlisted, "every agent that added the node has received its leave")
         since = agents[0].mark()
         laptop.stop()
-        hold(nobody_lists_it, "it sleeps", seconds=LONG_SLEEP)
+        hold(is_unlisted, "it sleeps", seconds=LONG_SLEEP)
         laptop.resume()
-        hold(nobody_lists_it, "it does not join", seconds=15)
+        hold(is_unlisted, "it does not join", seconds=15)
         self.assertTrue(agents[0].seen(lambda line: "attempting reconnect" in line, since))
 
     def test_dead_seed_does_not_block_joining_an_observed_cluster(self):
         agents, laptop, _ = self.joined()
-        laptop.say("contact peek")
+        laptop.write_line("contact peek")
         wait_left(agents, "laptop")
         agents[0].kill()
         since = laptop.mark()
-        laptop.say("contact join")
+        laptop.write_line("contact join")
         self.state(laptop, "joined", since)
         agents[1].wait_status("laptop", "alive")
 
@@ -108,7 +108,7 @@ class LaptopTest(Case):
         alone = JsonProcess("alone", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json",
                                       "--name", "alone"], self.network.address())
         self.state(alone, "alone", since=0)
-        alone.say(f"peek {agents[0].address}")
+        alone.write_line(f"peek {agents[0].address}")
         alone.wait_event("outcome", ok=True, final=True)
         hold(lambda: agents[0].status("alone") == "unknown", "it only reads", seconds=8)
 
@@ -125,7 +125,7 @@ class LaptopTest(Case):
         agents, laptop, home = self.joined()
         self.cut_off(agents, home)
         since = laptop.mark()
-        laptop.say("contact peek")
+        laptop.write_line("contact peek")
         laptop.wait(lambda e: e["event"] == "outcome" and not e["ok"] and
                     "Nobody answered our goodbye" in e["text"], "the failed leave", since=since)
         self.state(laptop, "reading", since)
@@ -135,19 +135,19 @@ class LaptopTest(Case):
         wait_left(agents, "laptop")
         self.state(laptop, "reading", since)
 
-    def ended_unheard(self, lose):
+    def exit_without_leave(self, lose):
         """Exits the laptop without a delivered leave. Returns the agents and the laptop's
         address."""
         agents, laptop, home = self.joined()
-        self.assertFalse(self.unheard())
+        self.assertFalse(self.pending_leaves())
         lose(agents, laptop, home)
         laptop.signal(signal.SIGTERM)
         laptop.wait_exit()
         agents[0].wait_status("laptop", "failed")
-        self.assertEqual(len(self.unheard()), 1)
+        self.assertEqual(len(self.pending_leaves()), 1)
         return agents, home
 
-    def unheard(self):
+    def pending_leaves(self):
         folder = os.path.join(self.scratch, "swimscope", "unheard")
         return os.listdir(folder) if os.path.exists(folder) else []
 
@@ -155,26 +155,26 @@ class LaptopTest(Case):
         def lose(_, laptop, home):
             since = laptop.mark()
             self.network.unplug(home)
-            laptop.say("contact peek")
+            laptop.write_line("contact peek")
             self.state(laptop, "reading", since)
 
-        agents, home = self.ended_unheard(lose)
+        agents, home = self.exit_without_leave(lose)
         self.network.plug(home, home)
 
-        def remains():
-            read = Once("peek", agents[0].address, home=home)
+        def is_reaped():
+            read = CliRun("peek", agents[0].address, home=home)
             self.assertEqual(read.status, 0, read.objects)
             self.assertEqual([f["cause"] for f in read.of("finding")], ["own-remains"])
             self.assertIn("serf force-leave laptop", read.of("finding")[0]["advice"])
             return "laptop" not in read.table()["a"]
 
-        poll(remains, "the agents have reaped its address", ceiling=FORGOTTEN)
+        poll(is_reaped, "the agents have reaped its address", timeout=REAP_TIMEOUT)
         laptop = self.start("laptop", home, agents[0].address)
         self.state(laptop, "joined", since=0)
         laptop.signal(signal.SIGTERM)
-        witness = wait_left(agents, "laptop")
-        self.assertFalse(Once("peek", witness.address, home=home).of("finding"))
-        self.assertFalse(self.unheard())
+        left_agent = wait_left(agents, "laptop")
+        self.assertFalse(CliRun("peek", left_agent.address, home=home).of("finding"))
+        self.assertFalse(self.pending_leaves())
 
     def test_pending_leave_is_sent_before_rejoining(self):
         def lose(_, laptop, home):
@@ -183,14 +183,14 @@ class LaptopTest(Case):
             # By then the node has discarded its member list.
             laptop.wait_event("started", since=since)
 
-        agents, home = self.ended_unheard(lose)
+        agents, home = self.exit_without_leave(lose)
         self.network.plug(home, "10.98.0.15")
         laptop = self.start("laptop", home, agents[0].address)
         self.wait_leave_event(agents)
         self.state(laptop, "joined", since=0)
         poll(lambda: agents[0].members()["laptop"]["addr"].startswith("10.98.0.15:"),
              "its new address")
-        poll(lambda: not self.unheard(), "no leave is pending")
+        poll(lambda: not self.pending_leaves(), "no leave is pending")
 
     def test_two_isolated_nodes_on_one_host_both_report_isolation(self):
         agents, laptop, home = self.joined()
@@ -204,13 +204,13 @@ class LaptopTest(Case):
         self.heal(agents)
         for one, mark in zip((laptop, second), since):
             self.state(one, "joined", mark)
-        wait_agreement(agents, {"a", "b", "c", "laptop", "second"})
+        wait_converged(agents, {"a", "b", "c", "laptop", "second"})
 
     def test_joins_after_the_seed_is_corrected(self):
         agents = self.agents()
         laptop = self.start("laptop", self.network.address(), self.network.address())
         self.state(laptop, "looking", since=0)
-        laptop.say(f"join {agents[0].address}")
+        laptop.write_line(f"join {agents[0].address}")
         laptop.wait(lambda e: e["event"] == "outcome" and e["ok"], "the result of the join")
         self.state(laptop, "joined", since=0)
 
@@ -224,7 +224,7 @@ class LaptopTest(Case):
         self.assertFalse(laptop.events("started", since=since), "the node was not restarted")
         self.network.rules(home)
         laptop.wait(lambda e: e["event"] == "finding" and "until" in e, "it is over", since=since)
-        wait_agreement(agents, {"a", "b", "c", "laptop"})
+        wait_converged(agents, {"a", "b", "c", "laptop"})
         laptop.signal(signal.SIGTERM)
         wait_left(agents, "laptop")
 
@@ -233,7 +233,7 @@ class LaptopTest(Case):
         since = laptop.mark()
         self.network.rules(home, "meta l4proto udp drop")
         laptop.wait_event("finding", cause="udp-blocked", subject="", since=since)
-        laptop.say("members")
+        laptop.write_line("members")
         incarnation = laptop.wait_event("member", node="laptop", since=since)[1]["incarnation"]
         ip, port = agents[0].address.split(":")
         with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as out:
@@ -242,7 +242,7 @@ class LaptopTest(Case):
         hold(lambda: all(agent.status("laptop") == "alive" for agent in agents),
              "it outlives the 24 s of a suspicion", seconds=26)
         since = laptop.mark()
-        laptop.say("members")
+        laptop.write_line("members")
         self.assertGreater(laptop.wait_event("member", node="laptop", since=since)[1]["incarnation"],
                            incarnation)
         self.assertFalse(laptop.events("contact", state="refused"))
@@ -252,8 +252,8 @@ class LaptopTest(Case):
         since = laptop.mark()
         self.network.rules(home, "meta l4proto udp drop")
         laptop.wait_event("finding", cause="udp-blocked", subject="", since=since)
-        laptop.say("event deploy now")
-        laptop.say("tag rack=7")
+        laptop.write_line("event deploy now")
+        laptop.write_line("tag rack=7")
         for agent in agents:
             agent.wait_log("Received event: user-event: deploy")
             poll(lambda agent=agent: agent.members()["laptop"]["tags"].get("rack") == "7", "its tag")
@@ -309,8 +309,8 @@ class LaptopTest(Case):
         self.network.unplug(home)
         self.state(laptop, "offline", since)
         first.wait_status("laptop", "failed")
-        poll(lambda: "laptop" not in Once("peek", first.address).table()["a"],
-             "the agents have reaped it", ceiling=FORGOTTEN)
+        poll(lambda: "laptop" not in CliRun("peek", first.address).table()["a"],
+             "the agents have reaped it", timeout=REAP_TIMEOUT)
         since = laptop.mark()
         self.network.plug(home, "10.98.0.7")
         began = time.monotonic()

@@ -17,40 +17,40 @@ class Example(Process):
         super().__init__(f"{example} {name}",
                          [os.path.join(folder, example), name, f"{address}:{PORT}", seed], address)
 
-    def hear(self, text):
+    def wait_line(self, text):
         self.wait(lambda line: text in line, f"'{text}'")
 
 
 class LibraryTest(Case):
     def test_a_go_program_gets_the_bytes_that_were_sent(self):
         peer = GoPeer("go", self.network.address(), timing="lan")
-        ours = Example("hello", "ours", self.network.address(), peer.address)
+        local = Example("hello", "ours", self.network.address(), peer.address)
         _, event = peer.wait_event("message")
         self.assertEqual(bytes.fromhex(event["hex"]), b"hello from ours")
         peer.do("send-reliable ours " + b"good morning".hex())
-        ours.hear("heard: good morning")
+        local.wait_line("heard: good morning")
         peer.do("send-best ours " + b"good evening".hex())
-        ours.hear("heard: good evening")
-        ours.signal(signal.SIGTERM)
+        local.wait_line("heard: good evening")
+        local.signal(signal.SIGTERM)
         peer.wait_event("leave", node="ours", state="left")
 
     def test_hello_in_go_and_in_cpp_greet_each_other(self):
         address = self.network.address()
         peer = Process("hello.go", [built("SWIMSCOPE_HELLO_GO", "hello.go"), "go", address,
                                     str(PORT)], address)
-        ours = Example("hello", "ours", self.network.address(), f"{address}:{PORT}")
+        local = Example("hello", "ours", self.network.address(), f"{address}:{PORT}")
         peer.wait(lambda line: line == "heard: hello from ours", "the greeting")
-        ours.hear("heard: hello from go")
+        local.wait_line("heard: hello from go")
 
     def test_serf_agent_accepts_the_node_and_detects_its_exit(self):
         agent = SerfAgent("serf", self.network.address())
-        ours = Example("serf_member", "ours", self.network.address(), agent.address)
-        ours.hear("serf is here")
+        local = Example("serf_member", "ours", self.network.address(), agent.address)
+        local.wait_line("serf is here")
         agent.wait_status("ours", "alive")
-        ours.signal(signal.SIGTERM)
+        local.signal(signal.SIGTERM)
         # A plain memberlist node sends no Serf leave intent.
         agent.wait_status("ours", "failed")
 
     def test_refusal_by_serf_names_the_setting(self):
         agent = SerfAgent("serf", self.network.address())
-        Example("hello", "ours", self.network.address(), agent.address).hear("delegateVersion")
+        Example("hello", "ours", self.network.address(), agent.address).wait_line("delegateVersion")

@@ -14,9 +14,9 @@ class LibraryHostsTest(Case):
         self.network.on(address, "ip", "-batch", "-",
                         text="route del default\nroute add 10.99.0.0/24 via 169.254.1.1\n")
         hello = os.path.join(os.environ["SWIMSCOPE_EXAMPLES"], "hello", "hello")
-        ours = Process("hello ours", [hello, "ours", f"0.0.0.0:{PORT}"], address)
-        ours.wait(lambda line: line == "ours is here", "the start")
+        local = Process("hello ours", [hello, "ours", f"0.0.0.0:{PORT}"], address)
+        local.wait(lambda line: line == "ours is here", "the start")
         peer = GoPeer("go", self.network.address(), timing="lan")
         peer.do(f"join {address}:{PORT}")
         peer.do("send-reliable ours " + b"good morning".hex())
-        ours.wait(lambda line: line == "heard: good morning", "the message")
+        local.wait(lambda line: line == "heard: good morning", "the message")

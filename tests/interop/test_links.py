@@ -4,8 +4,8 @@
 import time
 
 from harness import Case, poll
-from networks import NotHere
-from peers import GoPeer, SerfAgent, SwimscopeNode, wait_agreement
+from networks import Unsupported
+from peers import GoPeer, SerfAgent, SwimscopeNode, wait_converged
 
 LOST_PERCENT = 15
 INDIRECT_ACKS = 5
@@ -20,25 +20,25 @@ class LinksTest(Case):
     def four(self):
         """Starts two Swimscope nodes and two Go nodes of the current generation."""
         first = self.start(GoPeer, "g1")
-        everybody = [first, self.start(GoPeer, "g2", first.address)]
-        everybody += [self.start(SwimscopeNode, name, first.address) for name in ("o1", "o2")]
-        wait_agreement(everybody, {"g1", "g2", "o1", "o2"})
-        return everybody
+        all_nodes = [first, self.start(GoPeer, "g2", first.address)]
+        all_nodes += [self.start(SwimscopeNode, name, first.address) for name in ("o1", "o2")]
+        wait_converged(all_nodes, {"g1", "g2", "o1", "o2"})
+        return all_nodes
 
     def host_of(self, peer):
         return peer.address.split(":")[0]
 
-    def deaf_to(self, listener, *speakers):
-        """Drops all packets from `speakers` to `listener`. The reverse direction still works."""
-        names = ", ".join(self.host_of(speaker) for speaker in speakers)
+    def drop_inbound(self, listener, *sources):
+        """Drops all packets from `sources` to `listener`. The reverse direction still works."""
+        names = ", ".join(self.host_of(source) for source in sources)
         self.hosts().rules(self.host_of(listener), f"ip saddr {{ {names} }} drop")
 
-    def heal(self, everybody):
-        for peer in everybody:
+    def heal(self, all_nodes):
+        for peer in all_nodes:
             self.hosts().rules(self.host_of(peer))
 
-    def nobody_died(self, everybody):
-        for peer in everybody:
+    def assert_no_failure(self, all_nodes):
+        for peer in all_nodes:
             if isinstance(peer, SwimscopeNode):
                 self.assertEqual(peer.events("died"), [], peer.title)
             else:
@@ -48,55 +48,55 @@ class LinksTest(Case):
         return sum(len(node.events("ping", kind=kind)) for node in nodes for kind in kinds)
 
     def test_random_loss(self):
-        everybody = self.four()
-        g1, _, o1, o2 = everybody
-        for peer in everybody:
+        all_nodes = self.four()
+        g1, _, o1, o2 = all_nodes
+        for peer in all_nodes:
             self.hosts().rules(self.host_of(peer),
                                f"numgen random mod 100 < {LOST_PERCENT} drop")
         newcomer = SwimscopeNode("late", self.network.address(), [g1.address], timing="lan")
-        took = wait_agreement([*everybody, newcomer], {"g1", "g2", "o1", "o2", "late"}, 120)
+        took = wait_converged([*all_nodes, newcomer], {"g1", "g2", "o1", "o2", "late"}, 120)
         self.measured(f"{LOST_PERCENT} % lost at each host: a newcomer is known to all after "
                       f"{took:.1f} s")
         # TCP retransmits, so reliable messages and push/pull still work.
         poll(lambda: g1.ask("sized-reliable o1 70000")["event"] == "done", "a connection to o1")
         o1.wait(lambda e: e["event"] == "message" and len(o1.text_of(e)) == 70000, "70000 bytes")
         o2.do("meta changed")
-        for peer in everybody[:3]:
+        for peer in all_nodes[:3]:
             poll(lambda p=peer: p.members()["o2"].get("meta") == "changed",
                  f"the new metadata at {peer.title}", 120)
         helped = ("indirect", "stream")
         poll(lambda: self.probes([o1, o2], helped) >= INDIRECT_ACKS, "probes that needed help", 120)
         suspected = sum(len(o.events("suspected")) for o in (o1, o2))
-        self.heal(everybody)
-        wait_agreement([*everybody, newcomer], {"g1", "g2", "o1", "o2", "late"}, 120)
+        self.heal(all_nodes)
+        wait_converged([*all_nodes, newcomer], {"g1", "g2", "o1", "o2", "late"}, 120)
         self.measured(f"{self.probes([o1, o2], helped)} indirect or TCP probes, {suspected} "
                       "suspicions, all alive")
 
     def test_random_loss_among_agents(self):
         first = SerfAgent("a1", self.network.address(), timing="lan")
         second = SerfAgent("a2", self.network.address(), [first.address], timing="lan")
-        ours = [SwimscopeNode(name, self.network.address(), [first.address], "serf", timing="lan")
-                for name in ("o1", "o2")]
-        everybody = [first, second, *ours]
+        local = [SwimscopeNode(name, self.network.address(), [first.address], "serf", timing="lan")
+                 for name in ("o1", "o2")]
+        all_nodes = [first, second, *local]
         names = {"a1", "a2", "o1", "o2"}
-        wait_agreement(everybody, names)
-        for peer in everybody:
+        wait_converged(all_nodes, names)
+        for peer in all_nodes:
             self.hosts().rules(self.host_of(peer),
                                f"numgen random mod 100 < {LOST_PERCENT} drop")
         started = time.monotonic()
-        ours[0].do("event despite-loss x")
+        local[0].do("event despite-loss x")
         second.rpc("event", "-coalesce=false", "back-again", "x")
         for agent in (first, second):
             agent.wait_log("user-event: despite-loss", 120)
-        for node in ours:
-            node.wait_event("userEvent", name="back-again", ceiling=120)
+        for node in local:
+            node.wait_event("userEvent", name="back-again", timeout=120)
         self.measured(f"{LOST_PERCENT} % lost at each host: events both ways within "
                       f"{time.monotonic() - started:.1f} s")
-        ours[1].do("tag zone=b")
+        local[1].do("tag zone=b")
         poll(lambda: all(a.members()["o2"]["tags"].get("zone") == "b" for a in (first, second)),
              "the new tag at both agents", 120)
-        self.heal(everybody)
-        wait_agreement(everybody, names, 120)
+        self.heal(all_nodes)
+        wait_converged(all_nodes, names, 120)
 
     def wait_indirect(self, prober, node):
         """Waits for several successful indirect probes."""
@@ -104,69 +104,69 @@ class LinksTest(Case):
              f"indirect acks of {node} at {prober.title}", 120)
 
     def test_inbound_drop_from_one_peer(self):
-        everybody = self.four()
-        g1, _, o1, o2 = everybody
-        self.deaf_to(o1, g1)
+        all_nodes = self.four()
+        g1, _, o1, o2 = all_nodes
+        self.drop_inbound(o1, g1)
         self.wait_indirect(o1, "g1")
-        self.nobody_died(everybody)
-        self.heal(everybody)
+        self.assert_no_failure(all_nodes)
+        self.heal(all_nodes)
         since = o1.mark()
         o1.wait_event("ping", node="g1", kind="direct", since=since)
-        wait_agreement(everybody, {"g1", "g2", "o1", "o2"})
+        wait_converged(all_nodes, {"g1", "g2", "o1", "o2"})
         self.measured(f"{INDIRECT_ACKS} indirect probes, no failure")
 
     def test_outbound_drop_to_one_peer(self):
-        everybody = self.four()
-        g1, _, o1, _ = everybody
-        self.deaf_to(g1, o1)
+        all_nodes = self.four()
+        g1, _, o1, _ = all_nodes
+        self.drop_inbound(g1, o1)
         self.wait_indirect(o1, "g1")
-        self.nobody_died(everybody)
-        self.heal(everybody)
+        self.assert_no_failure(all_nodes)
+        self.heal(all_nodes)
         since = o1.mark()
         o1.wait_event("ping", node="g1", kind="direct", since=since)
         self.measured(f"{INDIRECT_ACKS} indirect probes, no failure")
 
     def test_inbound_udp_blocked(self):
-        self.udp_blocked(lambda peer, ours: (ours, peer))
+        self.udp_blocked(lambda peer, local: (local, peer))
 
     def test_outbound_udp_blocked(self):
-        self.udp_blocked(lambda peer, ours: (peer, ours))
+        self.udp_blocked(lambda peer, local: (peer, local))
 
     def udp_blocked(self, direction):
         """With only two nodes, the TCP fallback is the only alternative probe path."""
         peer = self.start(GoPeer, "go", timing="local")
-        ours = self.start(SwimscopeNode, "ours", peer.address, timing="local")
-        wait_agreement([peer, ours], {"go", "ours"})
-        listener, speaker = direction(peer, ours)
+        local = self.start(SwimscopeNode, "ours", peer.address, timing="local")
+        wait_converged([peer, local], {"go", "ours"})
+        listener, source = direction(peer, local)
         self.hosts().rules(self.host_of(listener),
-                           f"ip saddr {self.host_of(speaker)} meta l4proto udp drop")
-        ours.wait_event("udpBlocked", node="go")
+                           f"ip saddr {self.host_of(source)} meta l4proto udp drop")
+        local.wait_event("udpBlocked", node="go")
         # The rest of this log message differs between memberlist versions.
         peer.wait(lambda e: "Was able to connect to ours" in e.get("line", ""),
                   "that TCP works and UDP does not")
-        poll(lambda: len(ours.events("ping", node="go", kind="stream")) >= INDIRECT_ACKS,
+        poll(lambda: len(local.events("ping", node="go", kind="stream")) >= INDIRECT_ACKS,
              "acks by stream")
-        self.nobody_died([peer, ours])
-        wait_agreement([peer, ours], {"go", "ours"})
-        self.heal([peer, ours])
-        since = ours.mark()
-        ours.wait_event("ping", node="go", kind="direct", since=since)
+        self.assert_no_failure([peer, local])
+        wait_converged([peer, local], {"go", "ours"})
+        self.heal([peer, local])
+        since = local.mark()
+        local.wait_event("ping", node="go", kind="direct", since=since)
         self.measured("both nodes report it, and TCP probes keep both alive")
 
     def test_delay(self):
-        everybody = self.four()
-        for peer in everybody:
+        all_nodes = self.four()
+        for peer in all_nodes:
             done = self.hosts().on(self.host_of(peer), "tc", "qdisc", "add", "dev", "eth0", "root",
                                    "netem", "delay", "60ms", "20ms", may_fail=True)
             if done.returncode != 0:
-                raise NotHere(f"this kernel has no netem: {done.stderr.strip()}")
-        o1, since = everybody[2], everybody[2].mark()
+                raise Unsupported(f"this kernel has no netem: {done.stderr.strip()}")
+        o1, since = all_nodes[2], all_nodes[2].mark()
         _, ping = o1.wait(lambda e: e["event"] == "ping" and e.get("rttMs", 0) >= 60, "a slow ack",
                           since=since)
         started = time.monotonic()
         o1.do("meta changed")
-        for peer in (p for p in everybody if p is not o1):
+        for peer in (p for p in all_nodes if p is not o1):
             poll(lambda p=peer: p.members()["o1"].get("meta") == "changed", "the new metadata")
-        self.nobody_died(everybody)
+        self.assert_no_failure(all_nodes)
         self.measured(f"a probe takes {ping['rttMs']:.0f} ms, an update {time.monotonic() - started:.1f}"
                       " s, no failure")

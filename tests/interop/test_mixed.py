@@ -7,7 +7,7 @@ from peers import GoPeer, SerfAgent, SwimscopeNode
 
 
 # LAN timing, as in a production cluster of this size.
-def ours(dialect):
+def local(dialect):
     return lambda name, address, seeds: SwimscopeNode(name, address, seeds, dialect, timing="lan")
 
 
@@ -22,18 +22,18 @@ def agent(generation):
 
 
 class MixedGoTest(Chaos):
-    KINDS = (Kind("ours", 10, 4, ours("plain")), Kind("old", 10, 4, program("old")),
+    KINDS = (Kind("ours", 10, 4, local("plain")), Kind("old", 10, 4, program("old")),
              Kind("new", 10, 4, program("new")))
     SECONDS = 40
 
     def test_thirty_nodes_with_go_peers(self):
-        self.survive()
+        self.run_and_check()
 
 
 class MixedSerfTest(Chaos):
-    KINDS = (Kind("old", 10, 4, agent("old")), Kind("ours", 10, 4, ours("serf")),
+    KINDS = (Kind("old", 10, 4, agent("old")), Kind("ours", 10, 4, local("serf")),
              Kind("new", 10, 4, agent("new")))
     SECONDS = 40
 
     def test_thirty_nodes_with_serf_agents(self):
-        self.survive()
+        self.run_and_check()

@@ -5,10 +5,10 @@
 import os
 
 from harness import Case, poll
-from peers import SerfAgent, SwimscopeNode, wait_agreement, wait_left
-from watching import Once
+from peers import SerfAgent, SwimscopeNode, wait_converged, wait_left
+from watching import CliRun
 
-REAP_CEILING = 120
+REAP_TIMEOUT = 120
 
 
 class NameConflictTest(Case):
@@ -16,7 +16,7 @@ class NameConflictTest(Case):
         first = SerfAgent("a", self.network.address())
         agents = [first, *(SerfAgent(name, self.network.address(), [first.address])
                            for name in ("b", "db"))]
-        wait_agreement(agents, {"a", "b", "db"})
+        wait_converged(agents, {"a", "b", "db"})
         return agents
 
     def node(self, name, seed, address=None, more=()):
@@ -26,15 +26,15 @@ class NameConflictTest(Case):
     def wait_reaped(self, agents, name):
         """Waits until only Serf's failed or left list has the name."""
         for agent in agents:
-            poll(lambda agent=agent: name not in Once("peek", agent.address).table()[agent.name],
-                 f"memberlist at {agent.name} reaps {name}", REAP_CEILING, every=1)
+            poll(lambda agent=agent: name not in CliRun("peek", agent.address).table()[agent.name],
+                 f"memberlist at {agent.name} reaps {name}", REAP_TIMEOUT, every=1)
 
     def test_the_name_of_a_failed_agent_needs_confirmation(self):
         a, b, db = self.cluster()
         db.kill()
         early = self.node("db", a)
         self.assertIn(db.address, early.wait_event("contact", state="refused")[1]["text"])
-        early.say("quit")
+        early.write_line("quit")
         early.wait_exit()
 
         self.wait_reaped([a, b], "db")
@@ -59,29 +59,29 @@ class NameConflictTest(Case):
         a, _, db = self.cluster()
         db.kill()
         host = db.address.split(":")[0]
-        ours = self.node("db", a, host)
-        ours.wait_event("contact", state="refused")
-        ours.wait(lambda e: e["event"] == "started" and e["address"] != db.address, "another port")
+        local = self.node("db", a, host)
+        local.wait_event("contact", state="refused")
+        local.wait(lambda e: e["event"] == "started" and e["address"] != db.address, "another port")
         restarted = SerfAgent("db", host, [a.address])
-        wait_agreement([a, restarted], {"a", "b", "db"})
+        wait_converged([a, restarted], {"a", "b", "db"})
 
     def test_quitting_after_a_refused_join_command_contacts_no_agent(self):
         a, _, db = self.cluster()
         db.rpc("leave")
         wait_left([a], "db")
-        ours = SwimscopeNode("db", self.network.address(), dialect="serf")
-        self.assertFalse(ours.ask(f"join {a.address}")["ok"])
-        ours.wait_event("verdict", node="a")
-        since = ours.mark()
-        ours.say("quit")
-        ours.wait_exit()
-        self.assertFalse(ours.events("pushPull", since))
-        self.assertFalse(ours.seen(lambda e: "have been told" in e.get("text", ""), since))
+        local = SwimscopeNode("db", self.network.address(), dialect="serf")
+        self.assertFalse(local.ask(f"join {a.address}")["ok"])
+        local.wait_event("verdict", node="a")
+        since = local.mark()
+        local.write_line("quit")
+        local.wait_exit()
+        self.assertFalse(local.events("pushPull", since))
+        self.assertFalse(local.seen(lambda e: "have been told" in e.get("text", ""), since))
 
     def test_the_name_of_an_earlier_swimscope_node_is_reused(self):
         agents = self.cluster()
         earlier = self.node("ours", agents[0])
-        wait_agreement(agents, {"a", "b", "db", "ours"})
+        wait_converged(agents, {"a", "b", "db", "ours"})
         earlier.kill()
         self.wait_reaped(agents, "ours")
         again = self.node("ours", agents[0])
@@ -91,21 +91,21 @@ class NameConflictTest(Case):
     def test_a_conflict_vote_renames_the_local_node_without_a_leave(self):
         # The only agent gossips the vote to the local node and to no other node.
         a = SerfAgent("a", self.network.address())
-        ours = self.node("db", a)
-        wait_agreement([a, ours], {"a", "db"})
+        local = self.node("db", a)
+        wait_converged([a, local], {"a", "db"})
         rival = SerfAgent("db", self.network.address(), [a.address])
-        _, warning = ours.wait(lambda e: e["event"] == "notice" and "Name conflict" in e["text"],
-                               "the conflict warning")
+        _, warning = local.wait(lambda e: e["event"] == "notice" and "Name conflict" in e["text"],
+                                "the conflict warning")
         self.assertEqual(warning["severity"], "warning")
         self.assertIn(rival.address, warning["text"])
         self.assertIn("restart", warning["text"])
         renamed = f"swimscope-{os.uname().nodename}"
         a.wait_status(renamed, "alive")
-        self.assertFalse(ours.events("started", node=renamed, dialect="auto"))
+        self.assertFalse(local.events("started", node=renamed, dialect="auto"))
         a.wait_status("db", "failed")
         self.assertFalse(a.seen(lambda line: "messageLeaveType" in line))
 
         rival.kill()
         self.wait_reaped([a], "db")
         restarted = SerfAgent("db", rival.address.split(":")[0], [a.address])
-        wait_agreement([a, restarted, ours], {"a", "db", renamed})
+        wait_converged([a, restarted, local], {"a", "db", renamed})

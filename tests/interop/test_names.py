@@ -7,7 +7,7 @@ import struct
 import threading
 
 from harness import Case, JsonProcess, built
-from peers import GoPeer, wait_agreement
+from peers import GoPeer, wait_converged
 
 ANY, A, AAAA = 255, 1, 28
 
@@ -15,8 +15,8 @@ ANY, A, AAAA = 255, 1, 28
 class NameServer:
     """A DNS server that returns these addresses for every name. It uses TCP, as memberlist does."""
 
-    def __init__(self, address, told):
-        self._told = told
+    def __init__(self, address, addresses):
+        self._addresses = addresses
         self._socket = socket.create_server((address, 53))
         threading.Thread(target=self._serve, daemon=True).start()
 
@@ -39,8 +39,8 @@ class NameServer:
         records = b"".join(
             struct.pack(">HHHIH", 0xc00c, kind, 1, 60, len(raw)) + raw
             for kind, raw in ((AAAA if ":" in one else A, socket.inet_pton(
-                socket.AF_INET6 if ":" in one else socket.AF_INET, one)) for one in self._told))
-        return question[:2] + struct.pack(">HHHHH", 0x8180, 1, len(self._told), 0, 0) + asked + records
+                socket.AF_INET6 if ":" in one else socket.AF_INET, one)) for one in self._addresses))
+        return question[:2] + struct.pack(">HHHHH", 0x8180, 1, len(self._addresses), 0, 0) + asked + records
 
 
 class NamesTest(Case):
@@ -57,7 +57,7 @@ class NamesTest(Case):
         seed = [f"seed.example:{port}", "--dns-config", config]
         found = JsonProcess("the doctor", [*program, "doctor", *seed, "--json"], home)
         self.assertEqual(found.wait_event("diagnosis")[1]["pingsUs"], "yes")
-        ours = JsonProcess("ours", [*program, "--json", "--name", "ours", "--join", *seed], home)
-        ours.wait(lambda e: e["event"] == "contact" and e["state"] == "joined", "joined")
-        wait_agreement([peer], {"go", "ours"})
+        local = JsonProcess("ours", [*program, "--json", "--name", "ours", "--join", *seed], home)
+        local.wait(lambda e: e["event"] == "contact" and e["state"] == "joined", "joined")
+        wait_converged([peer], {"go", "ours"})
         self.assertIn("fd99::", peer.members()["ours"]["address"])

@@ -6,64 +6,64 @@ import time
 
 from bounds import dead_within, suspect_within, suspicion
 from harness import Case, poll
-from peers import SerfAgent, SwimscopeNode, wait_agreement, wait_left
+from peers import SerfAgent, SwimscopeNode, wait_converged, wait_left
 
 
 class SerfTest(Case):
     def agent(self, name, join=(), **more):
         return SerfAgent(name, self.network.address(), join, **more)
 
-    def ours(self, name, join=(), **more):
+    def local(self, name, join=(), **more):
         return SwimscopeNode(name, self.network.address(), join, dialect="serf", **more)
 
     def pair(self):
         """Starts a converged cluster of one agent and one Swimscope node."""
         agent = self.agent("agent")
-        ours = self.ours("ours", [agent.address])
-        wait_agreement([agent, ours], {"agent", "ours"})
-        return agent, ours
+        local = self.local("ours", [agent.address])
+        wait_converged([agent, local], {"agent", "ours"})
+        return agent, local
 
     def test_joins_a_peer(self):
         agent = self.agent("agent", tags={"role": "db"})
-        ours = self.ours("ours", [agent.address], tags={"role": "watch"})
-        took = wait_agreement([agent, ours], {"agent", "ours"})
+        local = self.local("ours", [agent.address], tags={"role": "watch"})
+        took = wait_converged([agent, local], {"agent", "ours"})
         agent.wait_log("EventMemberJoin: ours")
         listed = agent.members()["ours"]
-        self.assertEqual(listed["addr"], ours.address)
+        self.assertEqual(listed["addr"], local.address)
         self.assertEqual(listed["tags"]["role"], "watch")
         self.assertIn("swimscope", listed["tags"], "a Swimscope node identifies itself")
-        self.assertEqual(ours.members()["agent"]["address"], agent.address)
+        self.assertEqual(local.members()["agent"]["address"], agent.address)
         self.measured(f"converged {took:.1f} s after the start")
 
     def test_accepts_a_join(self):
-        ours = self.ours("ours")
+        local = self.local("ours")
         agent = self.agent("agent")
-        agent.rpc("join", ours.address)
-        took = wait_agreement([agent, ours], {"agent", "ours"})
-        ours.wait_event("joined", node="agent")
+        agent.rpc("join", local.address)
+        took = wait_converged([agent, local], {"agent", "ours"})
+        local.wait_event("joined", node="agent")
         self.measured(f"both list both {took:.1f} s after serf join")
 
     def test_mixed_cluster_converges(self):
         # Local timing transmits an update only twice. If both copies are redundant, the next
         # push/pull delivers it within 15 s. A cluster of five agents behaves the same way.
         first = self.agent("a1")
-        everybody = [first, self.agent("a2", [first.address]), self.agent("a3")]
-        everybody.append(self.ours("o1", [first.address]))
-        everybody.append(self.ours("o2", [everybody[2].address]))
+        all_nodes = [first, self.agent("a2", [first.address]), self.agent("a3")]
+        all_nodes.append(self.local("o1", [first.address]))
+        all_nodes.append(self.local("o2", [all_nodes[2].address]))
         # So far a3 and o2 form a separate cluster. One join merges the two.
-        everybody[4].do(f"join --merge {everybody[3].address}")
-        took = wait_agreement(everybody, {"a1", "a2", "a3", "o1", "o2"})
+        all_nodes[4].do(f"join --merge {all_nodes[3].address}")
+        took = wait_converged(all_nodes, {"a1", "a2", "a3", "o1", "o2"})
         self.measured(f"five agree {took:.1f} s after two islands met")
 
     def test_a_killed_agent_is_suspected_then_dead(self):
         first = self.agent("a1")
         victim = self.agent("a2", [first.address])
-        ours = self.ours("ours", [first.address])
-        wait_agreement([first, victim, ours], {"a1", "a2", "ours"})
+        local = self.local("ours", [first.address])
+        wait_converged([first, victim, local], {"a1", "a2", "ours"})
         killed = victim.kill()
         suspect_bound, dead_bound = suspect_within("local", 3), dead_within("local", 3)
-        suspected, _ = ours.wait_event("suspected", node="a2", ceiling=suspect_bound)
-        died, _ = ours.wait_event("died", node="a2", ceiling=dead_bound)
+        suspected, _ = local.wait_event("suspected", node="a2", timeout=suspect_bound)
+        died, _ = local.wait_event("died", node="a2", timeout=dead_bound)
         first.wait_status("a2", "failed", dead_bound)
         self.assertLess(suspected, died)
         self.measured(f"suspected after {suspected - killed:.1f} s (bound {suspect_bound:.0f}), "
@@ -73,9 +73,9 @@ class SerfTest(Case):
     def test_killed_local_node_is_declared_dead(self):
         first = self.agent("a1")
         second = self.agent("a2", [first.address])
-        ours = self.ours("ours", [first.address])
-        wait_agreement([first, second, ours], {"a1", "a2", "ours"})
-        killed = ours.kill()
+        local = self.local("ours", [first.address])
+        wait_converged([first, second, local], {"a1", "a2", "ours"})
+        killed = local.kill()
         bound = dead_within("local", 3)
         first.wait_log("Suspect ours has failed", bound)
         took = max(agent.wait_status("ours", "failed", bound) for agent in (first, second)) - killed
@@ -84,69 +84,69 @@ class SerfTest(Case):
     def test_local_leave_is_seen_as_left(self):
         first = self.agent("a1")
         second = self.agent("a2", [first.address])
-        ours = self.ours("ours", [first.address])
-        wait_agreement([first, second, ours], {"a1", "a2", "ours"})
+        local = self.local("ours", [first.address])
+        wait_converged([first, second, local], {"a1", "a2", "ours"})
         started = time.monotonic()
-        ours.signal(signal.SIGTERM)
-        self.assertEqual(ours.wait_exit(), 0)
+        local.signal(signal.SIGTERM)
+        self.assertEqual(local.wait_exit(), 0)
         left = time.monotonic() - started
         wait_left([first, second], "ours")
         # Gossip may miss one agent with the leave intent, but not both.
-        told = [agent for agent in (first, second)
-                if agent.seen(lambda line: "messageLeaveType: ours" in line)]
-        self.assertTrue(told)
-        for agent in told:
+        informed = [agent for agent in (first, second)
+                    if agent.seen(lambda line: "messageLeaveType: ours" in line)]
+        self.assertTrue(informed)
+        for agent in informed:
             ends = agent.seen(lambda line: "messageLeaveType: ours" in line or
                               "EventMemberFailed: ours" in line)
             self.assertIn("messageLeaveType", ends[0], agent.title)
-        self.measured(f"SIGTERM to exit {left:.1f} s, {len(told)} of 2 agents received the intent")
+        self.measured(f"SIGTERM to exit {left:.1f} s, {len(informed)} of 2 agents received the intent")
 
     def test_peer_leave_is_seen_as_left(self):
-        agent, ours = self.pair()
+        agent, local = self.pair()
         started = time.monotonic()
         agent.rpc("leave")
-        at, _ = ours.wait_event("left", node="agent")
-        self.assertEqual(ours.members()["agent"]["state"], "left")
-        self.assertFalse(ours.events("died", node="agent"))
+        at, _ = local.wait_event("left", node="agent")
+        self.assertEqual(local.members()["agent"]["state"], "left")
+        self.assertFalse(local.events("died", node="agent"))
         self.measured(f"left event {at - started:.1f} s after serf leave")
 
     def test_tag_changes_are_seen_both_ways(self):
-        agent, ours = self.pair()
-        since, started = ours.mark(), time.monotonic()
+        agent, local = self.pair()
+        since, started = local.mark(), time.monotonic()
         agent.rpc("tags", "-set", "role=primary")
-        at, event = ours.wait_event("updated", node="agent", since=since)
+        at, event = local.wait_event("updated", node="agent", since=since)
         self.assertEqual(event["tags"]["role"], "primary")
-        theirs = at - started
+        remote = at - started
         started = time.monotonic()
-        ours.do("tag zone=b")
+        local.do("tag zone=b")
         poll(lambda: agent.members()["ours"]["tags"].get("zone") == "b", "the new tag at the agent")
-        self.measured(f"peer update after {theirs:.2f} s, local update after {time.monotonic() - started:.2f} s")
+        self.measured(f"peer update after {remote:.2f} s, local update after {time.monotonic() - started:.2f} s")
 
     def test_user_events_go_both_ways(self):
         # The agent runs the handler for each user event and logs what it printed.
         agent = self.agent("agent", handler="user=cat")
-        ours = self.ours("ours", [agent.address])
-        wait_agreement([agent, ours], {"agent", "ours"})
-        ours.do("event deploy version-7")
+        local = self.local("ours", [agent.address])
+        wait_converged([agent, local], {"agent", "ours"})
+        local.do("event deploy version-7")
         agent.wait_log("Received event: user-event: deploy")
         agent.wait_log("version-7")
-        since = ours.mark()
+        since = local.mark()
         agent.rpc("event", "-coalesce=false", "restock", "apples and pears")
-        ours.wait(lambda e: "restock" in str(e), "their user event", since=since)
-        ours.wait(lambda e: "apples and pears" in str(e) or
-                  b"apples and pears".hex() in str(e), "its payload", since=since)
+        local.wait(lambda e: "restock" in str(e), "their user event", since=since)
+        local.wait(lambda e: "apples and pears" in str(e) or
+                   b"apples and pears".hex() in str(e), "its payload", since=since)
         self.measured("deploy/version-7 out, restock/apples and pears in")
 
     def test_messages_are_refused_and_events_arrive(self):
         agent = self.agent("agent", handler="user=cat")
-        ours = self.ours("ours", [agent.address])
-        wait_agreement([agent, ours], {"agent", "ours"})
+        local = self.local("ours", [agent.address])
+        wait_converged([agent, local], {"agent", "ours"})
         for line in ("send agent hello", "send --envelope agent hello", "broadcast --hex 0080"):
-            refusal = ours.ask(line)
+            refusal = local.ask(line)
             self.assertFalse(refusal["ok"], line)
             self.assertIn("event NAME", refusal["text"])
-        told = ours.do("event --coalesce deploy version-8")
-        self.assertEqual((told["sentTo"], told["others"]), (1, 1))
+        informed = local.do("event --coalesce deploy version-8")
+        self.assertEqual((informed["sentTo"], informed["others"]), (1, 1))
         agent.wait_log("Received event: user-event: deploy")
         agent.wait_log("version-8")
 
@@ -161,7 +161,7 @@ class SerfTest(Case):
         address = self.network.address()
         first = SwimscopeNode("ours", address, [agent.address], "serf",
                               tags={"run": "1"})
-        wait_agreement([agent, first], {"agent", "ours"})
+        wait_converged([agent, first], {"agent", "ours"})
         first.kill()
         agent.wait_status("ours", "failed", dead_within("local", 2))
         again = SwimscopeNode("ours", address, [agent.address], "serf",
@@ -179,7 +179,7 @@ class SerfTest(Case):
         address = self.network.address()
         first = SwimscopeNode("ours", address, [agent.address], "serf",
                               tags={"run": "1"})
-        wait_agreement([agent, first], {"agent", "ours"})
+        wait_converged([agent, first], {"agent", "ours"})
         first.kill()
         SwimscopeNode("ours", address, [agent.address], "serf", tags={"run": "2"})
         poll(lambda: agent.members()["ours"]["tags"].get("run") == "2", "the second run's tag")
@@ -187,17 +187,17 @@ class SerfTest(Case):
         self.measured("taken as an update, no flap")
 
     def test_peer_restart_with_the_same_name_and_address(self):
-        ours = self.ours("ours")
+        local = self.local("ours")
         address = self.network.address()
-        first = SerfAgent("agent", address, [ours.address], tags={"run": "1"})
-        wait_agreement([first, ours], {"agent", "ours"})
+        first = SerfAgent("agent", address, [local.address], tags={"run": "1"})
+        wait_converged([first, local], {"agent", "ours"})
         first.kill()
-        ours.wait_event("died", node="agent", ceiling=dead_within("local", 2))
-        since, started = ours.mark(), time.monotonic()
-        again = SerfAgent("agent", address, [ours.address], tags={"run": "2"})
-        at, event = ours.wait_event("joined", node="agent", since=since)
-        poll(lambda: ours.members()["agent"].get("tags", {}).get("run") == "2", "its new tag")
-        wait_agreement([again, ours], {"agent", "ours"})
+        local.wait_event("died", node="agent", timeout=dead_within("local", 2))
+        since, started = local.mark(), time.monotonic()
+        again = SerfAgent("agent", address, [local.address], tags={"run": "2"})
+        at, event = local.wait_event("joined", node="agent", since=since)
+        poll(lambda: local.members()["agent"].get("tags", {}).get("run") == "2", "its new tag")
+        wait_converged([again, local], {"agent", "ours"})
         self.measured(f"joined again {at - started:.1f} s after its start, incarnation "
                       f"{event['incarnation']}")
 
@@ -205,13 +205,13 @@ class SerfTest(Case):
         # Local timing transmits an update only twice, and both copies may go to the other node.
         first = self.agent("a1", timing="lan")
         sleeper = self.agent("a2", [first.address], timing="lan")
-        ours = self.ours("ours", [first.address], timing="lan")
-        wait_agreement([first, sleeper, ours], {"a1", "a2", "ours"})
-        since, stopped = ours.mark(), sleeper.stop()
-        suspected, _ = ours.wait_event("suspected", node="a2", since=since)
+        local = self.local("ours", [first.address], timing="lan")
+        wait_converged([first, sleeper, local], {"a1", "a2", "ours"})
+        since, stopped = local.mark(), sleeper.stop()
+        suspected, _ = local.wait_event("suspected", node="a2", since=since)
         woken = sleeper.resume()
-        refuted, event = ours.wait_event("refuted", node="a2", since=since)
-        self.assertFalse(ours.events("died", node="a2"))
+        refuted, event = local.wait_event("refuted", node="a2", since=since)
+        self.assertFalse(local.events("died", node="a2"))
         self.assertGreater(event["incarnation"], 1)
         self.measured(f"suspected after {suspected - stopped:.1f} s, refuted "
                       f"{refuted - woken:.2f} s after it woke, incarnation {event['incarnation']}")
@@ -219,18 +219,18 @@ class SerfTest(Case):
     def test_local_node_refutes_after_resuming(self):
         first = self.agent("a1")
         second = self.agent("a2", [first.address])
-        ours = self.ours("ours", [first.address])
-        wait_agreement([first, second, ours], {"a1", "a2", "ours"})
-        before = ours.members()["ours"]["incarnation"]
+        local = self.local("ours", [first.address])
+        wait_converged([first, second, local], {"a1", "a2", "ours"})
+        before = local.members()["ours"]["incarnation"]
         marks = {agent: agent.mark() for agent in (first, second)}
-        ours.stop()
+        local.stop()
         # Resume at the first suspicion, because a second one can confirm the failure immediately.
         poll(lambda: any(agent.seen(lambda line: "Suspect ours has failed" in line, mark)
                          for agent, mark in marks.items()), "the local node is suspected")
-        ours.resume()
-        poll(lambda: ours.members()["ours"]["incarnation"] > before, "the incremented incarnation")
-        wait_agreement([first, second, ours], {"a1", "a2", "ours"})
+        local.resume()
+        poll(lambda: local.members()["ours"]["incarnation"] > before, "the incremented incarnation")
+        wait_converged([first, second, local], {"a1", "a2", "ours"})
         for agent in (first, second):
             self.assertFalse(agent.seen(lambda line: "EventMemberFailed: ours" in line))
-        after = ours.members()["ours"]["incarnation"]
+        after = local.members()["ours"]["incarnation"]
         self.measured(f"incarnation {before} to {after}, never failed")

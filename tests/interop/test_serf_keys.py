@@ -6,8 +6,8 @@ import json
 import os
 
 from harness import Case, poll
-from peers import SerfAgent, SwimscopeNode, wait_agreement
-from watching import Once
+from peers import SerfAgent, SwimscopeNode, wait_converged
+from watching import CliRun
 
 
 def new_key(size=32):
@@ -18,7 +18,7 @@ class SerfKeysTest(Case):
     def agent(self, name, join=(), **more):
         return SerfAgent(name, self.network.address(), join, **more)
 
-    def ours(self, name, join=(), **more):
+    def local(self, name, join=(), **more):
         return SwimscopeNode(name, self.network.address(), join, dialect="serf", **more)
 
     def with_ring(self, name, *keys, join=()):
@@ -28,30 +28,30 @@ class SerfKeysTest(Case):
             json.dump(keys, file)
         return self.agent(name, join, options=[f"-keyring-file={ring}"]), ring
 
-    def meet_and_talk(self, size):
+    def join_and_exchange(self, size):
         key = new_key(size)
         agent = self.agent("agent", key=key)
-        ours = self.ours("ours", [agent.address], keys=[key])
-        took = wait_agreement([agent, ours], {"agent", "ours"})
-        ours.do("event ping-out hello")
+        local = self.local("ours", [agent.address], keys=[key])
+        took = wait_converged([agent, local], {"agent", "ours"})
+        local.do("event ping-out hello")
         agent.wait_log("Received event: user-event: ping-out")
         agent.rpc("event", "-coalesce=false", "ping-in", "hello back")
-        ours.wait(lambda e: "ping-in" in str(e), "their user event")
-        self.assertTrue(ours.untroubled())
+        local.wait(lambda e: "ping-in" in str(e), "their user event")
+        self.assertTrue(local.no_problems())
         self.measured(f"{size} byte key, agreed after {took:.1f} s, events both ways")
 
     def test_a_key_of_16_bytes(self):
-        self.meet_and_talk(16)
+        self.join_and_exchange(16)
 
     def test_a_key_of_24_bytes(self):
-        self.meet_and_talk(24)
+        self.join_and_exchange(24)
 
     def test_a_key_of_32_bytes(self):
-        self.meet_and_talk(32)
+        self.join_and_exchange(32)
 
     def test_reads_the_keyring_file_of_an_agent(self):
         agent, ring = self.with_ring("agent", new_key(), new_key())
-        read = Once("peek", agent.address, more=["--key-file", ring])
+        read = CliRun("peek", agent.address, more=["--key-file", ring])
         self.assertEqual(read.table(), {"agent": {"agent": "alive"}}, read.errors)
 
     def test_node_with_the_old_primary_key_is_named(self):
@@ -59,28 +59,28 @@ class SerfKeysTest(Case):
         first, _ = self.with_ring("a1", new, old)
         second, _ = self.with_ring("a2", new, old, join=[first.address])
         behind, _ = self.with_ring("a3", old, new, join=[first.address])
-        wait_agreement([first, second, behind], {"a1", "a2", "a3"})
-        swept = Once("sweep", first.address, more=["--key", new, "--key", old])
+        wait_converged([first, second, behind], {"a1", "a2", "a3"})
+        swept = CliRun("sweep", first.address, more=["--key", new, "--key", old])
         self.assertEqual([f["text"] for f in swept.of("finding", cause="key-behind")],
                          ["a3 still encrypts with the old key, 2 other members with the new one"])
 
     def test_joins_with_the_accepted_key(self):
         old, new = new_key(), new_key()
         agent = self.agent("agent", key=new)
-        ours = self.ours("ours", [agent.address], keys=[old, new])
-        _, notice = ours.wait_event("notice", severity="warning")
+        local = self.local("ours", [agent.address], keys=[old, new])
+        _, notice = local.wait_event("notice", severity="warning")
         self.assertIn("'agent' reads only the second of our 2 keys", notice["text"])
-        wait_agreement([agent, ours], {"agent", "ours"})
+        wait_converged([agent, local], {"agent", "ours"})
 
     def test_the_right_key_is_known_before_anything_is_announced(self):
         old, new = new_key(), new_key()
         agent = self.agent("agent", key=new)
-        ours = SwimscopeNode("ours", self.network.address(), [agent.address], dialect="auto",
-                             keys=[old, new])
-        known, _ = ours.wait_event("notice", severity="warning")
-        spoken, _ = ours.wait_event("started", dialect="serf")
-        met, _ = ours.wait_event("pushPull")
-        wait_agreement([agent, ours], {"agent", "ours"})
+        local = SwimscopeNode("ours", self.network.address(), [agent.address], dialect="auto",
+                              keys=[old, new])
+        known, _ = local.wait_event("notice", severity="warning")
+        spoken, _ = local.wait_event("started", dialect="serf")
+        met, _ = local.wait_event("pushPull")
+        wait_converged([agent, local], {"agent", "ours"})
         self.assertLess(max(known, spoken), met)
         self.measured(f"in {met - known:.1f} s after the key was known")
 
@@ -88,21 +88,21 @@ class SerfKeysTest(Case):
         old, new = new_key(), new_key()
         first = self.agent("a1", key=old)
         second = self.agent("a2", [first.address], key=old)
-        ours = self.ours("ours", [first.address], keys=[old])
+        local = self.local("ours", [first.address], keys=[old])
         names = {"a1", "a2", "ours"}
-        wait_agreement([first, second, ours], names)
-        since = ours.mark()
+        wait_converged([first, second, local], names)
+        since = local.mark()
         for step, key in (("-install", new), ("-use", new), ("-remove", old)):
             first.keys(f"{step}={key}")
         listed = first.keys("-list")
         self.assertIn("3/3", listed)
         self.assertIn(new, listed)
         self.assertNotIn(old, listed)
-        ours.do("event after-rotation x")
+        local.do("event after-rotation x")
         first.wait_log("user-event: after-rotation")
-        wait_agreement([first, second, ours], names)
-        self.assertTrue(ours.untroubled(names, since))
-        for line in ours.seen(lambda e: True):
+        wait_converged([first, second, local], names)
+        self.assertTrue(local.no_problems(names, since))
+        for line in local.seen(lambda e: True):
             self.assertNotIn(new, str(line))
         self.measured("install, use, remove and list succeeded for 3 of 3, no suspicion, the "
                       "key does not appear in the output")
@@ -110,17 +110,17 @@ class SerfKeysTest(Case):
     def test_keys_from_the_console_follow_an_operator(self):
         old, new = new_key(), new_key()
         agent = self.agent("agent", key=old)
-        ours = self.ours("ours", [agent.address], keys=[old])
-        wait_agreement([agent, ours], {"agent", "ours"})
-        ours.do(f"keys add {new}")
+        local = self.local("ours", [agent.address], keys=[old])
+        wait_converged([agent, local], {"agent", "ours"})
+        local.do(f"keys add {new}")
         agent.rpc("keys", f"-install={new}")
-        ours.do(f"keys use {new}")
+        local.do(f"keys use {new}")
         agent.rpc("keys", f"-use={new}")
         agent.rpc("keys", f"-remove={old}")
-        ours.do(f"keys remove {old}")
-        ours.do("event by-hand x")
+        local.do(f"keys remove {old}")
+        local.do("event by-hand x")
         agent.wait_log("user-event: by-hand")
-        self.assertTrue(ours.untroubled())
+        self.assertTrue(local.no_problems())
         self.measured("add, use, remove by hand; still members")
 
 
@@ -134,31 +134,31 @@ class SerfRefusalTest(Case):
                          "Remote state is encrypted and encryption is not configured"),
     }
 
-    def sentences(self, node, since=0):
+    def messages(self, node, since=0):
         """Returns the user-visible text of the node's events."""
         kinds = ("notice", "rejected", "outcome")
         return [str(e.get("text", "")) + " " + str(e.get("reason", ""))
                 for e in node.seen(lambda e: e["event"] in kinds, since)]
 
-    def refused(self, case, our_keys, their_key):
-        our_words, their_words = self.CASES[case]
-        agent = SerfAgent("agent", self.network.address(), key=their_key)
-        ours = SwimscopeNode("ours", self.network.address(), dialect="serf",
-                             keys=our_keys)
-        outcome = ours.ask(f"join {agent.address}")
+    def refused(self, case, local_keys, peer_key):
+        local_text, peer_text = self.CASES[case]
+        agent = SerfAgent("agent", self.network.address(), key=peer_key)
+        local = SwimscopeNode("ours", self.network.address(), dialect="serf",
+                              keys=local_keys)
+        outcome = local.ask(f"join {agent.address}")
         self.assertFalse(outcome["ok"], outcome)
-        said = poll(lambda: [s for s in self.sentences(ours) if our_words in s],
-                    f"a message with '{our_words}' among {self.sentences(ours)}")[0]
-        agent.wait_log(their_words)
-        since = ours.mark()
-        joined = agent.try_rpc("join", ours.address)
+        message = poll(lambda: [s for s in self.messages(local) if local_text in s],
+                       f"a message with '{local_text}' among {self.messages(local)}")[0]
+        agent.wait_log(peer_text)
+        since = local.mark()
+        joined = agent.try_rpc("join", local.address)
         self.assertNotEqual(joined.returncode, 0, joined.stdout)
         # An inbound connection with the wrong key is reported as rejected.
-        ours.wait_event("rejected", since=since)
+        local.wait_event("rejected", since=since)
         self.assertEqual(agent.alive(), {"agent"})
-        self.assertEqual(ours.alive(), {"ours"})
-        self.measured(f"outbound: '{said.strip()}'; inbound: "
-                      f"'{ours.events('rejected', since)[0].get('reason')}'")
+        self.assertEqual(local.alive(), {"ours"})
+        self.measured(f"outbound: '{message.strip()}'; inbound: "
+                      f"'{local.events('rejected', since)[0].get('reason')}'")
 
     def test_another_key(self):
         self.refused("other key", [new_key()], new_key())

@@ -5,7 +5,7 @@
 import re
 
 from harness import Case, poll
-from peers import SerfAgent, SwimscopeNode, wait_agreement, wait_left
+from peers import SerfAgent, SwimscopeNode, wait_converged, wait_left
 
 _SEVERE = re.compile(r"\[(WARN|ERR)\]")
 
@@ -28,13 +28,13 @@ class SerfLogTest(Case):
         Returns the agents' warnings about it."""
         first = SerfAgent("a1", self.network.address())
         guest = make_guest(rename, self.network.address(), [first.address])
-        wait_agreement([first, guest], {"a1", rename})
+        wait_converged([first, guest], {"a1", rename})
         # The guest is the only peer, so the agent's periodic push/pull must go to it.
         first.wait(lambda line: "Initiating push/pull sync with" in line and guest.address in line,
                    "that it initiates a push/pull with the guest")
         second = SerfAgent("a2", self.network.address(), [first.address])
         agents = [first, second]
-        wait_agreement([*agents, guest], {"a1", "a2", rename})
+        wait_converged([*agents, guest], {"a1", "a2", rename})
         retag(guest)
         poll(lambda: all(a.members()[rename]["tags"].get("zone") == "b" for a in agents), "the tag")
         first.rpc("event", "-coalesce=false", "hello", "world")
@@ -51,35 +51,35 @@ class SerfLogTest(Case):
                    lambda guest: guest.rpc("leave")),
                   (lambda *given: SwimscopeNode(*given, dialect="serf"), "guestours",
                    lambda guest: guest.do("tag zone=b"), lambda guest: guest.do("leave")))
-        theirs, ours = (self.life(*guest) for guest in guests)
-        if ours - theirs:
+        remote, local = (self.life(*guest) for guest in guests)
+        if local - remote:
             # CPU load can delay a probe in one run only. A warning that Swimscope causes appears in
             # every Swimscope run and in no agent run.
-            ours &= self.life(*guests[1])
-            theirs |= self.life(*guests[0])
-        self.assertLessEqual(ours, theirs)
-        self.measured(f"{len(ours)} kinds of warnings about Swimscope, {len(theirs)} about an agent in "
+            local &= self.life(*guests[1])
+            remote |= self.life(*guests[0])
+        self.assertLessEqual(local, remote)
+        self.measured(f"{len(local)} kinds of warnings about Swimscope, {len(remote)} about an agent in "
                       "its place")
 
     def test_leave_is_not_rebroadcast_at_every_push_pull(self):
         first = SerfAgent("a1", self.network.address())
         second = SerfAgent("a2", self.network.address(), [first.address])
-        ours = SwimscopeNode("ours", self.network.address(), [first.address], "serf")
-        wait_agreement([first, second, ours], {"a1", "a2", "ours"})
+        local = SwimscopeNode("ours", self.network.address(), [first.address], "serf")
+        wait_converged([first, second, local], {"a1", "a2", "ours"})
         second.rpc("leave")
         first.wait_status("a2", "left")
-        ours.wait_event("left", node="a2")
+        local.wait_event("left", node="a2")
         # The first push/pull after the leave may overlap with its gossip, so wait for the second.
-        since = ours.mark()
+        since = local.mark()
         for _ in range(2):
-            ours.wait_event("pushPull", since=since)
-            since = ours.mark()
-        told = len(self.leaves(first))
+            local.wait_event("pushPull", since=since)
+            since = local.mark()
+        intents = len(self.leaves(first))
         for _ in range(3):
-            ours.wait_event("pushPull", since=since)
-            since = ours.mark()
-        self.assertEqual(len(self.leaves(first)), told)
-        self.measured(f"{told} leave intents, and no more in three push/pulls")
+            local.wait_event("pushPull", since=since)
+            since = local.mark()
+        self.assertEqual(len(self.leaves(first)), intents)
+        self.measured(f"{intents} leave intents, and no more in three push/pulls")
 
     def leaves(self, agent):
         return list(agent.seen(lambda line: "messageLeaveType: a2" in line))

@@ -10,12 +10,12 @@ import threading
 import time
 
 from forwarding import Forwarder
-from harness import CEILING, Case, poll
-from peers import Alertmanager, GoPeer, SerfAgent, SwimscopeNode, wait_agreement
-from watching import Once, Watcher, read_in_peace, suspects
+from harness import TIMEOUT, Case, poll
+from peers import Alertmanager, GoPeer, SerfAgent, SwimscopeNode, wait_converged
+from watching import CliRun, Poller, run_undisturbed, suspects
 
 # The number of polls in one hour at a 5 s interval.
-LOOKS = 720
+POLLS = 720
 
 
 def new_key():
@@ -32,15 +32,15 @@ class QuietHandler(http.server.SimpleHTTPRequestHandler):
 class WatchTest(Case):
     def agents(self, count=3, **more):
         first = SerfAgent("a", self.network.address(), **more)
-        others = [SerfAgent(chr(ord("a") + i), self.network.address(), [first.address], **more)
-                  for i in range(1, count)]
-        agents = [first, *others]
-        wait_agreement(agents, {agent.name for agent in agents})
+        rest = [SerfAgent(chr(ord("a") + i), self.network.address(), [first.address], **more)
+                for i in range(1, count)]
+        agents = [first, *rest]
+        wait_converged(agents, {agent.name for agent in agents})
         return agents
 
     def test_fetch_reads_the_complete_member_list(self):
         agents = self.agents()
-        read = read_in_peace(agents, "peek", agents[0].address)
+        read = run_undisturbed(agents, "peek", agents[0].address)
         self.assertEqual(read.status, 0, read.errors)
         self.assertEqual(read.table(), {"a": {"a": "alive", "b": "alive", "c": "alive"}})
         row = read.of("member", node="b")[0]
@@ -50,14 +50,14 @@ class WatchTest(Case):
         took = []
         for _ in range(20):
             started = time.monotonic()
-            Once("peek", agents[0].address)
+            CliRun("peek", agents[0].address)
             took.append(time.monotonic() - started)
         self.measured(f"a whole peek, process included, took {1000 * sorted(took)[10]:.0f} ms "
                       f"(median of 20)")
 
     def test_polling_reads_every_node(self):
         agents = self.agents(5)
-        read = read_in_peace(agents, "sweep", agents[3].address)
+        read = run_undisturbed(agents, "sweep", agents[3].address)
         self.assertEqual(read.status, 0, read.objects)
         names = {agent.name for agent in agents}
         self.assertEqual({o: set(t) for o, t in read.table().items()}, dict.fromkeys(names, names))
@@ -66,17 +66,17 @@ class WatchTest(Case):
         agents = self.agents()
         before = [self.members(agent) for agent in agents]
         marks = [agent.mark() for agent in agents]
-        looking = [Watcher("sweep", agents[0].address, every="100ms"),
-                   Watcher("tap", agents[1].address, every="100ms"),
-                   Watcher("links", agents[2].address, every="1s")]
+        pollers = [Poller("sweep", agents[0].address, every="100ms"),
+                   Poller("tap", agents[1].address, every="100ms"),
+                   Poller("links", agents[2].address, every="1s")]
         answers = {agent.name: 0 for agent in agents}
         position = 0
-        end = time.monotonic() + 5 * CEILING
-        while min(answers.values()) < LOOKS / len(agents):
+        end = time.monotonic() + 5 * TIMEOUT
+        while min(answers.values()) < POLLS / len(agents):
             self.assertLess(time.monotonic(), end, answers)
-            position = self.count(looking[0], position, answers)
-        for watcher in looking[1:]:
-            self.assertTrue(watcher.events("ping") or watcher.events("link"), watcher.title)
+            position = self.count(pollers[0], position, answers)
+        for poller in pollers[1:]:
+            self.assertTrue(poller.events("ping") or poller.events("link"), poller.title)
         self.assertEqual([self.members(agent) for agent in agents], before)
         for agent, mark in zip(agents, marks):
             # Check only membership events. A slow probe between the agents is harmless.
@@ -88,36 +88,36 @@ class WatchTest(Case):
         listed = json.loads(agent.rpc("members", "-format=json"))["members"]
         return sorted(listed, key=lambda member: member["name"])
 
-    def count(self, watcher, position, answers):
-        mark = watcher.mark()
-        watcher.wait(lambda e: e["event"] == "member", "a further answer", since=position)
-        for row in watcher.seen(lambda e: e["event"] == "member" and
-                                e["node"] == e["observer"], position):
+    def count(self, poller, position, answers):
+        mark = poller.mark()
+        poller.wait(lambda e: e["event"] == "member", "a further answer", since=position)
+        for row in poller.seen(lambda e: e["event"] == "member" and
+                               e["node"] == e["observer"], position):
             answers[row["observer"]] += 1
         return max(mark, position + 1)
 
     def test_suspicion_is_visible_before_serf_reports_the_failure(self):
         agents = self.agents()
-        watcher = Watcher("sweep", agents[0].address, every="100ms")
-        watcher.wait_event("member", observer="b", node="c", state="alive")
+        poller = Poller("sweep", agents[0].address, every="100ms")
+        poller.wait_event("member", observer="b", node="c", state="alive")
         killed = agents[2].kill()
-        at, row = watcher.wait(lambda e: e["event"] == "member" and e["node"] == "c" and
-                               e["state"] == "suspect", "c is suspect")
-        said = agents[0].status("c")
-        if said != "alive":
+        at, row = poller.wait(lambda e: e["event"] == "member" and e["node"] == "c" and
+                              e["state"] == "suspect", "c is suspect")
+        reported = agents[0].status("c")
+        if reported != "alive":
             # The suspicion ended before the RPC returned, so take the time from the log.
             failed, _ = agents[0].wait(lambda line: "EventMemberFailed: c" in line, "that c failed")
             self.assertLess(at, failed)
-        dead, _ = watcher.wait(lambda e: e["event"] == "member" and e["node"] == "c" and
-                               e["state"] == "dead", "c is dead")
-        watcher.wait_finding("dead", "c")
+        dead, _ = poller.wait(lambda e: e["event"] == "member" and e["node"] == "c" and
+                              e["state"] == "dead", "c is dead")
+        poller.wait_finding("dead", "c")
         self.measured(f"suspect {at - killed:.1f} s after the kill at {row['observer']}, while its "
                       f"serf members showed alive; dead {dead - killed:.1f} s")
 
     def test_force_leave_gives_a_stale_member_finding(self):
         agents = self.agents(4)
         # Start polling before the crash, because these agents reap a dead node after 15 s.
-        watcher = Watcher("sweep", agents[0].address)
+        poller = Poller("sweep", agents[0].address)
         agents[3].kill()
         for agent in agents[:3]:
             agent.wait_status("d", "failed")
@@ -125,10 +125,10 @@ class WatchTest(Case):
         for agent in agents[:3]:
             agent.rpc("force-leave", "d")
             agent.wait_status("d", "left")
-        _, ghost = watcher.wait_finding("ghost", "made to leave")
+        _, ghost = poller.wait_finding("ghost", "made to leave")
         # Gossip of the failure may also have missed an agent, so compare with the member lists.
-        said = watcher.seen(lambda e: e == ghost or (e["event"] == "member" and e["node"] == "d"))
-        tables = {row["observer"]: row["state"] for row in said[:said.index(ghost)]}
+        reported = poller.seen(lambda e: e == ghost or (e["event"] == "member" and e["node"] == "d"))
+        tables = {row["observer"]: row["state"] for row in reported[:reported.index(ghost)]}
         holders = {name for name in "abc" if f"{name} holds it dead" in json.dumps(ghost)}
         self.assertTrue(holders)
         held = {name for name in "abc" if tables.get(name) == "dead"}
@@ -136,7 +136,7 @@ class WatchTest(Case):
         # An agent may be missing from the finding only if it has already reaped the node.
         for agent in agents[:3]:
             if agent.name in held - holders:
-                self.assertNotIn("d", Once("peek", agent.address).table()[agent.name])
+                self.assertNotIn("d", CliRun("peek", agent.address).table()[agent.name])
         self.measured(ghost["text"])
 
     def test_single_poll_finds_the_stale_member(self):
@@ -147,7 +147,7 @@ class WatchTest(Case):
         for agent in agents[:3]:
             agent.rpc("force-leave", "d")
             agent.wait_status("d", "left")
-        read = Once("sweep", agents[0].address)
+        read = CliRun("sweep", agents[0].address)
         rows = [(row["observer"], row["node"]) for row in read.of("member")]
         self.assertEqual(len(rows), len(set(rows)), "every row is printed once")
         self.assertEqual(len(read.of("finding", kind="ghost")), 1, read.objects)
@@ -155,43 +155,43 @@ class WatchTest(Case):
 
     def test_through_a_port_forward(self):
         agents = self.agents()
-        read = Once("peek", Forwarder(self, agents[1].address).address)
+        read = CliRun("peek", Forwarder(self, agents[1].address).address)
         self.assertEqual(list(read.table()), ["b"], read.errors)
         self.assertEqual(set(read.table()["b"]), {"a", "b", "c"})
 
     def test_an_encrypted_cluster_opens_with_its_key_only(self):
         key = new_key()
         agents = self.agents(2, key=key)
-        read = read_in_peace(agents, "peek", agents[0].address, more=["--key", key])
+        read = run_undisturbed(agents, "peek", agents[0].address, more=["--key", key])
         self.assertEqual(read.status, 0, read.errors)
         self.assertEqual(read.table(), {"a": {"a": "alive", "b": "alive"}})
-        locked = Once("peek", agents[0].address)
+        locked = CliRun("peek", agents[0].address)
         self.assertEqual(locked.status, 3)
         self.assertRegex(locked.errors, "(?i)encrypted")
-        wrong = Once("peek", agents[0].address, more=["--key", new_key()])
+        wrong = CliRun("peek", agents[0].address, more=["--key", new_key()])
         self.assertEqual(wrong.status, 3)
         self.assertRegex(wrong.errors, "(?i)key")
-        second = read_in_peace(agents, "peek", agents[0].address,
-                               more=["--key", new_key(), "--key", key])
+        second = run_undisturbed(agents, "peek", agents[0].address,
+                                 more=["--key", new_key(), "--key", key])
         self.assertEqual(second.status, 0, second.errors)
         self.assertEqual(second.errors.count("We go on with that key"), 1, second.errors)
 
     def test_a_plain_cluster_and_a_key(self):
         agents = self.agents(1)
-        read = Once("doctor", agents[0].address, more=["--key", new_key()])
+        read = CliRun("doctor", agents[0].address, more=["--key", new_key()])
         self.assertNotEqual(read.status, 0)
         self.assertIn("not-encrypted", json.dumps(read.objects))
 
     def test_a_label_opens_with_itself_only(self):
         one = GoPeer("one", self.network.address(), label="eu", generation="new")
         two = GoPeer("two", self.network.address(), one.address, label="eu", generation="new")
-        wait_agreement([one, two], {"one", "two"})
-        read = Once("sweep", one.address, more=["--label", "eu"])
+        wait_converged([one, two], {"one", "two"})
+        read = CliRun("sweep", one.address, more=["--label", "eu"])
         self.assertEqual(set(read.table()), {"one", "two"}, read.errors)
-        other = Once("peek", one.address, more=["--label", "us"])
+        other = CliRun("peek", one.address, more=["--label", "us"])
         self.assertEqual(other.status, 3)
         self.assertRegex(other.errors, "(?i)label")
-        none = Once("peek", one.address)
+        none = CliRun("peek", one.address)
         self.assertEqual(none.status, 3)
         self.assertRegex(none.errors, "(?i)label")
 
@@ -200,14 +200,14 @@ class WatchTest(Case):
         one = GoPeer("one", self.network.address(), label="eu", key=key, generation="new")
         two = GoPeer("two", self.network.address(), one.address, label="eu", key=key,
                      generation="new")
-        wait_agreement([one, two], {"one", "two"})
-        read = read_in_peace([one, two], "links", one.address, more=["--label", "eu", "--key", key])
+        wait_converged([one, two], {"one", "two"})
+        read = run_undisturbed([one, two], "links", one.address, more=["--label", "eu", "--key", key])
         self.assertEqual(read.status, 0, read.errors)
         self.assertEqual({(o["from"], o["to"]) for o in read.of("link", reachable=True)},
                          {("one", "two"), ("two", "one")})
 
     def test_connection_refused(self):
-        read = Once("peek", f"{self.network.address()}:7946")
+        read = CliRun("peek", f"{self.network.address()}:7946")
         self.assertEqual(read.status, 3)
         self.assertRegex(read.errors, "(?i)nothing listens|refused")
 
@@ -216,7 +216,7 @@ class WatchTest(Case):
         threading.Thread(target=server.serve_forever, daemon=True).start()
         try:
             host, port = server.server_address
-            read = Once("doctor", f"{host}:{port}")
+            read = CliRun("doctor", f"{host}:{port}")
         finally:
             server.shutdown()
             server.server_close()
@@ -226,10 +226,10 @@ class WatchTest(Case):
     def test_all_implementations_are_polled_alike(self):
         old = GoPeer("old", self.network.address(), generation="old", meta="m-old")
         new = GoPeer("new", self.network.address(), old.address, generation="new", meta="m-new")
-        ours = SwimscopeNode("ours", self.network.address(), [old.address], meta="m-ours")
+        local = SwimscopeNode("ours", self.network.address(), [old.address], meta="m-ours")
         names = {"old", "new", "ours"}
-        wait_agreement([old, new, ours], names)
-        read = Once("sweep", ours.address)
+        wait_converged([old, new, local], names)
+        read = CliRun("sweep", local.address)
         self.assertEqual({o: set(t) for o, t in read.table().items()}, dict.fromkeys(names, names))
         self.assertEqual({row["meta"] for row in read.of("member")}, {"m-old", "m-new", "m-ours"})
 
@@ -240,44 +240,44 @@ class WatchTest(Case):
         kinds = [old, GoPeer("new", network.address(), old.address, generation="new"), serf,
                  SerfAgent("serf2", network.address(), [serf.address]),
                  Alertmanager("am", network.address(), self.scratch)]
-        wait_agreement(kinds[:2], {"old", "new"})
-        wait_agreement(kinds[2:4], {"serf", "serf2"})
+        wait_converged(kinds[:2], {"old", "new"})
+        wait_converged(kinds[2:4], {"serf", "serf2"})
         before = [self.rows_of(kind) for kind in kinds]
         for kind in kinds:
-            for verb in ("peek", "sweep", "tap", "links", "doctor"):
-                read = Once(verb, kind.address, more=["--for", "1s", "--watch", "100ms"])
+            for subcommand in ("peek", "sweep", "tap", "links", "doctor"):
+                read = CliRun(subcommand, kind.address, more=["--for", "1s", "--watch", "100ms"])
                 self.assertIn(read.status, (0, 1, 3), read.errors)
         # A node that was suspected because of CPU load has refuted with a new incarnation.
-        doubted = set().union(*(suspects(kind) for kind in kinds))
+        suspected = set().union(*(suspects(kind) for kind in kinds))
         poll(lambda: all(row[2] == "alive" for kind in kinds for row in self.rows_of(kind)),
              "no node is suspect")
         after = [self.rows_of(kind) for kind in kinds]
-        self.assertEqual([self.but_for(doubted, rows) for rows in after],
-                         [self.but_for(doubted, rows) for rows in before])
-        self.measured(f"tables as before, {len(doubted)} suspected among themselves")
+        self.assertEqual([self.without_incarnations(suspected, rows) for rows in after],
+                         [self.without_incarnations(suspected, rows) for rows in before])
+        self.measured(f"tables as before, {len(suspected)} suspected among themselves")
 
     def rows_of(self, agent):
         """Returns the agent's member list with all fields except the age."""
         return sorted((row["node"], row["address"], row["state"], row["incarnation"],
                        json.dumps(row["tags"]), row.get("meta"))
-                      for row in Once("peek", agent.address).of("member"))
+                      for row in CliRun("peek", agent.address).of("member"))
 
-    def but_for(self, doubted, rows):
+    def without_incarnations(self, suspected, rows):
         """Returns the rows without the incarnation of the given nodes."""
-        return [(*row[:3], None if row[0] in doubted else row[3], *row[4:]) for row in rows]
+        return [(*row[:3], None if row[0] in suspected else row[3], *row[4:]) for row in rows]
 
     def test_usage_errors_exit_with_2(self):
-        for words in (["peek"], ["peek", "a:b:c:d:"], ["sweep", "127.0.0.1", "--watch", "soon"],
-                      ["links", "127.0.0.1", "--dialect", "klingon"]):
-            done = subprocess.run([os.environ["SWIMSCOPE_NODE"], *words], capture_output=True,
-                                  text=True, timeout=CEILING, check=False)
-            self.assertEqual(done.returncode, 2, words)
+        for arguments in (["peek"], ["peek", "a:b:c:d:"], ["sweep", "127.0.0.1", "--watch", "soon"],
+                          ["links", "127.0.0.1", "--dialect", "klingon"]):
+            done = subprocess.run([os.environ["SWIMSCOPE_NODE"], *arguments], capture_output=True,
+                                  text=True, timeout=TIMEOUT, check=False)
+            self.assertEqual(done.returncode, 2, arguments)
             self.assertEqual(len(done.stderr.strip().splitlines()), 1, done.stderr)
 
     def test_an_alertmanagers_silence_is_read(self):
         manager = Alertmanager("am", self.network.address(), self.scratch)
         poll(lambda: manager.silence("seen from afar"), "it takes a silence")
-        read = Once("peek", manager.address)
+        read = CliRun("peek", manager.address)
         self.assertEqual(read.status, 0, read.errors)
         self.assertEqual(list(read.table()), [manager.name])
         self.assertIn("seen from afar", json.dumps(read.objects))

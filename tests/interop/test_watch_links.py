@@ -4,7 +4,7 @@
 import time
 
 from harness import Case, JsonProcess, built, poll
-from peers import SerfAgent, wait_agreement
+from peers import SerfAgent, wait_converged
 
 NAMED_WITHIN = 30
 
@@ -29,14 +29,14 @@ class WatchLinksTest(Case):
         first = SerfAgent("a", self.network.address(), timing="lan")
         agents = [first] + [SerfAgent(name, self.network.address(), [first.address], timing="lan")
                             for name in ("b", "c")]
-        wait_agreement(agents, {"a", "b", "c"})
+        wait_converged(agents, {"a", "b", "c"})
         return agents
 
     def host_of(self, agent):
         return agent.address.split(":")[0]
 
-    def deaf_to(self, listener, speaker):
-        self.hosts().rules(self.host_of(listener), f"ip saddr {self.host_of(speaker)} drop")
+    def drop_inbound(self, listener, source):
+        self.hosts().rules(self.host_of(listener), f"ip saddr {self.host_of(source)} drop")
 
     def test_all_reach_each_other(self):
         agents = self.three()
@@ -50,21 +50,21 @@ class WatchLinksTest(Case):
     def test_a_drop_in_one_direction(self):
         agents = self.three()
         _, b, c = agents
-        self.deaf_to(c, b)
+        self.drop_inbound(c, b)
         since = time.monotonic()
         links = Links(self.network.address(), agents[0].address, "--watch", "5s")
         poll(lambda: links.delivers("b", "c") is False and links.delivers("c", "b") is True,
              "the direction that fails, and the one that works", NAMED_WITHIN)
         took = time.monotonic() - since
-        at, _ = links.wait_event("finding", kind="link-one-way", ceiling=NAMED_WITHIN - took)
+        at, _ = links.wait_event("finding", kind="link-one-way", timeout=NAMED_WITHIN - took)
         self.measured(f"a drop from b to c was seen after {took:.1f} s and a finding after "
                       f"{at - since:.1f} s")
 
     def test_a_drop_in_both_directions(self):
         agents = self.three()
         _, b, c = agents
-        self.deaf_to(c, b)
-        self.deaf_to(b, c)
+        self.drop_inbound(c, b)
+        self.drop_inbound(b, c)
         links = Links(self.network.address(), agents[0].address, "--watch", "5s")
         poll(lambda: links.delivers("b", "c") is False and links.delivers("c", "b") is False,
              "both directions", NAMED_WITHIN)

@@ -4,12 +4,12 @@ import json
 import re
 import subprocess
 
-from harness import CEILING, JsonProcess, at_home, built, poll
+from harness import TIMEOUT, JsonProcess, enter_host, built, poll
 from networks import Hosts, place
 from peers import SwimscopeNode
 
 
-def watchers_home():
+def poller_host():
     """Returns the poller's host, which faults never affect."""
     return Hosts.CONSOLE if place() == "hosts" else None
 
@@ -19,29 +19,29 @@ def binding():
     return ["--bind", Hosts.CONSOLE if place() == "hosts" else "127.0.0.1"]
 
 
-class Watcher(JsonProcess):
+class Poller(JsonProcess):
     """Runs `swimscope-node COMMAND ADDRESS ... --json --watch INTERVAL` until it is killed."""
 
-    def __init__(self, verb, *addresses, every="200ms", more=(), home=None):
-        command = [built("SWIMSCOPE_NODE", "swimscope-node"), verb, *addresses, "--json",
+    def __init__(self, subcommand, *addresses, every="200ms", more=(), home=None):
+        command = [built("SWIMSCOPE_NODE", "swimscope-node"), subcommand, *addresses, "--json",
                    "--watch", every, *(["--bind", home] if home else binding()), *more]
-        super().__init__(f"swimscope-node {verb}", command, home or watchers_home())
+        super().__init__(f"swimscope-node {subcommand}", command, home or poller_host())
 
-    def wait_finding(self, kind, about="", ceiling=CEILING, since=0):
+    def wait_finding(self, kind, about="", timeout=TIMEOUT, since=0):
         return self.wait(lambda e: e["event"] == "finding" and e["kind"] == kind and
-                         about in json.dumps(e), f"a finding {kind} about {about}", ceiling, since)
+                         about in json.dumps(e), f"a finding {kind} about {about}", timeout, since)
 
 
-class Once:
+class CliRun:
     """Runs `swimscope-node COMMAND ADDRESS ... --json` and stores the status, objects and
     stderr."""
 
-    def __init__(self, verb, *addresses, more=(), home=None):
-        command = [built("SWIMSCOPE_NODE", "swimscope-node"), verb, *addresses, "--json",
+    def __init__(self, subcommand, *addresses, more=(), home=None):
+        command = [built("SWIMSCOPE_NODE", "swimscope-node"), subcommand, *addresses, "--json",
                    *(["--bind", home] if home else binding()), *more]
         done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True,
-                              timeout=CEILING, check=False,
-                              preexec_fn=at_home(home or watchers_home()))
+                              timeout=TIMEOUT, check=False,
+                              preexec_fn=enter_host(home or poller_host()))
         self.status = done.returncode
         self.errors = done.stderr
         self.objects = [json.loads(line) for line in done.stdout.splitlines()]
@@ -66,18 +66,18 @@ def suspects(process):
     return {match[1] for match in found if match}
 
 
-def at_peace(read):
+def is_healthy(read):
     return read.status == 0 and all(row["state"] == "alive" for row in read.of("member"))
 
 
-def read_in_peace(members, verb, *addresses, **more):
+def run_undisturbed(members, subcommand, *addresses, **more):
     """Runs the command against an undisturbed cluster. Under CPU load the nodes may briefly suspect
     each other, so the command is repeated if a node logged a suspicion."""
     tries = []
 
     def answered():
-        tries.append(Once(verb, *addresses, **more))
-        return at_peace(tries[-1]) or not any(suspects(member) for member in members)
+        tries.append(CliRun(subcommand, *addresses, **more))
+        return is_healthy(tries[-1]) or not any(suspects(member) for member in members)
 
-    poll(answered, f"{verb} of members at peace")
+    poll(answered, f"{subcommand} of members at peace")
     return tries[-1]

@@ -43,7 +43,7 @@ def _asks_for(data, name):
     return packed("Node") not in data or packed("Node") + packed(name) in data
 
 
-class ToldMember:
+class FakeNode:
     """A fake node at `address`. Each host is a (name, member list) pair. Several hosts respond in
     turn, as if they shared the address."""
 
