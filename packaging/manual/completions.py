@@ -1,11 +1,11 @@
 """Generates bash, zsh and fish completions for subcommands, options and option values."""
 
 
-def quoted(text):
+def quote(text):
     return "'" + text.replace("'", "'\\''") + "'"
 
 
-def verb_of(program):
+def subcommand_name(program):
     return program.name.split()[-1]
 
 
@@ -18,8 +18,8 @@ def bash_cases(program, indent):
             offer = (f'offer "{" ".join(option.choices)}"' if option.choices
                      else "compopt -o default" if option.is_file else ":")
             lines.append(f"{' | '.join(option.names)}) {offer} ;;")
-    words = [verb_of(verb) for verb in program.verbs]
-    words += [choice for word in program.words for choice in word.choices]
+    words = [subcommand_name(subcommand) for subcommand in program.subcommands]
+    words += [choice for positional in program.positionals for choice in positional.choices]
     words += [name for option in program.options for name in option.names]
     lines += [f'*) offer "{" ".join(words)}" ;;', "esac"]
     return "".join(f"{indent}{line}\n" for line in lines)
@@ -32,8 +32,9 @@ def bash(program):
             '    offer() { mapfile -t COMPREPLY < <(compgen -W "$1" -- "$word"); }\n'
             "    COMPREPLY=()\n"
             "    case $((COMP_CWORD > 1)):${COMP_WORDS[1]} in\n"]
-    text += [f"    1:{verb_of(verb)})\n{bash_cases(verb, '        ')}        ;;\n"
-             for verb in program.verbs]
+    text += [f"    1:{subcommand_name(subcommand)})\n"
+             f"{bash_cases(subcommand, '        ')}        ;;\n"
+             for subcommand in program.subcommands]
     text.append(f"    *)\n{bash_cases(program, '        ')}        ;;\n"
                 "    esac\n"
                 "    unset -f offer\n"
@@ -43,53 +44,56 @@ def bash(program):
 
 
 def zsh_arguments(program):
-    def plain(text):
+    def escape(text):
         return "".join("\\" + letter if letter in "[]:\\" else letter for letter in text)
 
     def value(option):
         action = (f"({' '.join(option.choices)})" if option.choices
                   else "_files" if option.is_file else " ")
-        return f":{plain(option.value)}:{action}" if option.value else ""
+        return f":{escape(option.value)}:{action}" if option.value else ""
 
-    specs = [f"{'*' if 'repeat' in option.meaning else ''}{name}[{plain(option.meaning)}]"
+    specs = [f"{'*' if 'repeat' in option.description else ''}{name}[{escape(option.description)}]"
              f"{value(option)}" for option in program.options for name in option.names]
-    specs += [f"*{value(word)}" for word in program.words]
-    return "_arguments" + "".join(f" \\\n        {quoted(spec)}" for spec in specs) + "\n"
+    specs += [f"*{value(positional)}" for positional in program.positionals]
+    return "_arguments" + "".join(f" \\\n        {quote(spec)}" for spec in specs) + "\n"
 
 
 def zsh(program):
     text = [f"#compdef {program.name}\n"]
-    if program.verbs:
+    if program.subcommands:
         text.append("if ((CURRENT > 2)); then\n    case $words[2] in\n")
-        text += [f"    {verb_of(verb)})\n        shift words\n        ((CURRENT--))\n"
-                 f"        {zsh_arguments(verb)}        return\n        ;;\n"
-                 for verb in program.verbs]
+        text += [f"    {subcommand_name(subcommand)})\n        shift words\n        ((CURRENT--))\n"
+                 f"        {zsh_arguments(subcommand)}        return\n        ;;\n"
+                 for subcommand in program.subcommands]
         text.append("    esac\nelse\n    local -a verbs=(")
-        text += [f"\n        {quoted(verb_of(verb) + ':' + verb.meaning)}" for verb in program.verbs]
+        text += [f"\n        {quote(subcommand_name(subcommand) + ':' + subcommand.description)}"
+                 for subcommand in program.subcommands]
         text.append("\n    )\n    _describe verb verbs\nfi\n")
     return "".join(text) + zsh_arguments(program)
 
 
-def fish_options(program, when):
+def fish_options(program, prefix):
     lines = []
     for option in program.options:
         names = "".join(f" -l {name[2:]}" if name.startswith("--") else f" -s {name[1:]}"
                         for name in option.names)
-        value = (f" -x -a {quoted(' '.join(option.choices))}" if option.choices
+        value = (f" -x -a {quote(' '.join(option.choices))}" if option.choices
                  else " -r -F" if option.is_file else " -x" if option.value else "")
-        lines.append(f"{when}{names}{value} -d {quoted(option.meaning)}\n")
-    lines += [f"{when} -a {quoted(' '.join(word.choices))}\n"
-              for word in program.words if word.choices]
+        lines.append(f"{prefix}{names}{value} -d {quote(option.description)}\n")
+    lines += [f"{prefix} -a {quote(' '.join(positional.choices))}\n"
+              for positional in program.positionals if positional.choices]
     return "".join(lines)
 
 
 def fish(program):
     complete = f"complete -c {program.name}"
-    verbs = " ".join(map(verb_of, program.verbs))
+    subcommands = " ".join(map(subcommand_name, program.subcommands))
     text = [f"{complete} -f\n"]
-    for verb in program.verbs:
-        name = verb_of(verb)
-        text.append(f"{complete} -n __fish_use_subcommand -a {name} -d {quoted(verb.meaning)}\n")
-        text.append(fish_options(verb, f"{complete} -n '__fish_seen_subcommand_from {name}'"))
-    without = f" -n 'not __fish_seen_subcommand_from {verbs}'" if verbs else ""
-    return "".join(text) + fish_options(program, complete + without)
+    for subcommand in program.subcommands:
+        name = subcommand_name(subcommand)
+        text.append(f"{complete} -n __fish_use_subcommand -a {name}"
+                    f" -d {quote(subcommand.description)}\n")
+        text.append(fish_options(subcommand,
+                                 f"{complete} -n '__fish_seen_subcommand_from {name}'"))
+    condition = f" -n 'not __fish_seen_subcommand_from {subcommands}'" if subcommands else ""
+    return "".join(text) + fish_options(program, complete + condition)

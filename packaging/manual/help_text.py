@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 
 @dataclass
 class Option:
-    names: list  # "-h", "--help"; of a word without dashes its name alone
+    names: list  # "-h", "--help"; for a positional argument, only its name
     value: str  # "FILE", "lan|wan|local"; empty for a flag
-    meaning: str
+    description: str
 
     @property
     def choices(self):
@@ -22,62 +22,62 @@ class Option:
 @dataclass
 class Program:
     name: str  # "swimscope-node peek"
-    meaning: str
+    description: str
     usage: str
-    words: list = field(default_factory=list)
+    positionals: list = field(default_factory=list)
     options: list = field(default_factory=list)
     notes: list = field(default_factory=list)  # paragraphs below the options
-    verbs: list = field(default_factory=list)  # programs
+    subcommands: list = field(default_factory=list)  # Program objects
 
     @property
     def page(self):
         return self.name.replace(" ", "-")
 
 
-def run(*command, typed=""):
-    return subprocess.run(command, input=typed, capture_output=True, text=True, check=True,
+def run(*command, stdin=""):
+    return subprocess.run(command, input=stdin, capture_output=True, text=True, check=True,
                           timeout=60).stdout
 
 
-def read_option(head, meaning):
+def parse_option(head, description):
     """`head` is "-h,--help", "--bind IP:PORT ...", "address HOST ... REQUIRED" or "--lang <a|b>"."""
     head = re.sub(r"( \.\.\.)?( REQUIRED)?$", "", head)
     names = re.match(r"-[^\s,]+(, ?-[^\s,]+)*|\S+", head).group()
     value = head[len(names):].strip().removeprefix("<").removesuffix(">")
-    return Option(re.split(r", ?", names), value, meaning)
+    return Option(re.split(r", ?", names), value, description)
 
 
-def read_options(lines):
+def parse_options(lines):
     """Parses the two-column option list. A more deeply indented line continues the description."""
     entries = []
     for line in lines:
         if re.match(r"  ?\S", line):
-            head, _, meaning = line.strip().partition("  ")
-            entries.append([head, meaning.strip()])
+            head, _, description = line.strip().partition("  ")
+            entries.append([head, description.strip()])
         else:
             entries[-1][1] = f"{entries[-1][1]} {line.strip()}".strip()
-    return [read_option(*entry) for entry in entries]
+    return [parse_option(*entry) for entry in entries]
 
 
-def read_program(path, name, *verb):
+def parse_program(path, name, *subcommand):
     """Parses the help of the program at `path` and of its subcommands. `name` is its installed
     name."""
-    text = run(path, *verb, "--help").strip()
+    text = run(path, *subcommand, "--help").strip()
     blocks = [block.splitlines() for block in re.split(r"\n\s*\n", text)]
-    opening = [line for line in blocks.pop(0) if line]
-    usage = next(line for line in opening if line.startswith("Usage:"))
-    opening.remove(usage)
+    header = [line for line in blocks.pop(0) if line]
+    usage = next(line for line in header if line.startswith("Usage:"))
+    header.remove(usage)
     # Some programs print their path instead of their name.
     usage = usage.removeprefix("Usage:").strip().replace(str(path), name)
-    program = Program(" ".join([name, *verb]), "", usage)
+    program = Program(" ".join([name, *subcommand]), "", usage)
     for block in blocks:
         if block[0] == "Positionals:":
-            program.words = read_options(block[1:])
+            program.positionals = parse_options(block[1:])
         elif block[0] == "Options:":
-            program.options = read_options(block[1:])
+            program.options = parse_options(block[1:])
         elif block[-1].startswith("  "):
-            program.verbs = [read_program(path, name, line.split()[0]) for line in block[1:]]
+            program.subcommands = [parse_program(path, name, line.split()[0]) for line in block[1:]]
         else:
             program.notes.append(" ".join(block))
-    program.meaning = " ".join(opening)
+    program.description = " ".join(header)
     return program

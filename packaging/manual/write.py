@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 from completions import bash, fish, zsh
-from help_text import read_program, run
+from help_text import parse_program, run
 from man_pages import man_page
 
 HERE = Path(__file__).parent
@@ -18,18 +18,20 @@ def write(path, text):
 
 
 def write_manual(share, path, names):
-    program = read_program(path, path.name)
+    program = parse_program(path, path.name)
     version = run(path, "--version").split()[-1]
-    commands = (run(path, "lab", "--nodes", "1", typed="help\nquit\n") if program.verbs else "")
-    more = HERE / f"{program.name}.roff"
-    pages = [one.page for one in [program, *program.verbs]]
-    for one in [program, *program.verbs]:
-        others = pages if one is program else pages[:1]
-        see_also = [page for page in dict.fromkeys([*names, *others]) if page != one.page]
-        write(share / f"man/man1/{one.page}.1",
-              man_page(one, version, see_also=see_also,
-                       more=more.read_text(encoding="utf-8") if one is program else "",
-                       commands=commands if one is program else ""))
+    commands = run(path, "lab", "--nodes", "1", stdin="help\nquit\n") if program.subcommands else ""
+    roff_file = HERE / f"{program.name}.roff"
+    pages = [command.page for command in [program, *program.subcommands]]
+    for command in [program, *program.subcommands]:
+        related_pages = pages if command is program else pages[:1]
+        see_also = [page for page in dict.fromkeys([*names, *related_pages])
+                    if page != command.page]
+        write(share / f"man/man1/{command.page}.1",
+              man_page(command, version, see_also=see_also,
+                       extra_sections=(roff_file.read_text(encoding="utf-8")
+                                       if command is program else ""),
+                       commands=commands if command is program else ""))
     write(share / f"bash-completion/completions/{program.name}", bash(program))
     write(share / f"zsh/vendor-completions/_{program.name}", zsh(program))
     write(share / f"fish/vendor_completions.d/{program.name}.fish", fish(program))

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""What it costs to be a member: CPU time and memory of our programs beside one on Go's memberlist,
-under the same load. Prints a table; asserts nothing."""
+"""Compares the CPU time and memory use of the library and swimscope-node with Go memberlist under
+the same load. Prints a table; asserts nothing."""
 
 import argparse
 import concurrent.futures
@@ -19,23 +19,23 @@ import time
 HERE = pathlib.Path(__file__).resolve().parent
 PORT = 7946
 ALIVE, PUSH_PULL, COMPOUND = 4, 6, 7
-#: A member as clusters have them.
+#: Typical node name and metadata.
 NAME, META = "member-{:06}.dc1", b"role=web"
 VERSIONS = bytes([1, 5, 2, 0, 0, 0])
-#: Seconds within which swimscope-node has concluded what news mean, however large the cluster.
-CONCLUDED = 6
-#: Rows that are told again in all, whatever the size of the table: beside fewer of them, what is
-#: measured is the gossip that goes on meanwhile.
+#: Maximum time in seconds for swimscope-node to diagnose an update, at any cluster size.
+SETTLE_SECONDS = 6
+#: Total number of known entries to resend, regardless of the member list size. With fewer entries,
+#: background gossip dominates the measurement.
 KNOWN_ROWS = 500000
-#: So many times as much is Go's program to cost beside swimscope-node, which tells everything. The
-#: goals of the library, which is silent, stand in ROWS.
+#: Target cost ratio of the Go program to swimscope-node, which logs every event. The targets for
+#: the library, which logs nothing, are in BENCHMARKS.
 NODE_GOAL = 4
-#: Rows that get so many times the rounds: of 20 ms in all one count may be a third off.
-BRIEF = {"new member by push/pull, 10,000": 5}
+#: Short benchmarks need more rounds, because a 20 ms measurement can be off by a third.
+ROUND_MULTIPLIERS = {"new member by push/pull, 10,000": 5}
 
 
 def pack(value):
-    """The msgpack that memberlist speaks: raw strings, maps in order of their keys."""
+    """Encodes msgpack as memberlist does, with raw strings and sorted map keys."""
     if isinstance(value, bool):
         return b"\xc3" if value else b"\xc2"
     if isinstance(value, int):
@@ -51,7 +51,7 @@ def pack(value):
 
 
 def address(number):
-    """Where nobody answers."""
+    """Returns a loopback address with no listener."""
     return bytes([127, 200 + (number >> 16), number >> 8 & 0xff, number & 0xff])
 
 
@@ -61,16 +61,16 @@ def alive(number, incarnation=1):
         "Port": PORT, "Meta": META, "Vsn": VERSIONS})
 
 
-def packets(first, count, per=12):
-    """Gossip about new members, as full as real packets are."""
-    for at in range(first, first + count, per):
-        parts = [alive(number) for number in range(at, min(at + per, first + count))]
+def packets(first, count, per_packet=12):
+    """Yields realistically sized compound packets of alive messages for new nodes."""
+    for at in range(first, first + count, per_packet):
+        parts = [alive(number) for number in range(at, min(at + per_packet, first + count))]
         yield (bytes([COMPOUND, len(parts)]) + b"".join(struct.pack(">H", len(p)) for p in parts) +
                b"".join(parts))
 
 
-def table(count):
-    """A push/pull that tells of that many members, in no order, as memberlist tells them."""
+def push_pull_message(count):
+    """Returns a push/pull message with `count` nodes in random order, as memberlist sends them."""
     rows = [pack({"Name": NAME.format(number), "Addr": address(number), "Port": PORT, "Meta": META,
                   "Incarnation": 1, "State": 0, "Vsn": VERSIONS}) for number in range(count)]
     random.Random(0).shuffle(rows)
@@ -78,8 +78,8 @@ def table(count):
             b"".join(rows))
 
 
-class Member:
-    """A program under load: its CPU time and its memory."""
+class Node:
+    """A node process whose CPU time and memory use are measured."""
 
     addresses = itertools.cycle(range(1, 250))
 
@@ -108,70 +108,70 @@ class Member:
         self.process.stdin.close()
 
     def cpu(self):
-        """Seconds, of all threads."""
+        """Returns the CPU time of all threads in seconds."""
         tasks = pathlib.Path(f"/proc/{self.process.pid}/task").iterdir()
         return sum(int((task / "schedstat").read_text().split()[0]) for task in tasks) / 1e9
 
-    def settled(self):
-        """CPU time once the work is done. What follows from the news is part of it, and the pause
-        before that is no end: all programs get the same time."""
-        time.sleep(CONCLUDED)
+    def settled_cpu_time(self):
+        """Returns the CPU time after deferred work has finished. An idle process may still have
+        work scheduled, so every program gets the same fixed delay."""
+        time.sleep(SETTLE_SECONDS)
         return self.cpu()
 
     def memory(self):
-        """Bytes that only this process has."""
+        """Returns the anonymous resident memory in bytes."""
         for line in pathlib.Path(f"/proc/{self.process.pid}/status").read_text().splitlines():
             if line.startswith("RssAnon"):
                 return int(line.split()[1]) * 1024
         raise AssertionError("no RssAnon")
 
     def push_pull(self, message):
-        """What it answers, which others take as a push/pull too."""
-        answer = []
+        """Sends `message` and returns the response, which is also a valid push/pull request."""
+        response = []
         with socket.create_connection((self.ip, PORT), 30) as stream:
             stream.sendall(message)
             stream.shutdown(socket.SHUT_WR)
             while part := stream.recv(1 << 20):
-                answer.append(part)
-        return b"".join(answer)
+                response.append(part)
+        return b"".join(response)
 
 
 @functools.cache
-def retold(command, count):
-    """The same as a program tells it: compressed."""
-    with Member(command) as member:
-        member.push_pull(table(count))
-        return member.push_pull(table(0))
+def compressed_push_pull(command, count):
+    """Returns a push/pull message with `count` nodes, compressed by the program under test."""
+    with Node(command) as member:
+        member.push_pull(push_pull_message(count))
+        return member.push_pull(push_pull_message(0))
 
 
 def new_by_gossip(command, count=20000):
-    with Member(command) as member, socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as out:
+    with Node(command) as member, socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as out:
         all_packets = list(packets(0, count))
-        before = member.settled()
+        before = member.settled_cpu_time()
         for number, packet in enumerate(all_packets):
             out.sendto(packet, (member.ip, PORT))
-            # Go's queue holds 1,024 messages, and drops what does not fit.
+            # Throttle, because memberlist drops messages when its queue of 1,024 is full.
             if number % 20 == 19:
                 time.sleep(0.02)
-        return (member.settled() - before) / count
+        return (member.settled_cpu_time() - before) / count
 
 
 def new_by_push_pull(command, count):
-    message = retold(command, count)
-    with Member(command) as member:
-        before = member.settled()
+    message = compressed_push_pull(command, count)
+    with Node(command) as member:
+        before = member.settled_cpu_time()
         member.push_pull(message)
-        return (member.settled() - before) / count
+        return (member.settled_cpu_time() - before) / count
 
 
 def insertion(command, count):
-    """The same without the gossip of the seconds after it, which for a small table is half of what
-    we cost. Not of swimscope-node, which has not concluded anything by then."""
+    """Like new_by_push_pull(), but excludes the subsequent gossip, which is half of the library's
+    cost for a small member list. Skips swimscope-node, whose diagnosis has not run by then."""
     if "--json" in command([]):
         return None
-    message = retold(command, count)
-    with Member(command) as member:
-        before = member.settled()
+    message = compressed_push_pull(command, count)
+    with Node(command) as member:
+        before = member.settled_cpu_time()
         member.push_pull(message)
         time.sleep(1)
         return (member.cpu() - before) / count
@@ -179,42 +179,42 @@ def insertion(command, count):
 
 def known_by_push_pull(command, count):
     times = KNOWN_ROWS // count
-    message = retold(command, count)
-    with Member(command) as member:
+    message = compressed_push_pull(command, count)
+    with Node(command) as member:
         member.push_pull(message)
-        before = member.settled()
+        before = member.settled_cpu_time()
         for _ in range(times):
             member.push_pull(message)
-        return (member.settled() - before) / times / count
+        return (member.settled_cpu_time() - before) / times / count
 
 
 def memory_per_member(command, count):
-    message = retold(command, count)
-    with Member(command) as member:
-        member.settled()
+    message = compressed_push_pull(command, count)
+    with Node(command) as member:
+        member.settled_cpu_time()
         before = member.memory()
         member.push_pull(message)
-        member.settled()
+        member.settled_cpu_time()
         return (member.memory() - before) / count
 
 
 def idle(command, count=8, seconds=60):
-    """Of a member among others of its kind, as a share of a core: after the joining is over, and
-    for as long as two rounds of push/pull take."""
+    """Returns the CPU use per node, as a fraction of a core, in a cluster of identical nodes.
+    Measures two push/pull intervals after all nodes have joined."""
     members = []
     try:
         for _ in range(count):
-            members.append(Member(command, [members[0].ip] if members else []))
+            members.append(Node(command, [members[0].ip] if members else []))
         time.sleep(30)
-        before, began = sum(m.cpu() for m in members), time.monotonic()
+        before, start = sum(m.cpu() for m in members), time.monotonic()
         time.sleep(seconds)
-        return (sum(m.cpu() for m in members) - before) / (time.monotonic() - began) / count
+        return (sum(m.cpu() for m in members) - before) / (time.monotonic() - start) / count
     finally:
         for member in members:
             member.__exit__()
 
 
-ROWS = [
+BENCHMARKS = [
     ("new member by gossip", "us", 1e6, new_by_gossip, 8),
     ("new member by push/pull, 10,000", "us", 1e6, lambda c: new_by_push_pull(c, 10000), 8),
     ("  within its first second", "us", 1e6, lambda c: insertion(c, 10000), 8),
@@ -227,18 +227,18 @@ ROWS = [
 ]
 
 
-def side_by_side(measure, commands):
-    """All within the same seconds, since a shared machine changes its speed; one works while the
-    others wait."""
-    def one(turn, command):
-        time.sleep(turn * CONCLUDED / len(commands))
+def measure_concurrently(measure, commands):
+    """Measures all programs in the same period, because the speed of a shared machine varies.
+    Starts are staggered so that only one program is busy at a time."""
+    def measure_one(turn, command):
+        time.sleep(turn * SETTLE_SECONDS / len(commands))
         return measure(command) if command else None
     with concurrent.futures.ThreadPoolExecutor(len(commands)) as pool:
-        return list(pool.map(one, range(len(commands)), commands))
+        return list(pool.map(measure_one, range(len(commands)), commands))
 
 
 def build_go(folder):
-    """The Go program with the modules of the tests' peers; a sentence when there is none."""
+    """Builds silent.go with the gopeer module. Returns (path, "") or (None, error message)."""
     built = os.path.join(folder, "silent")
     try:
         done = subprocess.run(["go", "build", "-o", built, HERE / "silent/silent.go"],
@@ -252,8 +252,8 @@ def build_go(folder):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bin", help="the folder with silent and swimscope-node")
-    parser.add_argument("--only", default="", help="rows whose name holds this")
-    parser.add_argument("--rounds", type=int, default=3, help="the middle one of so many counts")
+    parser.add_argument("--only", default="", help="run only benchmarks whose name contains this")
+    parser.add_argument("--rounds", type=int, default=3, help="number of rounds for the median")
     options = parser.parse_args()
     silent, node = (os.path.join(options.bin, name) for name in ("silent", "swimscope-node"))
     with tempfile.TemporaryDirectory() as folder:
@@ -269,17 +269,18 @@ def main():
             print(f"Go is not measured: {reason}", file=sys.stderr)
         print(f"{'':36}{'':12}" + "".join(f"{name:>16}" for name in programs) +
               f"{'Go / library':>14}{'goal':>6}{'Go / node':>11}{'goal':>6}")
-        for title, unit, scale, measure, goal in ROWS:
+        for title, unit, scale, measure, goal in BENCHMARKS:
             if options.only not in title:
                 continue
-            rounds = [side_by_side(measure, programs.values())
-                      for _ in range(options.rounds * BRIEF.get(title, 1))]
-            found = [None if None in column else sorted(column)[len(column) // 2] * scale
-                     for column in zip(*rounds)]
-            ratios = [f"{found[0] / ours:.2f}" if found[0] and ours else "-" for ours in found[1:]]
+            rounds = [measure_concurrently(measure, programs.values())
+                      for _ in range(options.rounds * ROUND_MULTIPLIERS.get(title, 1))]
+            medians = [None if None in column else sorted(column)[len(column) // 2] * scale
+                       for column in zip(*rounds)]
+            ratios = [f"{medians[0] / cost:.2f}" if medians[0] and cost else "-"
+                      for cost in medians[1:]]
             print(f"{title:36}{unit:12}" +
                   "".join(f"{'-' if value is None else format(value, '.2f'):>16}"
-                          for value in found) +
+                          for value in medians) +
                   f"{ratios[0]:>14}{goal:>6}{ratios[1]:>11}{NODE_GOAL:>6}", flush=True)
 
 

@@ -14,7 +14,7 @@ def run(*command):
     return subprocess.run(command, capture_output=True, text=True, timeout=60, check=True)
 
 
-class Manual(unittest.TestCase):
+class ManualTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = tempfile.TemporaryDirectory()
@@ -26,17 +26,18 @@ class Manual(unittest.TestCase):
         return run("man", "--encoding=UTF-8", "--local-file",
                    str(self.share / f"man/man1/{name}.1")).stdout
 
-    def test_every_verb_has_a_page_that_man_reads_without_a_warning(self):
+    def test_every_subcommand_has_a_man_page_without_warnings(self):
         pages = sorted(path.stem for path in (self.share / "man/man1").iterdir())
         self.assertEqual(pages, ["swimscope", "swimscope-node"] + [
-            f"swimscope-node-{verb}"
-            for verb in ("doctor", "lab", "links", "peek", "simulate", "study", "sweep", "tap")])
+            f"swimscope-node-{subcommand}"
+            for subcommand in ("doctor", "lab", "links", "peek", "simulate", "study", "sweep",
+                               "tap")])
         for name in pages:
-            said = run("man", "--warnings", "--encoding=UTF-8", "--local-file", "-Tutf8", "-Z",
-                       str(self.share / f"man/man1/{name}.1"))
-            self.assertEqual(said.stderr, "", name)
+            result = run("man", "--warnings", "--encoding=UTF-8", "--local-file", "-Tutf8", "-Z",
+                         str(self.share / f"man/man1/{name}.1"))
+            self.assertEqual(result.stderr, "", name)
 
-    def test_a_page_has_options_commands_and_what_the_help_has_no_room_for(self):
+    def test_man_page_contains_options_commands_and_extra_sections(self):
         page = self.page("swimscope-node")
         for expected in ("--advertise IP:PORT", "broadcast [--envelope]", "JSON", "SWIMSCOPE_KEYS",
                          "swimscope-node-doctor(1)"):
@@ -60,23 +61,23 @@ class Manual(unittest.TestCase):
 
     def fish(self, line):
         file = self.share / "fish/vendor_completions.d" / f"{line.split()[0]}.fish"
-        said = run("fish", "--no-config", "-c", f"source {file}; complete -C '{line}'").stdout
-        return [entry.split("\t")[0] for entry in said.splitlines()]
+        output = run("fish", "--no-config", "-c", f"source {file}; complete -C '{line}'").stdout
+        return [entry.split("\t")[0] for entry in output.splitlines()]
 
-    def test_bash_completes_verbs_options_and_values(self):
+    def test_bash_completes_subcommands_options_and_values(self):
         self.assertEqual(self.bash("swimscope-node", "do"), ["doctor"])
         self.assertEqual(self.bash("swimscope-node", "tap", "--ra"), ["--rate"])
         self.assertEqual(self.bash("swimscope-node", "--ra"), [])
         self.assertEqual(self.bash("swimscope-node", "study", "l"), ["lifeguard"])
         self.assertEqual(self.bash("swimscope", "--timing", "l"), ["lan", "local"])
 
-    def test_zsh_is_told_verbs_options_and_values(self):
+    def test_zsh_completes_subcommands_options_and_values(self):
         self.assertIn("doctor:Finds out", self.zsh("swimscope-node", "do"))
         self.assertIn("--rate[", self.zsh("swimscope-node", "tap", "--ra"))
         self.assertNotIn("--rate[", self.zsh("swimscope-node", "--ra"))
         self.assertIn(":(lan wan local)", self.zsh("swimscope", "--timing", "l"))
 
-    def test_fish_completes_verbs_options_and_values(self):
+    def test_fish_completes_subcommands_options_and_values(self):
         self.assertEqual(self.fish("swimscope-node do"), ["doctor"])
         self.assertEqual(self.fish("swimscope-node tap --ra"), ["--rate"])
         # fish 4 also offers options that contain the typed letters as a subsequence.

@@ -1,5 +1,5 @@
-// A member of a gossip cluster on HashiCorp's memberlist: go run guest.go [NAME], until Ctrl+C.
-// Once before that: go mod init guest && go get github.com/hashicorp/memberlist
+// A gossip node based on HashiCorp memberlist. Usage: go run guest.go [NAME] (Ctrl+C to leave).
+// One-time setup: go mod init guest && go get github.com/hashicorp/memberlist
 package main
 
 import (
@@ -16,14 +16,14 @@ import (
 
 const lab, label = "127.0.0.1:17946", ""
 
-type news struct{}
+type eventLogger struct{}
 
-func (news) NotifyJoin(node *memberlist.Node)   { fmt.Println(node.Name, "is here") }
-func (news) NotifyLeave(node *memberlist.Node)  { fmt.Println(node.Name, "has gone") }
-func (news) NotifyUpdate(node *memberlist.Node) {}
+func (eventLogger) NotifyJoin(node *memberlist.Node)   { fmt.Println(node.Name, "is here") }
+func (eventLogger) NotifyLeave(node *memberlist.Node)  { fmt.Println(node.Name, "has gone") }
+func (eventLogger) NotifyUpdate(node *memberlist.Node) {}
 
 func main() {
-	way, err := net.Dial("udp", lab) // Sends nothing, and shows which address of ours leads there.
+	conn, err := net.Dial("udp", lab) // Finds the local address that routes to the lab; sends nothing.
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -32,10 +32,10 @@ func main() {
 	if len(os.Args) > 1 {
 		config.Name = os.Args[1]
 	}
-	config.BindAddr = way.LocalAddr().(*net.UDPAddr).IP.String()
+	config.BindAddr = conn.LocalAddr().(*net.UDPAddr).IP.String()
 	config.BindPort = 0
 	config.Label = label
-	config.Events = news{}
+	config.Events = eventLogger{}
 	config.LogOutput = io.Discard
 	list, err := memberlist.Create(config)
 	if err != nil {

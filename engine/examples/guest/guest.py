@@ -1,96 +1,99 @@
 #!/usr/bin/env python3
-"""A member of a gossip cluster in plain Python: python3 guest.py [NAME], until Ctrl+C."""
+"""A gossip node in plain Python. Usage: python3 guest.py [NAME] (Ctrl+C to leave)."""
 import io, random, select, socket, sys, time
 
 LAB = "127.0.0.1:17946"
 LABEL = ""
-# The first byte of a message says what it is.
-PING, ASK, ACK, SUSPECT, ALIVE, DEAD, TABLE, SEVERAL, TEXT, PACKED, NACK = *range(10), 11
+# The first byte of a message is its type.
+PING, INDIRECT_PING, ACK, SUSPECT, ALIVE, DEAD, PUSH_PULL, COMPOUND, USER, COMPRESS = range(10)
+NACK = 11
 STATES = "is here", "is suspected", "is dead", "has left"
 
 
-def hear(file, reply, stream=False):
+def handle(file, reply, stream=False):
     kind = file.read(1)[0]
-    said = unpack(file) if stream or kind not in (SEVERAL, TEXT) else {}
-    if kind == SEVERAL:
+    body = unpack(file) if stream or kind not in (COMPOUND, USER) else {}
+    if kind == COMPOUND:
         for size in [int.from_bytes(file.read(2), "big") for _ in range(file.read(1)[0])]:
-            hear(io.BytesIO(file.read(size)), reply)
-    elif kind == PACKED:
-        hear(inflate(said["Buf"]), reply, stream)
-    elif kind == TEXT:
+            handle(io.BytesIO(file.read(size)), reply)
+    elif kind == COMPRESS:
+        handle(decompress(body["Buf"]), reply, stream)
+    elif kind == USER:
         print("heard:", file.read().decode(errors="replace"), flush=True)
-    elif kind == PING and said["Node"] == me["Name"]:
-        reply(ACK, {"SeqNo": said["SeqNo"]})
-    elif kind == ASK:  # Somebody does not reach another one: do we?
-        number = random.getrandbits(32)
-        asked[number] = lambda kind: reply(kind, {"SeqNo": said["SeqNo"]})
-        tell(PING, {"SeqNo": number, "Node": said["Node"]}, [{**said, "Addr": said["Target"]}])
-        later(0.5, lambda: asked.pop(number, ignore)(NACK))
+    elif kind == PING and body["Node"] == me["Name"]:
+        reply(ACK, {"SeqNo": body["SeqNo"]})
+    elif kind == INDIRECT_PING:  # Probe the target on behalf of the sender.
+        seq_no = random.getrandbits(32)
+        pending[seq_no] = lambda kind: reply(kind, {"SeqNo": body["SeqNo"]})
+        send(PING, {"SeqNo": seq_no, "Node": body["Node"]}, [{**body, "Addr": body["Target"]}])
+        schedule(0.5, lambda: pending.pop(seq_no, ignore)(NACK))
     elif kind == ACK:
-        asked.pop(said["SeqNo"], ignore)(ACK)
-    elif kind == TABLE:
-        for row in [unpack(file) for _ in range(said["Nodes"])]:
-            believe(row, row["State"])
-        reply(*table())
+        pending.pop(body["SeqNo"], ignore)(ACK)
+    elif kind == PUSH_PULL:
+        for row in [unpack(file) for _ in range(body["Nodes"])]:
+            merge(row, row["State"])
+        reply(*local_state())
     elif kind in (ALIVE, SUSPECT, DEAD):
-        left = said.get("From") == said["Node"]
-        believe(said, 3 if left else (ALIVE, SUSPECT, DEAD).index(kind))
+        left = body.get("From") == body["Node"]
+        merge(body, 3 if left else (ALIVE, SUSPECT, DEAD).index(kind))
 
 
-def believe(said, state):  # The higher incarnation wins, and of equal ones the worse news.
-    name = said.get("Name") or said["Node"]
+def merge(body, state):  # The higher incarnation wins; on a tie, the more severe state wins.
+    name = body.get("Name") or body["Node"]
     known = members.get(name, {"Incarnation": -1, "State": 4})
-    newer = (said["Incarnation"], state) > (known["Incarnation"], known["State"])
-    if newer and known is me:  # Who is accused and lives says so.
-        me["Incarnation"] = said["Incarnation"] + 1
-        tell(ALIVE, me)
+    newer = (body["Incarnation"], state) > (known["Incarnation"], known["State"])
+    if newer and known is me:  # Refute with a higher incarnation.
+        me["Incarnation"] = body["Incarnation"] + 1
+        send(ALIVE, me)
     elif newer and (name in members or state == 0):
-        members[name] = {**known, **said, "Name": name, "State": state}
+        members[name] = {**known, **body, "Name": name, "State": state}
         if state != known["State"]:
             print(name.decode(), STATES[state], flush=True)
 
 
-def probe():  # Each second one member: a ping; then others are asked to ping it; then a suspicion.
-    later(1, probe)
-    others = [row for row in members.values() if row is not me and row["State"] < 2]
-    random.shuffle(others)
-    for row in others[:1]:
-        number, helpers = random.getrandbits(32), others[1:4]
-        said = {"SeqNo": number, "Node": row["Name"], "Target": row["Addr"], "Port": row["Port"]}
-        doubt = {"Node": row["Name"], "Incarnation": row["Incarnation"], "From": me["Name"]}
-        asked[number] = ignore
-        tell(PING, said, [row])
-        later(0.5, lambda: number in asked and helpers and tell(ASK, said, helpers))
-        later(2, lambda: asked.pop(number, None) and (believe(doubt, 1), tell(SUSPECT, doubt)))
+def probe():  # Probes one node per second: direct ping, then indirect pings, then suspicion.
+    schedule(1, probe)
+    peers = [row for row in members.values() if row is not me and row["State"] < 2]
+    random.shuffle(peers)
+    for row in peers[:1]:
+        seq_no, helpers = random.getrandbits(32), peers[1:4]
+        body = {"SeqNo": seq_no, "Node": row["Name"], "Target": row["Addr"], "Port": row["Port"]}
+        suspicion = {"Node": row["Name"], "Incarnation": row["Incarnation"], "From": me["Name"]}
+        pending[seq_no] = ignore
+        send(PING, body, [row])
+        schedule(0.5, lambda: seq_no in pending and helpers and send(INDIRECT_PING, body, helpers))
+        schedule(2, lambda: pending.pop(seq_no, None)
+                 and (merge(suspicion, 1), send(SUSPECT, suspicion)))
 
 
-def sync():
-    later(10, sync)
-    talk(socket.create_connection(lab), head + message(*table()))
+def push_pull():
+    schedule(10, push_pull)
+    handle_stream(socket.create_connection(lab), label_header + encode(*local_state()))
 
 
-def later(seconds, act):
-    plans.append((time.monotonic() + seconds, act))
+def schedule(seconds, callback):
+    timers.append((time.monotonic() + seconds, callback))
 
 
-def tell(kind, said, rows=()):  # Everybody, if nobody is named.
+def send(kind, body, rows=()):  # Sends to all live peers by default.
     for row in rows or [row for row in members.values() if row is not me and row["State"] < 2]:
         ip = socket.inet_ntop(udp.family, row["Addr"][-len(me["Addr"]):])
-        udp.sendto(head + message(kind, said), (ip, row["Port"]))
+        udp.sendto(label_header + encode(kind, body), (ip, row["Port"]))
 
 
-def talk(stream, first=b""):  # Over TCP two members tell each other all they know.
+def handle_stream(stream, request=b""):  # Exchanges member lists over TCP (push/pull).
     with stream, stream.makefile("rb") as file:
-        stream.sendall(first)
-        file.read(0 if first else len(head))
-        hear(file, ignore if first else lambda *said: stream.sendall(message(*said)), stream=True)
+        stream.sendall(request)
+        file.read(0 if request else len(label_header))
+        handle(file, ignore if request else lambda *args: stream.sendall(encode(*args)),
+               stream=True)
 
 
-def table():
-    return TABLE, {"Nodes": len(members), "UserStateLen": 0}, *members.values()
+def local_state():
+    return PUSH_PULL, {"Nodes": len(members), "UserStateLen": 0}, *members.values()
 
 
-def message(kind, *parts):
+def encode(kind, *parts):
     return bytes([kind]) + b"".join(map(pack, parts))
 
 
@@ -109,13 +112,13 @@ def unpack(file):
         return kind
     if kind < 0x90:
         return {unpack(file).decode(): unpack(file) for _ in range(kind - 0x80)}
-    if kind < 0xC4:  # A short text; or nothing, no and yes, which are of no use here.
+    if kind < 0xC4:  # A short string, or nil, false or true, whose values are not needed.
         return file.read(kind - 0xA0) if kind < 0xC0 else b""
     number = int.from_bytes(file.read(1 << (kind & 3 if kind < 0xD9 else kind - 0xD9)), "big")
     return number if kind < 0xD9 else file.read(number)
 
 
-def inflate(data):  # LZW, as in a GIF
+def decompress(data):  # LZW, GIF variant
     bits, size, out = int.from_bytes(data, "little"), 9, b""
     while bits and (code := bits & (1 << size) - 1) != 257:
         bits >>= size
@@ -129,36 +132,36 @@ def inflate(data):  # LZW, as in a GIF
     return io.BytesIO(out)
 
 
-ignore = lambda *said: None
+ignore = lambda *args: None
 socket.setdefaulttimeout(5)
 host, port = LAB.rsplit(":", 1)
 lab = host.strip("[]"), int(port)
-head = bytes([0xF4, len(LABEL.encode())]) + LABEL.encode() if LABEL else b""
-with socket.create_connection(lab) as way:  # Shows which address of ours leads there.
-    tcp = socket.create_server((way.getsockname()[0], 0), family=way.family)
+label_header = bytes([0xF4, len(LABEL.encode())]) + LABEL.encode() if LABEL else b""
+with socket.create_connection(lab) as connection:  # Finds the local address that routes to the lab.
+    tcp = socket.create_server((connection.getsockname()[0], 0), family=connection.family)
 udp = socket.socket(tcp.family, socket.SOCK_DGRAM)
 udp.bind(tcp.getsockname())
 host, port = tcp.getsockname()[:2]
 name = [*sys.argv, f"{socket.gethostname()}-{port}"][1].encode()
 me = {"Name": name, "Node": name, "Addr": socket.inet_pton(tcp.family, host), "Port": port,
       "Meta": b"", "Incarnation": 1, "State": 0, "Vsn": bytes([1, 4, 2, 0, 0, 0])}
-members, asked, plans = {name: me}, {}, []
-later(0, sync)
-later(1, probe)
+members, pending, timers = {name: me}, {}, []
+schedule(0, push_pull)
+schedule(1, probe)
 while True:
     try:
-        for plan in [plan for plan in plans if plan[0] < time.monotonic()]:
-            plans.remove(plan)
-            plan[1]()
+        for timer in [timer for timer in timers if timer[0] < time.monotonic()]:
+            timers.remove(timer)
+            timer[1]()
         for ready in select.select([udp, tcp], [], [], 0.1)[0]:
             if ready is tcp:
-                talk(tcp.accept()[0])
+                handle_stream(tcp.accept()[0])
             else:
                 data, to = udp.recvfrom(65536)
-                hear(io.BytesIO(data[len(head):]),
-                     lambda *said, to=to: udp.sendto(head + message(*said), to))
+                handle(io.BytesIO(data[len(label_header):]),
+                       lambda *args, to=to: udp.sendto(label_header + encode(*args), to))
     except KeyboardInterrupt:
-        tell(DEAD, {**me, "From": name})  # Who says it of himself has left.
+        send(DEAD, {**me, "From": name})  # A dead message from the node itself means "left".
         break
     except (OSError, LookupError) as error:
         print("trouble:", error)

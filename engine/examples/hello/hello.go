@@ -1,4 +1,5 @@
-// hello NAME IP PORT [SEED ...]: hello.cpp on memberlist, until SIGINT or SIGTERM.
+// hello NAME IP PORT [SEED ...]: the memberlist equivalent of hello.cpp.
+// Runs until SIGINT or SIGTERM.
 package main
 
 import (
@@ -16,8 +17,8 @@ import (
 type hello struct {
 	name string
 	list *memberlist.Memberlist
-	// Handlers run on memberlist's own goroutines, and some while it holds its lock: whoever wants
-	// to call back does so elsewhere.
+	// Handlers run on memberlist's goroutines, some with its lock held, so calls back into
+	// memberlist must be made from another goroutine.
 	greet chan *memberlist.Node
 }
 
@@ -59,7 +60,7 @@ func main() {
 			}
 		}
 	}()
-	// Seeds that are not up yet are asked again.
+	// Retry, because the seeds may not be running yet.
 	for seeds := os.Args[4:]; len(seeds) > 0; time.Sleep(time.Second) {
 		if _, err := list.Join(seeds); err == nil {
 			break

@@ -1,4 +1,4 @@
-// silent NAME IP: a member on Go's memberlist that counts who joins and says nothing.
+// silent NAME IP: a Go memberlist node that counts joins and logs nothing.
 package main
 
 import (

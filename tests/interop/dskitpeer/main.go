@@ -1,6 +1,6 @@
-// A member as Loki, Mimir, Tempo and Cortex have them, for the interop tests: dskit's memberlist
-// client over its TCP transport, with a place in the ring that those programs share their work by.
-// It says on standard output when it is there, and leaves at the end of its standard input.
+// A dskit node for the interop tests, as used by Loki, Mimir, Tempo and Cortex. Runs dskit's
+// memberlist client over its TCP transport and registers an instance in the hash ring.
+// Writes a "started" event to standard output and leaves when standard input is closed.
 package main
 
 import (
@@ -21,14 +21,14 @@ import (
 	"github.com/grafana/dskit/services"
 )
 
-// addresses is dskit's resolver where every member is given by its address.
-type addresses struct{ given []string }
+// staticResolver is a dskit DNS provider that returns the given addresses unchanged.
+type staticResolver struct{ addresses []string }
 
-func (a *addresses) Resolve(_ context.Context, given []string) error {
-	a.given = given
+func (a *staticResolver) Resolve(_ context.Context, addresses []string) error {
+	a.addresses = addresses
 	return nil
 }
-func (a *addresses) Addresses() []string { return a.given }
+func (a *staticResolver) Addresses() []string { return a.addresses }
 
 func fail(err error) {
 	fmt.Fprintln(os.Stderr, err)
@@ -37,7 +37,7 @@ func fail(err error) {
 
 func main() {
 	var config memberlist.KVConfig
-	// All of dskit's own settings under their usual names: -memberlist.bind-addr and so on.
+	// Registers dskit's standard flags, such as -memberlist.bind-addr.
 	config.RegisterFlags(flag.CommandLine)
 	key := flag.String("ring", "collectors/ring", "key of the ring")
 	state := flag.String("state", "ACTIVE", "ACTIVE, LEAVING, PENDING, JOINING or LEFT")
@@ -46,7 +46,7 @@ func main() {
 	config.Codecs = []codec.Codec{ring.GetCodec()}
 
 	ctx := context.Background()
-	store := memberlist.NewKV(config, log.NewLogfmtLogger(os.Stderr), &addresses{},
+	store := memberlist.NewKV(config, log.NewLogfmtLogger(os.Stderr), &staticResolver{},
 		prometheus.NewRegistry())
 	if err := services.StartAndAwaitRunning(ctx, store); err != nil {
 		fail(err)

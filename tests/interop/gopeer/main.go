@@ -1,6 +1,6 @@
-// A member for the interop tests: what it learns goes to standard output as one JSON object a line,
-// what it should do comes from standard input. Built twice: with the distribution's memberlist
-// 0.2.2 in GOPATH mode, and with the release that go.mod names and the tag "modern".
+// A memberlist node for the interop tests. Reads commands from standard input and writes events to
+// standard output as JSON lines. Built twice: with the distribution's memberlist 0.2.2 in GOPATH
+// mode, and with the release in go.mod and the build tag "modern".
 package main
 
 import (
@@ -30,19 +30,19 @@ var (
 
 type fields map[string]interface{}
 
-func say(event string, more fields) {
+func emit(event string, extra fields) {
 	outLock.Lock()
 	defer outLock.Unlock()
 	line := fields{"event": event, "at": time.Now().UTC().Format(time.RFC3339Nano)}
-	for k, v := range more {
+	for k, v := range extra {
 		line[k] = v
 	}
 	out.Encode(line)
 }
 
-// nodeRecord mirrors the head of memberlist's private nodeState. The library shows a *Node that is
-// the first field of that record and never copies the state into it, so this is the only way to
-// tell "left" from "dead" in a leave event of 0.2.2.
+// nodeRecord mirrors the leading fields of memberlist's private nodeState. The library exposes a
+// *Node that is the first field of that struct and never copies the state into the Node. The cast
+// is the only way to distinguish "left" from "dead" in a leave event of 0.2.2.
 type nodeRecord struct {
 	memberlist.Node
 	Incarnation uint32
@@ -72,21 +72,22 @@ func (p *peer) NodeMeta(limit int) []byte {
 }
 
 func (p *peer) NotifyMsg(bytes []byte) {
-	say("message", fields{"size": len(bytes), "hex": hex.EncodeToString(bytes)})
+	emit("message", fields{"size": len(bytes), "hex": hex.EncodeToString(bytes)})
 }
 
 func (p *peer) GetBroadcasts(overhead, limit int) [][]byte { return nil }
 func (p *peer) LocalState(join bool) []byte                { return pattern(p.state) }
-func (p *peer) NotifyJoin(n *memberlist.Node)              { say("join", describe(n)) }
-func (p *peer) NotifyLeave(n *memberlist.Node)             { say("leave", describe(n)) }
-func (p *peer) NotifyUpdate(n *memberlist.Node)            { say("update", describe(n)) }
+func (p *peer) NotifyJoin(n *memberlist.Node)              { emit("join", describe(n)) }
+func (p *peer) NotifyLeave(n *memberlist.Node)             { emit("leave", describe(n)) }
+func (p *peer) NotifyUpdate(n *memberlist.Node)            { emit("update", describe(n)) }
 
 func (p *peer) MergeRemoteState(bytes []byte, join bool) {
-	say("state", fields{"size": len(bytes), "join": join})
+	emit("state", fields{"size": len(bytes), "join": join})
 }
 
-func (p *peer) NotifyConflict(mine, other *memberlist.Node) {
-	say("conflict", fields{"node": mine.Name, "address": mine.Address(), "other": other.Address()})
+func (p *peer) NotifyConflict(existing, other *memberlist.Node) {
+	emit("conflict", fields{"node": existing.Name, "address": existing.Address(),
+		"other": other.Address()})
 }
 
 func (p *peer) find(name string) (*memberlist.Node, error) {
@@ -109,7 +110,7 @@ func (p *peer) send(reliable bool, name string, bytes []byte) error {
 	return p.list.SendBestEffort(node, bytes)
 }
 
-// pattern is what both sides of a sized message compute for themselves (harness.pattern).
+// pattern returns a deterministic payload of the given size. It must match harness.pattern.
 func pattern(size int) []byte {
 	bytes := make([]byte, size)
 	for i := range bytes {
@@ -147,7 +148,7 @@ func (p *peer) withKey(text string, use func([]byte) error) error {
 
 func (p *peer) members() {
 	for _, n := range p.list.Members() {
-		say("member", describe(n))
+		emit("member", describe(n))
 	}
 }
 
@@ -158,35 +159,35 @@ func (p *peer) updateMeta(meta string) error {
 	return p.list.UpdateNode(leaveTimeout)
 }
 
-func (p *peer) run(word []string) error {
-	need := map[string]int{"members": 1, "join": 2, "send-reliable": 3, "send-best": 3,
+func (p *peer) run(args []string) error {
+	argCounts := map[string]int{"members": 1, "join": 2, "send-reliable": 3, "send-best": 3,
 		"sized-reliable": 3, "sized-best": 3, "update": 2, "leave": 1, "addkey": 2, "usekey": 2,
 		"removekey": 2, "health": 1}
-	if count, known := need[word[0]]; !known || len(word) != count {
-		return fmt.Errorf("not understood: %s", strings.Join(word, " "))
+	if count, known := argCounts[args[0]]; !known || len(args) != count {
+		return fmt.Errorf("not understood: %s", strings.Join(args, " "))
 	}
-	switch word[0] {
+	switch args[0] {
 	case "members":
 		p.members()
 	case "join":
-		_, err := p.list.Join([]string{word[1]})
+		_, err := p.list.Join([]string{args[1]})
 		return err
 	case "send-reliable", "send-best":
-		return p.sendHex(word[0] == "send-reliable", word[1], word[2])
+		return p.sendHex(args[0] == "send-reliable", args[1], args[2])
 	case "sized-reliable", "sized-best":
-		return p.sendSized(word[0] == "sized-reliable", word[1], word[2])
+		return p.sendSized(args[0] == "sized-reliable", args[1], args[2])
 	case "update":
-		return p.updateMeta(word[1])
+		return p.updateMeta(args[1])
 	case "leave":
 		return p.list.Leave(leaveTimeout)
 	case "addkey":
-		return p.withKey(word[1], p.ring.AddKey)
+		return p.withKey(args[1], p.ring.AddKey)
 	case "usekey":
-		return p.withKey(word[1], p.ring.UseKey)
+		return p.withKey(args[1], p.ring.UseKey)
 	case "removekey":
-		return p.withKey(word[1], p.ring.RemoveKey)
+		return p.withKey(args[1], p.ring.RemoveKey)
 	case "health":
-		say("health", fields{"score": p.list.GetHealthScore()})
+		emit("health", fields{"score": p.list.GetHealthScore()})
 	}
 	return nil
 }
@@ -208,7 +209,7 @@ func basicConfig(timing, name, bind string, port int) *memberlist.Config {
 	return config
 }
 
-// addExtra makes a crowd cheaply: members without a voice that know our first one.
+// addExtra enlarges the cluster with in-process nodes that join the main node and emit no events.
 func (p *peer) addExtra(count int, timing, name, bind string, port int) error {
 	for i := 1; i <= count; i++ {
 		config := basicConfig(timing, fmt.Sprintf("%s-%d", name, i), bind, port+i)
@@ -268,7 +269,7 @@ func main() {
 	if err := p.addExtra(*extra, *timing, *name, *bind, *port); err != nil {
 		fail(err)
 	}
-	say("started", fields{"node": *name, "address": list.LocalNode().Address()})
+	emit("started", fields{"node": *name, "address": list.LocalNode().Address()})
 	if *join != "" {
 		p.report("join "+*join, p.run([]string{"join", *join}))
 	}
@@ -280,24 +281,24 @@ func (p *peer) report(command string, err error) {
 		command = command[:60]
 	}
 	if err != nil {
-		say("error", fields{"command": command, "reason": err.Error()})
+		emit("error", fields{"command": command, "reason": err.Error()})
 		return
 	}
-	say("done", fields{"command": command})
+	emit("done", fields{"command": command})
 }
 
 func (p *peer) serve() {
 	lines := bufio.NewScanner(os.Stdin)
 	lines.Buffer(make([]byte, 1<<16), 8<<20)
 	for lines.Scan() {
-		word := strings.Fields(lines.Text())
-		if len(word) == 0 {
+		args := strings.Fields(lines.Text())
+		if len(args) == 0 {
 			continue
 		}
-		if word[0] == "quit" {
+		if args[0] == "quit" {
 			break
 		}
-		p.report(lines.Text(), p.run(word))
+		p.report(lines.Text(), p.run(args))
 	}
 	p.list.Shutdown()
 }
