@@ -30,14 +30,16 @@ char* writeV4(BytesView bytes, char* out) {
 }
 
 /// By name or number; 0 when this computer has no such interface.
-std::uint32_t linkOf(const std::string& named) {
+std::uint32_t interfaceIndex(const std::string& nameOrIndex) {
     std::uint32_t number = 0;
-    const auto read = std::from_chars(named.data(), named.data() + named.size(), number);
+    const auto read =
+        std::from_chars(nameOrIndex.data(), nameOrIndex.data() + nameOrIndex.size(), number);
     std::array<char, IF_NAMESIZE> name{};
-    const bool isNumber = read.ec == std::errc() && read.ptr == named.data() + named.size();
+    const bool isNumber =
+        read.ec == std::errc() && read.ptr == nameOrIndex.data() + nameOrIndex.size();
     return isNumber && if_indextoname(number, name.data()) != nullptr
                ? number
-               : if_nametoindex(named.c_str());
+               : if_nametoindex(nameOrIndex.c_str());
 }
 
 }  // namespace
@@ -86,9 +88,9 @@ std::optional<IpAddress> IpAddress::parse(std::string_view text) {
     }
     if (const std::size_t percent = terminated.find('%'); percent != std::string::npos) {
         const auto address = parse(text.substr(0, percent));
-        const std::uint32_t link = linkOf(terminated.c_str() + percent + 1);
-        return address && address->isV6() && link != 0 ? std::optional(address->on(link))
-                                                       : std::nullopt;
+        const std::uint32_t scope = interfaceIndex(terminated.c_str() + percent + 1);
+        return address && address->isV6() && scope != 0 ? std::optional(address->withScopeId(scope))
+                                                        : std::nullopt;
     }
     IpAddress out;
     if (inet_pton(AF_INET, terminated.c_str(), out.m_bytes.data()) == 1) {
@@ -127,9 +129,9 @@ bool IpAddress::isLinkLocal() const {
                   : isV6() && m_bytes[0] == 0xfe && (m_bytes[1] & 0xc0) == 0x80;
 }
 
-IpAddress IpAddress::on(std::uint32_t link) const {
+IpAddress IpAddress::withScopeId(std::uint32_t scope) const {
     IpAddress out = *this;
-    out.m_link = link;
+    out.m_scopeId = scope;
     return out;
 }
 
@@ -141,7 +143,7 @@ std::string IpAddress::toString() const {
     }
     if (plain.m_size == kV6Bytes) {
         char name[IF_NAMESIZE] = {};
-        const bool known = m_link != 0 && if_indextoname(m_link, name) != nullptr;
+        const bool known = m_scopeId != 0 && if_indextoname(m_scopeId, name) != nullptr;
         return inet_ntop(AF_INET6, plain.m_bytes.data(), text, sizeof text) +
                (known ? "%" + std::string(name) : "");
     }
@@ -176,7 +178,7 @@ std::optional<Endpoint> Endpoint::parse(std::string_view text) {
     return Endpoint{*ip, *port};
 }
 
-bool Endpoint::reaches(const Endpoint& other) const {
+bool Endpoint::isSameAddress(const Endpoint& other) const {
     if (port != other.port) {
         return false;
     }

@@ -38,7 +38,7 @@ public:
     BytesView bytes() const { return {m_bytes.data(), m_size}; }
     bool empty() const { return m_size == 0; }
     /// As equal to bytes(); IPv4, by far the most, is compared in place.
-    bool consistsOf(BytesView bytes) const {
+    bool hasBytes(BytesView bytes) const {
         if (bytes.size() == 4 && m_size == 4) {
             return std::memcmp(bytes.data(), m_bytes.data(), 4) == 0;
         }
@@ -56,8 +56,8 @@ public:
     /// Of one cable, or what passes for one: 169.254.0.0/16 and fe80::/10.
     bool isLinkLocal() const;
     /// As this computer numbers its interfaces; 0 is none or not known.
-    std::uint32_t link() const { return m_link; }
-    IpAddress on(std::uint32_t link) const;
+    std::uint32_t scopeId() const { return m_scopeId; }
+    IpAddress withScopeId(std::uint32_t scope) const;
     /// Usual text; bytes of an odd length as "?hex".
     std::string toString() const;
 
@@ -74,7 +74,7 @@ private:
 
     std::array<std::uint8_t, kMaxBytes> m_bytes{};
     std::uint8_t m_size = 0;
-    std::uint32_t m_link = 0;
+    std::uint32_t m_scopeId = 0;
 };
 
 /// Decimal digits from 0 to 65535 and nothing else.
@@ -101,7 +101,7 @@ struct Endpoint {
     /// nothing for the "?hex" of other lengths. The port is required.
     static std::optional<Endpoint> parse(std::string_view text);
     /// Same place to send to: mapped IPv4 equals plain IPv4.
-    bool reaches(const Endpoint& other) const;
+    bool isSameAddress(const Endpoint& other) const;
 
     auto operator<=>(const Endpoint&) const = default;
     bool operator==(const Endpoint&) const = default;

@@ -7,13 +7,13 @@ namespace swimscope::base {
 
 namespace {
 
-Error notABlock(std::string_view text) {
-    return Error{base::sentence(
-        "\"{0}\" is not a block of addresses; write ADDRESS/PREFIX such as 10.0.0.0/8",
-        std::string(text))};
+Error invalidCidrError(std::string_view text) {
+    return Error{
+        base::phrase("\"{0}\" is not a block of addresses; write ADDRESS/PREFIX such as 10.0.0.0/8",
+                     std::string(text))};
 }
 
-std::uint32_t wordOf(BytesView four) {
+std::uint32_t readUint32(BytesView four) {
     return std::uint32_t{four[0]} << 24 | std::uint32_t{four[1]} << 16 |
            std::uint32_t{four[2]} << 8 | four[3];
 }
@@ -23,7 +23,7 @@ std::uint32_t wordOf(BytesView four) {
 Result<Cidr> Cidr::parse(std::string_view text) {
     const std::size_t slash = text.find('/');
     if (slash == std::string_view::npos) {
-        return notABlock(text);
+        return invalidCidrError(text);
     }
     const auto ip = IpAddress::parse(text.substr(0, slash));
     const std::string_view digits = text.substr(slash + 1);
@@ -31,10 +31,10 @@ Result<Cidr> Cidr::parse(std::string_view text) {
     const char* end = digits.data() + digits.size();
     const auto [stop, error] = std::from_chars(digits.data(), end, prefix);
     if (!ip || digits.empty() || error != std::errc() || stop != end) {
-        return notABlock(text);
+        return invalidCidrError(text);
     }
     if (prefix > ip->bytes().size() * 8) {
-        return notABlock(text);
+        return invalidCidrError(text);
     }
     return Cidr{*ip, static_cast<std::uint8_t>(prefix)};
 }
@@ -42,7 +42,8 @@ Result<Cidr> Cidr::parse(std::string_view text) {
 bool Cidr::contains(const IpAddress& ip) const {
     if (ip.bytes().size() == 4 && network.bytes().size() == 4) {
         // By far the most, so in one step.
-        return prefix == 0 || (wordOf(ip.bytes()) ^ wordOf(network.bytes())) >> (32 - prefix) == 0;
+        return prefix == 0 ||
+               (readUint32(ip.bytes()) ^ readUint32(network.bytes())) >> (32 - prefix) == 0;
     }
     const IpAddress plain = ip.unmapped();
     const BytesView bytes = plain.bytes();
@@ -70,7 +71,7 @@ Result<AllowList> AllowList::parse(std::span<const std::string> blocks) {
     return list;
 }
 
-bool AllowList::listed(const IpAddress& ip) const {
+bool AllowList::matchesAnyBlock(const IpAddress& ip) const {
     return std::any_of(m_blocks.begin(), m_blocks.end(),
                        [&](const Cidr& block) { return block.contains(ip); });
 }

@@ -29,11 +29,11 @@ public:
     static Result<AllowList> parse(std::span<const std::string> blocks);
 
     /// False when everybody is allowed, so that callers may save the question.
-    bool mustCheck() const { return !m_blocks.empty(); }
-    bool allows(const IpAddress& ip) const { return m_blocks.empty() || listed(ip); }
+    bool isRestricted() const { return !m_blocks.empty(); }
+    bool allows(const IpAddress& ip) const { return m_blocks.empty() || matchesAnyBlock(ip); }
 
 private:
-    bool listed(const IpAddress& ip) const;
+    bool matchesAnyBlock(const IpAddress& ip) const;
 
     std::vector<Cidr> m_blocks;
 };

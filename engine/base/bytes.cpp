@@ -109,13 +109,13 @@ std::string toBase64(BytesView bytes) {
     std::string out;
     out.reserve((bytes.size() + 2) / 3 * 4);
     for (std::size_t i = 0; i < bytes.size(); i += 3) {
-        const std::size_t have = std::min<std::size_t>(3, bytes.size() - i);
+        const std::size_t available = std::min<std::size_t>(3, bytes.size() - i);
         std::uint32_t group = 0;
         for (std::size_t k = 0; k < 3; ++k) {
-            group = group << 8 | (k < have ? bytes[i + k] : 0u);
+            group = group << 8 | (k < available ? bytes[i + k] : 0u);
         }
         for (std::size_t k = 0; k < 4; ++k) {
-            out.push_back(k <= have ? kBase64Alphabet[group >> (18 - 6 * k) & 63] : '=');
+            out.push_back(k <= available ? kBase64Alphabet[group >> (18 - 6 * k) & 63] : '=');
         }
     }
     return out;
@@ -183,14 +183,14 @@ char32_t codePoint(BytesView sequence) {
     if (sequence.size() == 1) {
         return sequence[0];
     }
-    char32_t letter = sequence[0] & (0x7fu >> sequence.size());
+    char32_t code = sequence[0] & (0x7fu >> sequence.size());
     for (const std::uint8_t byte : sequence.subspan(1)) {
-        letter = letter << 6 | (byte & 0x3fu);
+        code = code << 6 | (byte & 0x3fu);
     }
-    return letter;
+    return code;
 }
 
-bool isDeceptive(char32_t letter) {
+bool isDeceptive(char32_t code) {
     // Unicode's default ignorables, its other blanks but the one that Chinese uses, its separators
     // of lines, annotations and private letters.
     static constexpr std::array<std::pair<char32_t, char32_t>, 24> kRanges{{
@@ -201,34 +201,34 @@ bool isDeceptive(char32_t letter) {
         {0xffa0, 0xffa0},   {0xfff0, 0xfffb},   {0xfffe, 0xffff},   {0x1bca0, 0x1bca3},
         {0x1d173, 0x1d17a}, {0xe0000, 0xe0fff}, {0xf0000, 0xfffff}, {0x100000, 0x10ffff},
     }};
-    return letter >= kRanges.front().first &&
-           std::any_of(kRanges.begin(), kRanges.end(), [letter](const auto& range) {
-               return letter >= range.first && letter <= range.second;
+    return code >= kRanges.front().first &&
+           std::any_of(kRanges.begin(), kRanges.end(), [code](const auto& range) {
+               return code >= range.first && code <= range.second;
            });
 }
 
-bool isLookalike(char32_t letter) {
+bool isLatinHomoglyph(char32_t code) {
     static constexpr std::u32string_view kGreek = U"ΑΒΕΖΗΙΚΜΝΟΡΤΥΧανορυ";
     static constexpr std::u32string_view kCyrillic = U"ЅІЈАВЕКМНОРСТУХаеорсухѕіјһӀӏԁԛԜԝ";
     static constexpr std::u32string_view kArmenian = U"Օհոսօ";
-    const bool isWide = letter >= 0xff01 && letter <= 0xff5e;
-    const bool isOfFormulas = letter >= 0x1d400 && letter <= 0x1d7ff;
-    return isWide || isOfFormulas || kGreek.find(letter) != kGreek.npos ||
-           kCyrillic.find(letter) != kCyrillic.npos || kArmenian.find(letter) != kArmenian.npos;
+    const bool isWide = code >= 0xff01 && code <= 0xff5e;
+    const bool isMathSymbol = code >= 0x1d400 && code <= 0x1d7ff;
+    return isWide || isMathSymbol || kGreek.find(code) != kGreek.npos ||
+           kCyrillic.find(code) != kCyrillic.npos || kArmenian.find(code) != kArmenian.npos;
 }
 
-bool passesForLatin(std::string_view text) {
-    constexpr char32_t kLatinEnds = 0x250;
+bool isLatinSpoof(std::string_view text) {
+    constexpr char32_t kLatinEnd = 0x250;
     bool found = false;
     for (BytesView rest = asBytes(text); !rest.empty();) {
         const std::size_t length = utf8Length(rest);
         if (length > 1) {
-            const char32_t letter = codePoint(rest.first(length));
-            const bool looksLatin = isLookalike(letter);
-            if (letter >= kLatinEnds && !looksLatin) {
+            const char32_t code = codePoint(rest.first(length));
+            const bool isHomoglyph = isLatinHomoglyph(code);
+            if (code >= kLatinEnd && !isHomoglyph) {
                 return false;
             }
-            found = found || looksLatin;
+            found = found || isHomoglyph;
         }
         rest = rest.subspan(std::max<std::size_t>(length, 1));
     }
@@ -260,27 +260,27 @@ std::string escaped(std::string_view text, IsPlain isPlain) {
 }
 
 /// What is drawn over the letter before it.
-bool isMark(char32_t letter) {
-    return (letter >= 0x300 && letter <= 0x36f) || (letter >= 0x483 && letter <= 0x489) ||
-           (letter >= 0x1ab0 && letter <= 0x1aff) || (letter >= 0x1dc0 && letter <= 0x1dff) ||
-           (letter >= 0x20d0 && letter <= 0x20ff) || (letter >= 0xfe20 && letter <= 0xfe2f);
+bool isCombiningMark(char32_t code) {
+    return (code >= 0x300 && code <= 0x36f) || (code >= 0x483 && code <= 0x489) ||
+           (code >= 0x1ab0 && code <= 0x1aff) || (code >= 0x1dc0 && code <= 0x1dff) ||
+           (code >= 0x20d0 && code <= 0x20ff) || (code >= 0xfe20 && code <= 0xfe2f);
 }
 
 /// So are nearly all names.
 bool isPlainAscii(std::string_view text) {
     return std::all_of(text.begin(), text.end(),
-                       [](char letter) { return letter > ' ' && letter < 0x7f; });
+                       [](char code) { return code > ' ' && code < 0x7f; });
 }
 
 }  // namespace
 
 std::string printable(std::string_view text) {
     // Languages need two; towers of them grow over the lines above.
-    constexpr int kMarksOnALetter = 2;
+    constexpr int kMaxCombiningMarks = 2;
     int marks = 0;
-    return escaped(text, [&marks](char32_t letter) {
-        marks = isMark(letter) ? marks + 1 : 0;
-        return marks <= kMarksOnALetter && !isDeceptive(letter);
+    return escaped(text, [&marks](char32_t code) {
+        marks = isCombiningMark(code) ? marks + 1 : 0;
+        return marks <= kMaxCombiningMarks && !isDeceptive(code);
     });
 }
 
@@ -292,8 +292,8 @@ std::string printableName(std::string_view name) {
         return std::string(name);
     }
     std::string out = printable(name);
-    if (passesForLatin(out)) {
-        out = escaped(out, [](char32_t letter) { return !isLookalike(letter); });
+    if (isLatinSpoof(out)) {
+        out = escaped(out, [](char32_t code) { return !isLatinHomoglyph(code); });
     }
     for (std::size_t at = out.find('\t'); at != std::string::npos; at = out.find('\t', at)) {
         out.replace(at, 1, "\\x09");
@@ -308,7 +308,7 @@ std::string printableName(std::string_view name) {
     return out;
 }
 
-std::string clipped(std::string_view text, std::size_t max) {
+std::string truncateText(std::string_view text, std::size_t max) {
     if (text.size() <= max) {
         return std::string(text);
     }

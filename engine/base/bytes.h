@@ -51,14 +51,14 @@ char32_t codePoint(BytesView sequence);
 
 /// True for letters that a reader cannot see or is deceived by: those that show nothing, look like
 /// a blank, turn the direction of writing, or have no meaning that all agree on.
-bool isDeceptive(char32_t letter);
+bool isDeceptive(char32_t code);
 
 /// True for letters of another script that are drawn like a Latin one.
-bool isLookalike(char32_t letter);
+bool isLatinHomoglyph(char32_t code);
 
 /// True when everybody reads the text as Latin letters, and some are of another script: a "c1" that
 /// begins with a Cyrillic letter. A word that is plainly of its script is none.
-bool passesForLatin(std::string_view text);
+bool isLatinSpoof(std::string_view text);
 
 /// The text on one line, with every byte written as "\xff" that is no UTF-8 or belongs to a control
 /// character or a deceptive letter. What needs none of it stays as it is.
@@ -69,7 +69,7 @@ std::string printable(std::string_view text);
 std::string printableName(std::string_view name);
 
 /// The text, or its first `max` bytes and "..." when it is longer; no UTF-8 sequence is cut.
-std::string clipped(std::string_view text, std::size_t max);
+std::string truncateText(std::string_view text, std::size_t max);
 
 /// True when the bytes are well-formed UTF-8 without control characters other than tab and newline.
 bool isPrintableUtf8(BytesView bytes);

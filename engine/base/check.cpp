@@ -5,7 +5,7 @@
 
 namespace swimscope::base {
 
-void invariantBroken(const char* file, int line) {
+void checkFailed(const char* file, int line) {
     std::fprintf(stderr, "Swimscope has a fault of its own and ends: %s, line %d\n", file, line);
     std::abort();
 }

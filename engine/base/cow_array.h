@@ -69,7 +69,7 @@ public:
     }
 
     /// Begins to fetch the list of blocks from memory.
-    void fetch() const { prefetch(m_blocks.data()); }
+    void prefetchBlocks() const { prefetch(m_blocks.data()); }
 
     /// True when both hold the very same block there, so that comparing its elements is needless.
     bool sharesBlock(std::size_t block, const CowArray& other) const {

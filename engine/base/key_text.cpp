@@ -9,19 +9,19 @@ namespace swimscope::base {
 
 namespace {
 
-constexpr std::string_view kBlanks = " \t\r";
-constexpr std::string_view kBetweenKeys = " \t\r\n,;'\"[]{}";
+constexpr std::string_view kWhitespace = " \t\r";
+constexpr std::string_view kKeySeparators = " \t\r\n,;'\"[]{}";
 
-using Pieces = std::vector<std::string_view>;
+using Tokens = std::vector<std::string_view>;
 
-std::string_view without(std::string_view front, std::string_view text) {
+std::string_view skipLeading(std::string_view front, std::string_view text) {
     return text.substr(std::min(text.find_first_not_of(front), text.size()));
 }
 
-bool take(std::string_view word, std::string_view& text) {
-    const bool there = text.starts_with(word);
-    text.remove_prefix(there ? word.size() : 0);
-    return there;
+bool consumePrefix(std::string_view word, std::string_view& text) {
+    const bool matches = text.starts_with(word);
+    text.remove_prefix(matches ? word.size() : 0);
+    return matches;
 }
 
 /// Windows writes one before UTF-8, or takes two bytes for each character.
@@ -46,10 +46,10 @@ std::string_view withoutComment(std::string_view line) {
     return line.substr(0, at);
 }
 
-void addWords(std::string_view line, Pieces& words) {
-    while (!(line = without(kBetweenKeys, line)).empty()) {
-        words.push_back(line.substr(0, line.find_first_of(kBetweenKeys)));
-        line.remove_prefix(words.back().size());
+void appendTokens(std::string_view line, Tokens& tokens) {
+    while (!(line = skipLeading(kKeySeparators, line)).empty()) {
+        tokens.push_back(line.substr(0, line.find_first_of(kKeySeparators)));
+        line.remove_prefix(tokens.back().size());
     }
 }
 
@@ -59,22 +59,23 @@ bool isNamePart(char c) {
 
 /// What a line of a configuration gives to its `encrypt`. There are an `auto_encrypt` and an
 /// `encrypt_verify_incoming` too.
-std::optional<std::string_view> encryptIn(std::string_view line) {
+std::optional<std::string_view> findEncryptValue(std::string_view line) {
     constexpr std::string_view kName = "encrypt";
-    if (without(kBlanks, line).starts_with("//")) {
+    if (skipLeading(kWhitespace, line).starts_with("//")) {
         return std::nullopt;
     }
     for (std::size_t at = line.find(kName); at != line.npos; at = line.find(kName, at + 1)) {
         std::string_view rest = line.substr(at + kName.size());
-        take("_key", rest);
-        take("\"", rest);
-        rest = without(kBlanks, rest);
-        if ((at == 0 || !isNamePart(line[at - 1])) && (take("=", rest) || take(":", rest))) {
-            rest = without(kBlanks, rest);
-            if (!take("\"", rest)) {
-                take("'", rest);
+        consumePrefix("_key", rest);
+        consumePrefix("\"", rest);
+        rest = skipLeading(kWhitespace, rest);
+        if ((at == 0 || !isNamePart(line[at - 1])) &&
+            (consumePrefix("=", rest) || consumePrefix(":", rest))) {
+            rest = skipLeading(kWhitespace, rest);
+            if (!consumePrefix("\"", rest)) {
+                consumePrefix("'", rest);
             }
-            return rest.substr(0, rest.find_first_of(kBetweenKeys));
+            return rest.substr(0, rest.find_first_of(kKeySeparators));
         }
     }
     return std::nullopt;
@@ -82,11 +83,11 @@ std::optional<std::string_view> encryptIn(std::string_view line) {
 
 Status addKey(std::string_view word, std::size_t number, std::vector<Bytes>& keys) {
     Bytes hex;
-    Bytes coded;
+    Bytes base64;
     const bool isHex = fromHex(word, hex);
-    const bool isCoded = fromBase64(word, coded);
+    const bool isBase64 = fromBase64(word, base64);
     bool usable = false;
-    for (Bytes* key : {&hex, &coded}) {
+    for (Bytes* key : {&hex, &base64}) {
         if (isKeyLength(key->size())) {
             usable = true;
             if (std::find(keys.begin(), keys.end(), *key) == keys.end()) {
@@ -97,25 +98,24 @@ Status addKey(std::string_view word, std::size_t number, std::vector<Bytes>& key
     if (usable) {
         return {};
     }
-    return isHex || isCoded
-               ? Error{sentence("a gossip key has 16, 24 or 32 bytes, key {0} has {1}", number,
-                                isCoded ? coded.size() : hex.size())}
-               : Error{
-                     sentence("a gossip key is written in base64 or hex, key {0} is not", number)};
+    return isHex || isBase64
+               ? Error{phrase("a gossip key has 16, 24 or 32 bytes, key {0} has {1}", number,
+                              isBase64 ? base64.size() : hex.size())}
+               : Error{phrase("a gossip key is written in base64 or hex, key {0} is not", number)};
 }
 
 }  // namespace
 
-Result<std::vector<Bytes>> readKeys(std::string_view text) {
+Result<std::vector<Bytes>> parseKeys(std::string_view text) {
     const std::string plain = withoutByteOrderMark(text);
-    Pieces words;
-    std::optional<Pieces> encrypt;
+    Tokens tokens;
+    std::optional<Tokens> encrypt;
     for (std::string_view rest = plain; !rest.empty();) {
         const std::string_view line = rest.substr(0, rest.find('\n'));
         rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-        addWords(withoutComment(line), words);
-        if (const auto value = encryptIn(withoutComment(line))) {
-            addWords(*value, encrypt ? *encrypt : encrypt.emplace());
+        appendTokens(withoutComment(line), tokens);
+        if (const auto value = findEncryptValue(withoutComment(line))) {
+            appendTokens(*value, encrypt ? *encrypt : encrypt.emplace());
         }
     }
     std::vector<Bytes> keys;
@@ -123,12 +123,12 @@ Result<std::vector<Bytes>> readKeys(std::string_view text) {
     // The listing of Consul's API has counts and names beside its keys.
     const bool isListing =
         !encrypt && plain.find('{') != plain.npos && plain.find('{') < plain.find('"');
-    for (const std::string_view word : encrypt ? *encrypt : words) {
+    for (const std::string_view word : encrypt ? *encrypt : tokens) {
         if (Status status = addKey(word, ++number, keys); !status && !isListing) {
             return Error{status.error()};
         }
     }
-    return keys.empty() ? Result<std::vector<Bytes>>(Error{sentence("there is no key in it")})
+    return keys.empty() ? Result<std::vector<Bytes>>(Error{phrase("there is no key in it")})
                         : std::move(keys);
 }
 

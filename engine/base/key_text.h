@@ -21,6 +21,6 @@ constexpr bool isKeyLength(std::size_t bytes) {
 ///   read, in HCL, JSON or as on a command line.
 /// What can be read as hex and as base64 (32 digits) gives both keys, the one in hex first. A byte
 /// order mark is skipped. Nothing that holds no key is an error; none repeats a key.
-Result<std::vector<Bytes>> readKeys(std::string_view text);
+Result<std::vector<Bytes>> parseKeys(std::string_view text);
 
 }  // namespace swimscope::base

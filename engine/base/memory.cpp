@@ -28,16 +28,16 @@ void prefault([[maybe_unused]] void* first, [[maybe_unused]] std::size_t bytes) 
 
 void growHeap(std::size_t bytes) {
     std::vector<std::unique_ptr<char[]>> steps(bytes / kHeapStep);
-    std::vector<std::uintptr_t> places;
-    places.reserve(steps.size());
+    std::vector<std::uintptr_t> addresses;
+    addresses.reserve(steps.size());
     for (auto& step : steps) {
         step = std::make_unique_for_overwrite<char[]>(kHeapStep);
-        places.push_back(reinterpret_cast<std::uintptr_t>(step.get()));
+        addresses.push_back(reinterpret_cast<std::uintptr_t>(step.get()));
     }
     // Freeing gives pages back, so they are asked for after it. That changes no byte of them.
     steps.clear();
-    for (const std::uintptr_t place : places) {
-        prefault(reinterpret_cast<void*>(place), kHeapStep);
+    for (const std::uintptr_t address : addresses) {
+        prefault(reinterpret_cast<void*>(address), kHeapStep);
     }
 }
 

@@ -41,11 +41,11 @@ std::uint64_t Random::below(std::uint64_t bound) {
     }
     // Draws until one falls below the bound: no bias, and fewer than two draws on average.
     const std::uint64_t mask = ~std::uint64_t{0} >> std::countl_zero(bound - 1);
-    std::uint64_t drawn = next() & mask;
-    while (drawn >= bound) {
-        drawn = next() & mask;
+    std::uint64_t value = next() & mask;
+    while (value >= bound) {
+        value = next() & mask;
     }
-    return drawn;
+    return value;
 }
 
 double Random::unit() {

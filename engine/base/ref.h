@@ -15,55 +15,55 @@ public:
     Ref(std::nullptr_t) {}
     template <typename... Arguments>
     static Ref make(Arguments&&... arguments) {
-        Ref made;
-        made.m_held = new Held{{1}, T(std::forward<Arguments>(arguments)...)};
-        return made;
+        Ref result;
+        result.m_storage = new Storage{{1}, T(std::forward<Arguments>(arguments)...)};
+        return result;
     }
-    Ref(const Ref& other) : m_held(other.m_held) {
-        if (m_held != nullptr) {
-            m_held->uses.fetch_add(1, std::memory_order_relaxed);
+    Ref(const Ref& other) : m_storage(other.m_storage) {
+        if (m_storage != nullptr) {
+            m_storage->refCount.fetch_add(1, std::memory_order_relaxed);
         }
     }
-    Ref(Ref&& other) noexcept : m_held(std::exchange(other.m_held, nullptr)) {}
+    Ref(Ref&& other) noexcept : m_storage(std::exchange(other.m_storage, nullptr)) {}
     Ref& operator=(Ref other) noexcept {
-        std::swap(m_held, other.m_held);
+        std::swap(m_storage, other.m_storage);
         return *this;
     }
     ~Ref() {
-        if (m_held != nullptr) {
+        if (m_storage != nullptr) {
             // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDelete): the use count is not modeled.
-            release(m_held);
+            release(m_storage);
         }
     }
 
-    const T& operator*() const { return m_held->value; }
-    const T* operator->() const { return &m_held->value; }
-    explicit operator bool() const { return m_held != nullptr; }
+    const T& operator*() const { return m_storage->value; }
+    const T* operator->() const { return &m_storage->value; }
+    explicit operator bool() const { return m_storage != nullptr; }
     /// For writing, when there is a value: what others hold too is copied first.
     T& edit() {
-        if (m_held->uses.load(std::memory_order_acquire) > 1) {
+        if (m_storage->refCount.load(std::memory_order_acquire) > 1) {
             detach();
         }
-        return m_held->value;
+        return m_storage->value;
     }
     /// The very same one.
     bool operator==(const Ref&) const = default;
 
 private:
-    struct Held {
-        std::atomic<std::size_t> uses;
+    struct Storage {
+        std::atomic<std::size_t> refCount;
         T value;
     };
 
     // Both stay calls, or the code that copies and destroys a T would stand at every use.
-    [[gnu::noinline]] void detach() { *this = make(m_held->value); }
-    [[gnu::noinline]] static void release(Held* held) {
-        if (held->uses.fetch_sub(1, std::memory_order_acq_rel) == 1) {
-            delete held;
+    [[gnu::noinline]] void detach() { *this = make(m_storage->value); }
+    [[gnu::noinline]] static void release(Storage* storage) {
+        if (storage->refCount.fetch_sub(1, std::memory_order_acq_rel) == 1) {
+            delete storage;
         }
     }
 
-    Held* m_held = nullptr;
+    Storage* m_storage = nullptr;
 };
 
 }  // namespace swimscope::base

@@ -7,7 +7,7 @@ namespace swimscope::base {
 
 namespace {
 
-std::string_view withoutBlanks(std::string_view text) {
+std::string_view trimWhitespace(std::string_view text) {
     while (!text.empty() && (text.front() == ' ' || text.front() == '\t')) {
         text.remove_prefix(1);
     }
@@ -18,10 +18,10 @@ std::string_view withoutBlanks(std::string_view text) {
 }
 
 /// As a Chinese or Japanese keyboard types it: "\uff1a" for ":", "\uff0c" and "\u3001" for ",".
-std::string withLatinPunctuation(std::string text) {
-    constexpr std::pair<std::string_view, char> kSigns[] = {
+std::string normalizePunctuation(std::string text) {
+    constexpr std::pair<std::string_view, char> kReplacements[] = {
         {"\uff1a", ':'}, {"\uff0c", ','}, {"\u3001", ','}, {"\uff1b", ';'}, {"\u3000", ' '}};
-    for (const auto& [wide, sign] : kSigns) {
+    for (const auto& [wide, sign] : kReplacements) {
         for (std::size_t at = text.find(wide); at != text.npos; at = text.find(wide, at)) {
             text.replace(at, wide.size(), 1, sign);
         }
@@ -30,29 +30,29 @@ std::string withLatinPunctuation(std::string text) {
 }
 
 /// An address that this computer could have, but for the interface behind "%".
-std::optional<Sentence> unknownInterface(std::string_view host) {
+std::optional<Phrase> unknownInterfaceError(std::string_view host) {
     const std::size_t percent = host.find('%');
     if (percent == std::string_view::npos || !IpAddress::parse(host.substr(0, percent))) {
         return std::nullopt;
     }
-    return sentence("this computer has no network interface \"{0}\"", host.substr(percent + 1));
+    return phrase("this computer has no network interface \"{0}\"", host.substr(percent + 1));
 }
 
 }  // namespace
 
 std::vector<std::string> splitAddresses(std::span<const std::string> texts) {
-    constexpr std::string_view kBetween = " \t\r\n,;";
+    constexpr std::string_view kSeparators = " \t\r\n,;";
     std::vector<std::string> addresses;
-    for (const std::string& typed : texts) {
-        const std::string text = withLatinPunctuation(typed);
-        std::size_t at = text.find_first_not_of(kBetween);
+    for (const std::string& input : texts) {
+        const std::string text = normalizePunctuation(input);
+        std::size_t at = text.find_first_not_of(kSeparators);
         if (at == std::string::npos) {
             addresses.emplace_back();
         }
         while (at != std::string::npos) {
-            const std::size_t end = std::min(text.find_first_of(kBetween, at), text.size());
+            const std::size_t end = std::min(text.find_first_of(kSeparators, at), text.size());
             addresses.push_back(text.substr(at, end - at));
-            at = text.find_first_not_of(kBetween, end);
+            at = text.find_first_not_of(kSeparators, end);
         }
     }
     return addresses;
@@ -61,64 +61,63 @@ std::vector<std::string> splitAddresses(std::span<const std::string> texts) {
 Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
     Seed seed;
     seed.port = defaultPort;
-    std::string_view host = withoutBlanks(text);
+    std::string_view host = trimWhitespace(text);
     const auto slash = host.find('/');
     if (slash == 0) {
-        return Error{base::sentence("the node name before the slash is empty")};
+        return Error{base::phrase("the node name before the slash is empty")};
     }
     if (slash != std::string_view::npos) {
         seed.name = std::string(host.substr(0, slash));
         host.remove_prefix(slash + 1);
         if (IpAddress::parse(seed.name) && host.find_first_not_of("0123456789") == host.npos) {
-            return Error{base::sentence("it is a whole network; name one member of it")};
+            return Error{base::phrase("it is a whole network; name one member of it")};
         }
     }
     const HostPort parts = splitHostPort(host);
     if (text.find("://") != std::string_view::npos) {
-        return Error{base::sentence("it is a web address; leave out what stands before the host")};
+        return Error{base::phrase("it is a web address; leave out what stands before the host")};
     }
     if (parts.port) {
         const auto port = parsePort(*parts.port);
         if (!port || *port == 0) {
-            return Error{base::sentence("the port must be a number from 1 to 65535")};
+            return Error{base::phrase("the port must be a number from 1 to 65535")};
         }
         seed.port = *port;
     }
     host = parts.host;
     if (host.empty()) {
-        return Error{base::sentence("there is no host in it")};
+        return Error{base::phrase("there is no host in it")};
     }
     if (host.find_first_of(" \t\r\n") != std::string_view::npos) {
-        return Error{base::sentence("a host name holds no blanks")};
+        return Error{base::phrase("a host name holds no blanks")};
     }
     seed.host = std::string(host);
     seed.ip = IpAddress::parse(host);
     if (seed.ip && seed.ip->isV4() && seed.ip->bytes()[0] >= 224) {
-        return Error{base::sentence("{0} is no address of a single computer", host)};
+        return Error{base::phrase("{0} is no address of a single computer", host)};
     }
-    if (seed.ip && seed.ip->isV6() && seed.ip->isLinkLocal() && seed.ip->link() == 0) {
-        return Error{base::sentence("it leads nowhere without an interface, as in {0}%eth0", host)};
+    if (seed.ip && seed.ip->isV6() && seed.ip->isLinkLocal() && seed.ip->scopeId() == 0) {
+        return Error{base::phrase("it leads nowhere without an interface, as in {0}%eth0", host)};
     }
     if (seed.ip) {
         return seed;
     }
-    if (auto why = unknownInterface(host)) {
-        return Error{*std::move(why)};
+    if (auto reason = unknownInterfaceError(host)) {
+        return Error{*std::move(reason)};
     }
     if (host.find(':') != std::string_view::npos) {
-        return Error{base::sentence("its colons make no IPv6 address")};
+        return Error{base::phrase("its colons make no IPv6 address")};
     }
     return seed;
 }
 
-Result<Endpoint> parseIpPort(std::string_view text, const Endpoint& standard) {
-    Endpoint result = standard;
-    const HostPort parts = splitHostPort(withoutBlanks(text));
+Result<Endpoint> parseIpPort(std::string_view text, const Endpoint& defaults) {
+    Endpoint result = defaults;
+    const HostPort parts = splitHostPort(trimWhitespace(text));
     if (parts.port) {
         const auto port = parsePort(*parts.port);
         if (!port) {
-            return Error{
-                sentence("a port is a number from 0 to 65535, \"{0}\" is not", *parts.port)};
+            return Error{phrase("a port is a number from 0 to 65535, \"{0}\" is not", *parts.port)};
         }
         result.port = *port;
     }
@@ -127,8 +126,9 @@ Result<Endpoint> parseIpPort(std::string_view text, const Endpoint& standard) {
     }
     const auto ip = IpAddress::parse(parts.host);
     if (!ip) {
-        auto why = unknownInterface(parts.host);
-        return Error{why ? *std::move(why) : sentence("\"{0}\" is not an IP address", parts.host)};
+        auto reason = unknownInterfaceError(parts.host);
+        return Error{reason ? *std::move(reason)
+                            : phrase("\"{0}\" is not an IP address", parts.host)};
     }
     result.ip = ip->unmapped();
     return result;

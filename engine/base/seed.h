@@ -32,6 +32,6 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort);
 
 /// Where no name will do: "IP:PORT", "IP", ":PORT" or "[IPv6]:PORT"; what is left out comes from
 /// `standard`.
-Result<Endpoint> parseIpPort(std::string_view text, const Endpoint& standard);
+Result<Endpoint> parseIpPort(std::string_view text, const Endpoint& defaults);
 
 }  // namespace swimscope::base

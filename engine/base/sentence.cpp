@@ -16,7 +16,7 @@ bool sameText(const char* a, const char* b) {
 }
 
 /// Below ten a digit after the point tells something, above it does not; 1.0 is 1.
-std::string rounded(double value) {
+std::string formatRounded(double value) {
     const double tenths = std::round(value * 10) / 10;
     const bool whole = tenths >= 10 || tenths == std::floor(tenths);
     char text[48];
@@ -26,12 +26,13 @@ std::string rounded(double value) {
 
 }  // namespace
 
-Argument ArgumentView::kept() const {
+Argument ArgumentView::toArgument() const {
     Argument argument;
     switch (m_kind) {
         case Kind::Text:
             argument.isEmptyText = m_text.empty();
-            argument.text = m_text.empty() ? "" : printableName(clipped(m_text, kMaxArgumentBytes));
+            argument.text =
+                m_text.empty() ? "" : printableName(truncateText(m_text, kMaxArgumentBytes));
             break;
         case Kind::Nested:
             argument.nested = *m_nested;
@@ -46,134 +47,134 @@ Argument ArgumentView::kept() const {
     return argument;
 }
 
-struct Sentence::Said {
-    const char* one = nullptr;
-    const char* many = nullptr;
+struct Phrase::Data {
+    const char* singular = nullptr;
+    const char* pluralForm = nullptr;
     std::uint64_t count = 0;
     std::vector<Argument> arguments;
 };
 
-Sentence::Sentence(const char* one, const char* many, std::uint64_t count,
-                   std::initializer_list<ArgumentView> arguments)
-    : m_said(Ref<Said>::make(Said{one, many, count, {}})) {
-    std::vector<Argument>& kept = m_said.edit().arguments;
-    kept.reserve(arguments.size());
+Phrase::Phrase(const char* singular, const char* pluralForm, std::uint64_t count,
+               std::initializer_list<ArgumentView> arguments)
+    : m_data(Ref<Data>::make(Data{singular, pluralForm, count, {}})) {
+    std::vector<Argument>& stored = m_data.edit().arguments;
+    stored.reserve(arguments.size());
     for (const ArgumentView& argument : arguments) {
-        kept.push_back(argument.kept());
+        stored.push_back(argument.toArgument());
     }
     // A name that is empty would leave a hole; between quotation marks everybody sees it.
-    for (const char* at = many; *at != '\0'; ++at) {
-        if (*at == '{' && (at == many || at[-1] != '"')) {
-            Argument& argument = kept[static_cast<std::size_t>(at[1] - '0')];
+    for (const char* at = pluralForm; *at != '\0'; ++at) {
+        if (*at == '{' && (at == pluralForm || at[-1] != '"')) {
+            Argument& argument = stored[static_cast<std::size_t>(at[1] - '0')];
             if (argument.isEmptyText) {
-                argument.nested = sentence("(no name)");
+                argument.nested = phrase("(no name)");
             }
         }
     }
 }
 
-Sentence::Sentence() noexcept = default;
-Sentence::Sentence(const Sentence&) noexcept = default;
-Sentence::Sentence(Sentence&&) noexcept = default;
-Sentence& Sentence::operator=(const Sentence&) noexcept = default;
-Sentence& Sentence::operator=(Sentence&&) noexcept = default;
-Sentence::~Sentence() = default;
+Phrase::Phrase() noexcept = default;
+Phrase::Phrase(const Phrase&) noexcept = default;
+Phrase::Phrase(Phrase&&) noexcept = default;
+Phrase& Phrase::operator=(const Phrase&) noexcept = default;
+Phrase& Phrase::operator=(Phrase&&) noexcept = default;
+Phrase::~Phrase() = default;
 
-const Sentence::Said& Sentence::said() const {
-    static const Said kNothing;
-    return m_said ? *m_said : kNothing;
+const Phrase::Data& Phrase::data() const {
+    static const Data kEmpty;
+    return m_data ? *m_data : kEmpty;
 }
 
-const char* Sentence::key() const {
-    return said().many;
+const char* Phrase::key() const {
+    return data().pluralForm;
 }
 
-const char* Sentence::form() const {
-    return count() == 1 ? said().one : said().many;
+const char* Phrase::englishTemplate() const {
+    return count() == 1 ? data().singular : data().pluralForm;
 }
 
-bool Sentence::isPlural() const {
-    return said().one != said().many;
+bool Phrase::isPlural() const {
+    return data().singular != data().pluralForm;
 }
 
-std::uint64_t Sentence::count() const {
-    return said().count;
+std::uint64_t Phrase::count() const {
+    return data().count;
 }
 
-const std::vector<Argument>& Sentence::arguments() const {
-    return said().arguments;
+const std::vector<Argument>& Phrase::arguments() const {
+    return data().arguments;
 }
 
-std::string Sentence::english() const {
-    std::string said;
-    for (const char* at = empty() ? "" : form(); *at != '\0'; ++at) {
+std::string Phrase::english() const {
+    std::string result;
+    for (const char* at = empty() ? "" : englishTemplate(); *at != '\0'; ++at) {
         if (*at != '{') {
-            said += *at;
+            result += *at;
             continue;
         }
         const Argument& argument = arguments()[static_cast<std::size_t>(at[1] - '0')];
-        said += argument.nested.empty() ? argument.text : argument.nested.english();
+        result += argument.nested.empty() ? argument.text : argument.nested.english();
         at += 2;
     }
-    return said;
+    return result;
 }
 
-bool Sentence::operator==(const Sentence& other) const {
-    return m_said == other.m_said ||
-           (sameText(key(), other.key()) && sameText(said().one, other.said().one) &&
+bool Phrase::operator==(const Phrase& other) const {
+    return m_data == other.m_data ||
+           (sameText(key(), other.key()) && sameText(data().singular, other.data().singular) &&
             count() == other.count() && arguments() == other.arguments());
 }
 
-Sentence verbatim(const std::string& text) {
-    return text.empty() ? Sentence() : sentence("{0}", text);
+Phrase verbatim(const std::string& text) {
+    return text.empty() ? Phrase() : phrase("{0}", text);
 }
 
-Sentence listed(const std::vector<std::string>& names, std::size_t most, std::size_t of) {
-    const std::size_t all = std::max(names.size(), of);
-    const std::size_t shown = std::min(names.size(), most);
-    std::vector<Sentence> things;
-    for (std::size_t i = 0; i < shown; ++i) {
-        things.push_back(sentence("{0}", names[i]));
+Phrase formatList(const std::vector<std::string>& names, std::size_t maxShown, std::size_t total) {
+    const std::size_t all = std::max(names.size(), total);
+    const std::size_t shownCount = std::min(names.size(), maxShown);
+    std::vector<Phrase> items;
+    for (std::size_t i = 0; i < shownCount; ++i) {
+        items.push_back(phrase("{0}", names[i]));
     }
-    if (shown < all) {
-        things.push_back(sentence("{0} more", all - shown));
+    if (shownCount < all) {
+        items.push_back(phrase("{0} more", all - shownCount));
     }
-    return listed(std::move(things));
+    return formatList(std::move(items));
 }
 
-Sentence listed(std::vector<Sentence> things) {
-    Sentence list;
-    for (std::size_t i = 0; i < things.size(); ++i) {
-        Sentence& thing = things[i];
-        list = i == 0                   ? std::move(thing)
-               : i + 1 == things.size() ? sentence("{0} and {1}", list, thing)
-                                        : sentence("{0}, {1}", list, thing);
+Phrase formatList(std::vector<Phrase> items) {
+    Phrase list;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        Phrase& item = items[i];
+        list = i == 0                  ? std::move(item)
+               : i + 1 == items.size() ? phrase("{0} and {1}", list, item)
+                                       : phrase("{0}, {1}", list, item);
     }
     return list;
 }
 
-Sentence inWords(Duration duration) {
+Phrase formatDuration(Duration duration) {
     const double seconds = std::max(0.0, toSeconds(duration));
     if (seconds < 0.9995) {
-        return sentence("{0} ms", rounded(seconds * 1000));
+        return phrase("{0} ms", formatRounded(seconds * 1000));
     }
-    return seconds < 120 ? sentence("{0} s", rounded(seconds))
-                         : sentence("{0} min", rounded(seconds / 60));
+    return seconds < 120 ? phrase("{0} s", formatRounded(seconds))
+                         : phrase("{0} min", formatRounded(seconds / 60));
 }
 
-Sentence inMilliseconds(Duration duration) {
+Phrase formatMilliseconds(Duration duration) {
     char text[32];
     std::snprintf(text, sizeof(text), "%.1f", toMilliseconds(duration));
-    return sentence("{0} ms", std::string(text));
+    return phrase("{0} ms", std::string(text));
 }
 
-std::vector<std::string> english(const std::vector<Sentence>& lines) {
-    std::vector<std::string> said;
-    said.reserve(lines.size());
-    for (const Sentence& line : lines) {
-        said.push_back(line.english());
+std::vector<std::string> english(const std::vector<Phrase>& lines) {
+    std::vector<std::string> result;
+    result.reserve(lines.size());
+    for (const Phrase& line : lines) {
+        result.push_back(line.english());
     }
-    return said;
+    return result;
 }
 
 }  // namespace swimscope::base

@@ -60,41 +60,41 @@ private:
 ///
 /// Thousands of places say something, and most events carry a sentence. So that the compiler has
 /// only a call to make there, whatever makes, copies or ends one is not inline.
-class Sentence {
+class Phrase {
 public:
-    Sentence() noexcept;
+    Phrase() noexcept;
     /// `one` is the English for a count of 1, and `many` for others; both live as long as the
     /// program.
-    Sentence(const char* one, const char* many, std::uint64_t count,
-             std::initializer_list<ArgumentView> arguments);
-    Sentence(const Sentence&) noexcept;
-    Sentence(Sentence&&) noexcept;
-    Sentence& operator=(const Sentence&) noexcept;
-    Sentence& operator=(Sentence&&) noexcept;
-    ~Sentence();
+    Phrase(const char* singular, const char* pluralForm, std::uint64_t count,
+           std::initializer_list<ArgumentView> arguments);
+    Phrase(const Phrase&) noexcept;
+    Phrase(Phrase&&) noexcept;
+    Phrase& operator=(const Phrase&) noexcept;
+    Phrase& operator=(Phrase&&) noexcept;
+    ~Phrase();
 
-    bool empty() const { return !m_said; }
+    bool empty() const { return !m_data; }
     std::string english() const;
 
     /// The key of its translations: the English template, for several where there are two.
     const char* key() const;
     /// The template that English uses.
-    const char* form() const;
+    const char* englishTemplate() const;
     bool isPlural() const;
     /// What the form of the template depends on; without a meaning unless isPlural().
     std::uint64_t count() const;
     const std::vector<Argument>& arguments() const;
 
-    bool operator==(const Sentence& other) const;
+    bool operator==(const Phrase& other) const;
 
 private:
-    struct Said;
-    const Said& said() const;
+    struct Data;
+    const Data& data() const;
 
-    Ref<Said> m_said;
+    Ref<Data> m_data;
 };
 
-class Words;
+class LocalizedText;
 
 /// A name, a peer's words or a number, which no language changes; or a sentence, which it does. A
 /// sentence says of an empty one that it has no name, unless it quotes it.
@@ -102,7 +102,7 @@ struct Argument {
     std::string text;
     bool isEmptyText = false;
     /// Counts when it is not empty.
-    Sentence nested;
+    Phrase nested;
 
     bool operator==(const Argument&) const = default;
 };
@@ -113,14 +113,14 @@ public:
     ArgumentView(std::string_view text) : m_kind(Kind::Text), m_text(text) {}
     /// A literal is English: make it a sentence, or a std::string when it is a word of the wire.
     ArgumentView(const char*) = delete;
-    ArgumentView(const Sentence& nested) : m_kind(Kind::Nested), m_nested(&nested) {}
-    ArgumentView(const Words& words);
+    ArgumentView(const Phrase& nested) : m_kind(Kind::Nested), m_nested(&nested) {}
+    ArgumentView(const LocalizedText& text);
     template <std::integral Number>
     requires(!std::same_as<Number, bool> && !std::same_as<Number, char>) ArgumentView(Number number)
         : m_kind(std::is_signed_v<Number> ? Kind::Signed : Kind::Unsigned),
           m_number(static_cast<std::uint64_t>(number)) {}
 
-    Argument kept() const;
+    Argument toArgument() const;
 
 private:
     enum class Kind : std::uint8_t { Text, Nested, Signed, Unsigned };
@@ -128,43 +128,44 @@ private:
     Kind m_kind;
     union {
         std::string_view m_text;
-        const Sentence* m_nested;
+        const Phrase* m_nested;
         std::uint64_t m_number;
     };
 };
 
 template <typename... Arguments>
-Sentence sentence(std::type_identity_t<Template<sizeof...(Arguments)>> text,
-                  const Arguments&... arguments) {
+Phrase phrase(std::type_identity_t<Template<sizeof...(Arguments)>> text,
+              const Arguments&... arguments) {
     return {text.text(), text.text(), 0, {ArgumentView(arguments)...}};
 }
 
 /// Two English forms, by `count`: "{0} still holds it", "{0} still hold it".
 template <typename... Arguments>
-Sentence plural(std::uint64_t count, std::type_identity_t<Template<sizeof...(Arguments)>> one,
-                std::type_identity_t<Template<sizeof...(Arguments)>> many,
-                const Arguments&... arguments) {
-    return {one.text(), many.text(), count, {ArgumentView(arguments)...}};
+Phrase plural(std::uint64_t count, std::type_identity_t<Template<sizeof...(Arguments)>> singular,
+              std::type_identity_t<Template<sizeof...(Arguments)>> pluralForm,
+              const Arguments&... arguments) {
+    return {singular.text(), pluralForm.text(), count, {ArgumentView(arguments)...}};
 }
 
 /// A counted noun: "{0} member", "{0} members", where {0} is the count.
-inline Sentence counted(std::uint64_t count, Template<1> one, Template<1> many) {
-    return plural(count, one, many, count);
+inline Phrase counted(std::uint64_t count, Template<1> singular, Template<1> pluralForm) {
+    return plural(count, singular, pluralForm, count);
 }
 
 /// Words of a peer, of the system or of a person: said as they are in every language.
-Sentence verbatim(const std::string& text);
+Phrase verbatim(const std::string& text);
 
 /// "a", "a and b", "a, b and c", "a, b, c and 9 more"; empty when there are no names. `of` is how
 /// many there are in all, where `names` are only the first.
-Sentence listed(const std::vector<std::string>& names, std::size_t most = 4, std::size_t of = 0);
-Sentence listed(std::vector<Sentence> things);
+Phrase formatList(const std::vector<std::string>& names, std::size_t maxShown = 4,
+                  std::size_t total = 0);
+Phrase formatList(std::vector<Phrase> items);
 /// "0.4 ms", "85 ms", "1.5 s", "12 s", "3 min".
-Sentence inWords(Duration duration);
+Phrase formatDuration(Duration duration);
 /// "12.3 ms", whatever its length.
-Sentence inMilliseconds(Duration duration);
+Phrase formatMilliseconds(Duration duration);
 
 /// The lines, as a terminal and JSON want them.
-std::vector<std::string> english(const std::vector<Sentence>& lines);
+std::vector<std::string> english(const std::vector<Phrase>& lines);
 
 }  // namespace swimscope::base

@@ -24,9 +24,9 @@ public:
 
     /// `change` is given a copy to change.
     template <typename Change>
-    void change(Change change) {
+    void modify(Change modify) {
         T value = **this;
-        change(value);
+        modify(value);
         *this = Shared(std::move(value));
     }
 

@@ -8,7 +8,7 @@ namespace swimscope::base {
 namespace {
 
 /// No element makes more of its bytes: 64 out of 3.
-constexpr std::size_t kMostOfOne = 22;
+constexpr std::size_t kMaxExpansion = 22;
 
 /// A number of `width` bytes, the lowest first; nothing when the block ends before.
 std::optional<std::size_t> takeNumber(BytesView& block, std::size_t width) {
@@ -24,7 +24,7 @@ std::optional<std::size_t> takeNumber(BytesView& block, std::size_t width) {
 }
 
 /// Bytes that stand in the block itself. Long ones have their length behind the tag.
-bool takeLiteral(std::uint8_t tag, BytesView& block, std::size_t room, Bytes& out) {
+bool takeLiteral(std::uint8_t tag, BytesView& block, std::size_t capacity, Bytes& out) {
     constexpr std::size_t kLong = 60;
     std::size_t length = tag >> 2;
     if (length >= kLong) {
@@ -34,7 +34,7 @@ bool takeLiteral(std::uint8_t tag, BytesView& block, std::size_t room, Bytes& ou
         }
         length = *written;
     }
-    if (length >= block.size() || length >= room) {
+    if (length >= block.size() || length >= capacity) {
         return false;
     }
     ++length;
@@ -44,27 +44,27 @@ bool takeLiteral(std::uint8_t tag, BytesView& block, std::size_t room, Bytes& ou
 }
 
 /// Bytes that came before, so far back; a copy may reach into itself.
-bool takeCopy(std::uint8_t tag, BytesView& block, std::size_t room, Bytes& out) {
+bool takeCopy(std::uint8_t tag, BytesView& block, std::size_t capacity, Bytes& out) {
     const int kind = tag & 3;
     const std::size_t length = kind == 1 ? 4 + ((tag >> 2) & 7) : 1 + (tag >> 2);
-    auto back = takeNumber(block, kind == 1 ? 1 : kind == 2 ? 2 : 4);
-    if (back && kind == 1) {
-        *back |= std::size_t{tag} >> 5 << 8;
+    auto offset = takeNumber(block, kind == 1 ? 1 : kind == 2 ? 2 : 4);
+    if (offset && kind == 1) {
+        *offset |= std::size_t{tag} >> 5 << 8;
     }
-    if (!back || *back == 0 || *back > out.size() || length > room) {
+    if (!offset || *offset == 0 || *offset > out.size() || length > capacity) {
         return false;
     }
     for (std::size_t i = 0; i < length; ++i) {
-        out.push_back(out[out.size() - *back]);
+        out.push_back(out[out.size() - *offset]);
     }
     return true;
 }
 
 }  // namespace
 
-std::optional<Bytes> snappyInflated(BytesView block, std::size_t most) {
+std::optional<Bytes> snappyDecompress(BytesView block, std::size_t maxBytes) {
     const auto size = takeVarint(block);
-    if (!size || *size > most || *size / kMostOfOne > block.size()) {
+    if (!size || *size > maxBytes || *size / kMaxExpansion > block.size()) {
         return std::nullopt;
     }
     Bytes out;
@@ -72,9 +72,9 @@ std::optional<Bytes> snappyInflated(BytesView block, std::size_t most) {
     while (!block.empty()) {
         const std::uint8_t tag = block.front();
         block = block.subspan(1);
-        const std::size_t room = *size - out.size();
-        if (!((tag & 3) == 0 ? takeLiteral(tag, block, room, out)
-                             : takeCopy(tag, block, room, out))) {
+        const std::size_t capacity = *size - out.size();
+        if (!((tag & 3) == 0 ? takeLiteral(tag, block, capacity, out)
+                             : takeCopy(tag, block, capacity, out))) {
             return std::nullopt;
         }
     }

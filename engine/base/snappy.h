@@ -9,6 +9,6 @@ namespace swimscope::base {
 
 /// Inflates one block in snappy's format (google/snappy, format_description.txt). Nothing when it
 /// is damaged or would become longer than `most`.
-std::optional<Bytes> snappyInflated(BytesView block, std::size_t most);
+std::optional<Bytes> snappyDecompress(BytesView block, std::size_t maxBytes);
 
 }  // namespace swimscope::base

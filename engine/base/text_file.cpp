@@ -15,10 +15,10 @@ namespace swimscope::base {
 
 namespace {
 
-constexpr std::size_t kPiece = 65536;
+constexpr std::size_t kChunkSize = 65536;
 /// So often, and so many milliseconds apart, somebody is looked for who writes to a pipe.
-constexpr int kPipeLooks = 300;
-constexpr int kPipePause = 10;
+constexpr int kPipeRetries = 300;
+constexpr int kPipeRetryMs = 10;
 
 struct Descriptor {
     int number;
@@ -40,25 +40,25 @@ bool isText(std::string text) {
 
 }  // namespace
 
-std::optional<Sentence> notAFile(const std::string& path) {
+std::optional<Phrase> fileTypeError(const std::string& path) {
     std::error_code ignored;
     switch (std::filesystem::status(path, ignored).type()) {
         case std::filesystem::file_type::directory:
-            return sentence("{0} is a folder", path);
+            return phrase("{0} is a folder", path);
         case std::filesystem::file_type::character:
         case std::filesystem::file_type::block:
-            return sentence("{0} is a device", path);
+            return phrase("{0} is a device", path);
         default:
             return std::nullopt;
     }
 }
 
-Result<std::string> readFile(const std::string& path, std::size_t most) {
-    if (auto other = notAFile(path)) {
+Result<std::string> readFile(const std::string& path, std::size_t maxBytes) {
+    if (auto other = fileTypeError(path)) {
         return Error{*std::move(other)};
     }
     const auto failure = [&path] {
-        return Error{sentence("{0} cannot be read: {1}", path, std::string(std::strerror(errno)))};
+        return Error{phrase("{0} cannot be read: {1}", path, std::string(std::strerror(errno)))};
     };
     // Opened so, a pipe does not wait for somebody who may never write to it.
     const Descriptor file{::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC)};
@@ -67,34 +67,34 @@ Result<std::string> readFile(const std::string& path, std::size_t most) {
     }
     std::error_code ignored;
     const bool isPipe = std::filesystem::is_fifo(path, ignored);
-    int looks = 0;
+    int retries = 0;
     std::string text;
-    while (text.size() <= most) {
+    while (text.size() <= maxBytes) {
         const std::size_t before = text.size();
-        text.resize(before + kPiece);
-        const ssize_t count = ::read(file.number, text.data() + before, kPiece);
+        text.resize(before + kChunkSize);
+        const ssize_t count = ::read(file.number, text.data() + before, kChunkSize);
         text.resize(before + static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
         if (count == 0 && isPipe && text.empty()) {
-            if (++looks > kPipeLooks) {
-                return Error{sentence("{0} is a pipe, and nobody writes to it", path)};
+            if (++retries > kPipeRetries) {
+                return Error{phrase("{0} is a pipe, and nobody writes to it", path)};
             }
-            ::poll(nullptr, 0, kPipePause);
+            ::poll(nullptr, 0, kPipeRetryMs);
         } else if (count == 0) {
             return text;
         } else if (count < 0 && errno == EAGAIN) {
-            pollfd wanted{file.number, POLLIN, 0};
-            ::poll(&wanted, 1, -1);
+            pollfd request{file.number, POLLIN, 0};
+            ::poll(&request, 1, -1);
         } else if (count < 0 && errno != EINTR) {
             return failure();
         }
     }
-    return Error{sentence("{0} has more than {1} bytes", path, most)};
+    return Error{phrase("{0} has more than {1} bytes", path, maxBytes)};
 }
 
-Result<std::string> readTextFile(const std::string& path, std::size_t most) {
-    auto text = readFile(path, most);
+Result<std::string> readTextFile(const std::string& path, std::size_t maxBytes) {
+    auto text = readFile(path, maxBytes);
     if (text && !isText(*text)) {
-        return Error{sentence("{0} is no text", path)};
+        return Error{phrase("{0} is no text", path)};
     }
     return text;
 }

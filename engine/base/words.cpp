@@ -2,12 +2,13 @@
 
 namespace swimscope::base {
 
-Words::Words() noexcept = default;
-Words::Words(Sentence said) : m_text(said.english()), m_sentence(std::move(said)) {}
-Words::Words(const Words&) = default;
-Words::Words(Words&&) noexcept = default;
-Words& Words::operator=(const Words&) = default;
-Words& Words::operator=(Words&&) noexcept = default;
-Words::~Words() = default;
+LocalizedText::LocalizedText() noexcept = default;
+LocalizedText::LocalizedText(Phrase source)
+    : m_text(source.english()), m_phrase(std::move(source)) {}
+LocalizedText::LocalizedText(const LocalizedText&) = default;
+LocalizedText::LocalizedText(LocalizedText&&) noexcept = default;
+LocalizedText& LocalizedText::operator=(const LocalizedText&) = default;
+LocalizedText& LocalizedText::operator=(LocalizedText&&) noexcept = default;
+LocalizedText::~LocalizedText() = default;
 
 }  // namespace swimscope::base

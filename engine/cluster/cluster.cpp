@@ -19,11 +19,11 @@ namespace swimscope {
 namespace {
 
 template <typename Bytes>
-std::string textOf(const Bytes& bytes) {
+std::string toText(const Bytes& bytes) {
     return std::string(base::asText(bytes));
 }
 
-MemberState stateOf(swim::State state) {
+MemberState toMemberState(swim::State state) {
     switch (state) {
         case swim::State::Alive:
             return MemberState::Alive;
@@ -38,46 +38,47 @@ MemberState stateOf(swim::State state) {
 }
 
 /// In the storage that `member` has.
-void describe(const swim::Identity& identity, swim::State state, Member& member) {
+void fillMember(const swim::Identity& identity, swim::State state, Member& member) {
     member.name = identity.name();
     member.address.clear();
     identity.address().appendTo(member.address);
     member.meta = base::asText(identity.meta());
-    member.state = stateOf(state);
+    member.state = toMemberState(state);
 }
 
-Outcome outcomeOf(const swim::Outcome& outcome) {
-    return {outcome.ok, base::printable(outcome.text.text()),
-            outcome.took.value_or(std::chrono::nanoseconds{})};
+OperationResult toOperationResult(const swim::CommandResult& result) {
+    return {result.ok, base::printable(result.text.text()),
+            result.elapsed.value_or(std::chrono::nanoseconds{})};
 }
 
 }  // namespace
 
 struct Cluster::Impl {
     /// Takes an outcome from the member's thread to the program's.
-    cluster::MemberThread::Done later(Then then) {
-        return [this, then = std::move(then)](const swim::Outcome& outcome) {
-            if (then) {
-                inbox.put([then, result = outcomeOf(outcome)] { then(result); });
+    cluster::MemberThread::Done wrapCallback(Callback callback) {
+        return [this, callback = std::move(callback)](const swim::CommandResult& result) {
+            if (callback) {
+                inbox.put(
+                    [callback, converted = toOperationResult(result)] { callback(converted); });
             }
         };
     }
-    void handle(const cluster::Change& change) {
-        using Kind = cluster::Change::Kind;
+    void handle(const cluster::MemberChange& change) {
+        using Kind = cluster::MemberChange::Kind;
         const auto& handler = change.kind == Kind::Join    ? handlers.onJoin
                               : change.kind == Kind::Leave ? handlers.onLeave
                                                            : handlers.onUpdate;
         if (handler) {
             // The handler may dispatch in its turn.
-            auto told = spare ? std::move(spare) : std::make_unique<Member>();
-            describe(*change.identity, change.state, *told);
-            handler(*told);
-            spare = std::move(told);
+            auto reported = spareMember ? std::move(spareMember) : std::make_unique<Member>();
+            fillMember(*change.identity, change.state, *reported);
+            handler(*reported);
+            spareMember = std::move(reported);
         }
     }
     void handle(const swim::MessageReceived& message) const {
         handlers.onMessage(
-            {message.from.toString(), textOf(message.bytes), message.via == swim::Via::Stream});
+            {message.from.toString(), toText(message.bytes), message.via == swim::Via::Stream});
     }
     void handle(const cluster::Notice& notice) const {
         if (handlers.onNotice) {
@@ -89,7 +90,7 @@ struct Cluster::Impl {
     const pid_t process = ::getpid();
     Config handlers;
     /// What a handler was told last, for its storage.
-    std::unique_ptr<Member> spare;
+    std::unique_ptr<Member> spareMember;
     cluster::Inbox inbox;
     std::unique_ptr<cluster::MemberThread> member;
     std::atomic<bool> stopped = false;
@@ -102,14 +103,14 @@ Cluster::~Cluster() {
     // A forked child shares the sockets and their epoll with its parent, which closing them in
     // order would leave deaf.
     if (m_impl->process != ::getpid()) {
-        [[maybe_unused]] const Impl* parents = m_impl.release();
+        [[maybe_unused]] const Impl* leaked = m_impl.release();
     }
 }
 
 std::unique_ptr<Cluster> Cluster::create(Config config, std::string& error) {
     auto impl = std::make_unique<Impl>();
     impl->handlers = config;
-    if (!impl->inbox.usable()) {
+    if (!impl->inbox.isValid()) {
         error = "this process has too many files open";
         return nullptr;
     }
@@ -132,45 +133,49 @@ std::string Cluster::address() const {
 
 std::vector<Member> Cluster::members() const {
     std::vector<Member> members;
-    for (const swim::Member& member : m_impl->member->living()) {
-        describe(*member.identity, member.state, members.emplace_back());
+    for (const swim::Member& member : m_impl->member->liveMembers()) {
+        fillMember(*member.identity, member.state, members.emplace_back());
     }
     return members;
 }
 
-void Cluster::join(std::vector<std::string> seeds, Then then) {
-    m_impl->member->command(swim::Join{std::move(seeds)}, m_impl->later(std::move(then)));
+void Cluster::join(std::vector<std::string> seeds, Callback callback) {
+    m_impl->member->command(swim::Join{std::move(seeds)},
+                            m_impl->wrapCallback(std::move(callback)));
 }
 
-void Cluster::broadcast(std::string_view bytes, Then then) {
-    m_impl->member->command(swim::Broadcast{base::toBytes(bytes)}, m_impl->later(std::move(then)));
+void Cluster::broadcast(std::string_view bytes, Callback callback) {
+    m_impl->member->command(swim::Broadcast{base::toBytes(bytes)},
+                            m_impl->wrapCallback(std::move(callback)));
 }
 
-void Cluster::send(std::string_view member, std::string_view bytes, Then then) {
+void Cluster::send(std::string_view member, std::string_view bytes, Callback callback) {
     m_impl->member->command(swim::SendReliable{std::string(member), base::toBytes(bytes)},
-                            m_impl->later(std::move(then)));
+                            m_impl->wrapCallback(std::move(callback)));
 }
 
-void Cluster::sendBestEffort(std::string_view member, std::string_view bytes, Then then) {
+void Cluster::sendBestEffort(std::string_view member, std::string_view bytes, Callback callback) {
     m_impl->member->command(swim::SendBestEffort{std::string(member), base::toBytes(bytes)},
-                            m_impl->later(std::move(then)));
+                            m_impl->wrapCallback(std::move(callback)));
 }
 
-void Cluster::ping(std::string_view member, Then then) {
-    m_impl->member->command(swim::Ping{std::string(member)}, m_impl->later(std::move(then)));
+void Cluster::ping(std::string_view member, Callback callback) {
+    m_impl->member->command(swim::SendPing{std::string(member)},
+                            m_impl->wrapCallback(std::move(callback)));
 }
 
-void Cluster::setMeta(std::string_view meta, Then then) {
-    m_impl->member->setMeta(std::string(meta), m_impl->later(std::move(then)));
+void Cluster::setMeta(std::string_view meta, Callback callback) {
+    m_impl->member->setMeta(std::string(meta), m_impl->wrapCallback(std::move(callback)));
 }
 
 bool Cluster::leave(std::chrono::nanoseconds timeout) {
     // For the node 0 is no timeout at all.
     timeout = std::max(timeout, std::chrono::nanoseconds(1));
-    std::promise<bool> told;
-    m_impl->member->command(swim::Leave{timeout, swim::kAnnouncingPushPulls},
-                            [&told](const swim::Outcome& outcome) { told.set_value(outcome.ok); });
-    return told.get_future().get();
+    std::promise<bool> finished;
+    m_impl->member->command(
+        swim::Leave{timeout, swim::kAnnouncingPushPulls},
+        [&finished](const swim::CommandResult& result) { finished.set_value(result.ok); });
+    return finished.get_future().get();
 }
 
 void Cluster::run() {
@@ -184,16 +189,16 @@ void Cluster::stop() {
     m_impl->inbox.wake();
 }
 
-bool Cluster::dispatch(std::chrono::nanoseconds wait) {
-    m_impl->inbox.wait(wait);
+bool Cluster::dispatch(std::chrono::nanoseconds timeout) {
+    m_impl->inbox.wait(timeout);
     // What handlers lead to comes with the next call, so that this one ends.
     const std::size_t due = m_impl->inbox.size();
     for (std::size_t i = 0; i < due; ++i) {
         if (const auto item = m_impl->inbox.next()) {
-            std::visit([this](const auto& what) { m_impl->handle(what); }, *item);
+            std::visit([this](const auto& value) { m_impl->handle(value); }, *item);
         }
     }
-    m_impl->inbox.settle();
+    m_impl->inbox.clearWakeup();
     return due > 0;
 }
 

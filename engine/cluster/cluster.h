@@ -41,12 +41,12 @@ struct Message {
 };
 
 /// How a request ended.
-struct Outcome {
+struct OperationResult {
     bool ok = false;
     /// One English sentence for a log; control characters of a peer's are written as `\x1b`.
     std::string text;
     /// Of a ping, the time until its answer; of others, until they were done, where that is known.
-    std::chrono::nanoseconds took{};
+    std::chrono::nanoseconds elapsed{};
 };
 
 /// memberlist's settings for a network: how often others are pinged, how long an answer may take,
@@ -119,7 +119,7 @@ struct Config {
 /// only destroy it, which does nothing there, and holds our port until it ends or calls exec().
 class Cluster {
 public:
-    using Then = std::function<void(const Outcome&)>;
+    using Callback = std::function<void(const OperationResult&)>;
 
     /// Binds its sockets and announces itself. Nothing, with one English sentence in `error`, when
     /// a setting is wrong or the address is taken, or the system has no descriptor to spare.
@@ -136,21 +136,21 @@ public:
 
     /// Asks these members once to let us in; done when one has answered. That our name is
     /// taken there is told to onNotice. Config::seeds need no call.
-    void join(std::vector<std::string> seeds, Then then = {});
+    void join(std::vector<std::string> seeds, Callback callback = {});
     /// Gossips the bytes: they go to a few members at random, and nobody passes them on but
     /// programs that choose to, as the example message_channel does. About 1,390 bytes fit, fewer
     /// with a label or keys. Done when they were sent as often as memberlist sends them, a second
     /// or so. While we know nobody else they wait; of more than 64 MiB the oldest fail.
-    void broadcast(std::string_view bytes, Then then = {});
+    void broadcast(std::string_view bytes, Callback callback = {});
     /// Up to 20 MiB to one member by a stream of its own. Done when the member has read them.
     /// An empty message is told to nobody there, as in memberlist.
-    void send(std::string_view member, std::string_view bytes, Then then = {});
+    void send(std::string_view member, std::string_view bytes, Callback callback = {});
     /// One datagram to one member. Nobody learns whether it arrives.
-    void sendBestEffort(std::string_view member, std::string_view bytes, Then then = {});
+    void sendBestEffort(std::string_view member, std::string_view bytes, Callback callback = {});
     /// Whether a member answers, and how long that takes.
-    void ping(std::string_view member, Then then);
+    void ping(std::string_view member, Callback callback);
     /// Says something else about ourselves: at most 512 bytes.
-    void setMeta(std::string_view meta, Then then = {});
+    void setMeta(std::string_view meta, Callback callback = {});
     /// Tells the others that we go, and waits until that was gossiped as often as memberlist does,
     /// which nobody confirms. False when `timeout` is over first. A member that has left comes back
     /// only by another create().
@@ -162,7 +162,7 @@ public:
     void stop();
     /// Waits until there is something to tell, but not longer than `wait`, and runs the handlers
     /// that are due. True when there were any.
-    bool dispatch(std::chrono::nanoseconds wait = {});
+    bool dispatch(std::chrono::nanoseconds timeout = {});
     /// Readable whenever dispatch() has something to do: for epoll, Asio, Qt or any other loop,
     /// which calls dispatch() then. Not to be read or closed.
     int fd() const;

@@ -19,22 +19,23 @@ namespace {
 
 /// What a program that has heard of neither is to hear of two changes of one member, the second of
 /// which is the newer; nothing when they cancel each other.
-std::optional<Change::Kind> together(Change::Kind first, Change::Kind last) {
-    using Kind = Change::Kind;
-    const bool wasThere = first != Kind::Join;
+std::optional<MemberChange::Kind> mergeKinds(MemberChange::Kind first, MemberChange::Kind last) {
+    using Kind = MemberChange::Kind;
+    const bool wasMember = first != Kind::Join;
     if (last == Kind::Leave) {
-        return wasThere ? std::optional(Kind::Leave) : std::nullopt;
+        return wasMember ? std::optional(Kind::Leave) : std::nullopt;
     }
-    return wasThere ? Kind::Update : Kind::Join;
+    return wasMember ? Kind::Update : Kind::Join;
 }
 
-Change joinOf(swim::Member member) {
-    return {std::move(member.identity), member.state, Change::Kind::Join};
+MemberChange makeJoin(swim::Member member) {
+    return {std::move(member.identity), member.state, MemberChange::Kind::Join};
 }
 
 }  // namespace
 
-Inbox::Inbox() : m_fd(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)), m_mergeAt(kMaxWaitingChanges) {}
+Inbox::Inbox()
+    : m_fd(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)), m_mergeThreshold(kMaxQueuedChanges) {}
 
 Inbox::~Inbox() {
     if (m_fd >= 0) {
@@ -58,48 +59,48 @@ void Inbox::put(std::vector<Item>& items) {
     items.clear();
 }
 
-void Inbox::put(swim::Arrived arrived) {
+void Inbox::put(swim::JoinedBatch arrived) {
     const std::lock_guard lock(m_mutex);
     if (empty()) {
-        m_crowd = std::move(arrived.members);
-        std::reverse(m_crowd.begin(), m_crowd.end());
+        m_bulkJoins = std::move(arrived.members);
+        std::reverse(m_bulkJoins.begin(), m_bulkJoins.end());
         return wake();
     }
     for (swim::Member& member : arrived.members) {
-        m_changes.push_back({joinOf(std::move(member)), ++m_lastNumber});
+        m_changes.push_back({makeJoin(std::move(member)), ++m_lastSequence});
     }
-    added(/*first=*/false);
+    afterAdd(/*wasEmpty=*/false);
 }
 
-Change Inbox::nextOfCrowd() {
-    Change change = joinOf(std::move(m_crowd.back()));
-    m_crowd.pop_back();
-    if (m_crowd.empty()) {
-        base::clearForReuse(m_crowd);
+MemberChange Inbox::takeBulkJoin() {
+    MemberChange change = makeJoin(std::move(m_bulkJoins.back()));
+    m_bulkJoins.pop_back();
+    if (m_bulkJoins.empty()) {
+        base::clearForReuse(m_bulkJoins);
     }
     return change;
 }
 
 void Inbox::add(Item item) {
-    if (!hasRoomFor(item)) {
+    if (!hasCapacityFor(item)) {
         ++m_dropped;
         return;
     }
-    const bool first = empty();
-    if (auto* change = std::get_if<Change>(&item)) {
-        m_changes.push_back({std::move(*change), ++m_lastNumber});
+    const bool wasEmpty = empty();
+    if (auto* change = std::get_if<MemberChange>(&item)) {
+        m_changes.push_back({std::move(*change), ++m_lastSequence});
     } else {
-        count(item, /*added=*/true);
-        m_others.push_back({std::move(item), ++m_lastNumber});
+        updateCounters(item, /*afterAdd=*/true);
+        m_otherItems.push_back({std::move(item), ++m_lastSequence});
     }
-    added(first);
+    afterAdd(wasEmpty);
 }
 
-void Inbox::added(bool first) {
-    if (m_changes.size() - m_taken > m_mergeAt) {
+void Inbox::afterAdd(bool wasEmpty) {
+    if (m_changes.size() - m_taken > m_mergeThreshold) {
         mergeChanges();
     }
-    if (first) {
+    if (wasEmpty) {
         wake();
     }
 }
@@ -114,44 +115,44 @@ std::optional<Inbox::Item> Inbox::next() {
     if (empty()) {
         return std::nullopt;
     }
-    if (!m_crowd.empty()) {
-        return nextOfCrowd();
+    if (!m_bulkJoins.empty()) {
+        return takeBulkJoin();
     }
     std::optional<Item> item;
-    if (m_others.empty() ||
-        (!m_changes.empty() && m_changes[m_taken].number < m_others.front().number)) {
-        item = std::move(m_changes[m_taken].what);
+    if (m_otherItems.empty() ||
+        (!m_changes.empty() && m_changes[m_taken].sequence < m_otherItems.front().sequence)) {
+        item = std::move(m_changes[m_taken].value);
         if (++m_taken > m_changes.size() / 8 * 7) {
             dropTaken();
         }
     } else {
-        item = std::move(m_others.front().what);
-        m_others.pop_front();
-        count(*item, /*added=*/false);
+        item = std::move(m_otherItems.front().value);
+        m_otherItems.pop_front();
+        updateCounters(*item, /*afterAdd=*/false);
     }
     return item;
 }
 
 std::size_t Inbox::size() const {
     const std::lock_guard lock(m_mutex);
-    return m_crowd.size() + m_changes.size() - m_taken + m_others.size();
+    return m_bulkJoins.size() + m_changes.size() - m_taken + m_otherItems.size();
 }
 
-void Inbox::wait(base::Duration longest) const {
+void Inbox::wait(base::Duration timeout) const {
     constexpr auto kForever = std::chrono::milliseconds(std::numeric_limits<int>::max());
     pollfd waiting{m_fd, POLLIN, 0};
-    const auto most = std::clamp<base::Duration>(longest, base::Duration::zero(), kForever);
-    const auto milliseconds = std::chrono::ceil<std::chrono::milliseconds>(most).count();
+    const auto clamped = std::clamp<base::Duration>(timeout, base::Duration::zero(), kForever);
+    const auto milliseconds = std::chrono::ceil<std::chrono::milliseconds>(clamped).count();
     ::poll(&waiting, 1, static_cast<int>(milliseconds));
 }
 
 void Inbox::wake() const {
-    const std::uint64_t one = 1;
+    const std::uint64_t increment = 1;
     // It fails only when it is readable already.
-    [[maybe_unused]] const auto written = ::write(m_fd, &one, sizeof one);
+    [[maybe_unused]] const auto written = ::write(m_fd, &increment, sizeof increment);
 }
 
-void Inbox::settle() {
+void Inbox::clearWakeup() {
     const std::lock_guard lock(m_mutex);
     if (empty()) {
         eventfd_t ignored = 0;
@@ -159,17 +160,17 @@ void Inbox::settle() {
     }
 }
 
-bool Inbox::hasRoomFor(const Item& item) const {
+bool Inbox::hasCapacityFor(const Item& item) const {
     if (const auto* message = std::get_if<swim::MessageReceived>(&item)) {
-        return m_messages < kMaxWaitingMessages &&
-               m_messageBytes + message->bytes.size() <= kMaxWaitingBytes;
+        return m_messages < kMaxQueuedMessages &&
+               m_messageBytes + message->bytes.size() <= kMaxQueuedBytes;
     }
-    return !std::holds_alternative<Notice>(item) || m_notices < kMaxWaitingNotices;
+    return !std::holds_alternative<Notice>(item) || m_notices < kMaxQueuedNotices;
 }
 
-void Inbox::count(const Item& item, bool added) {
-    const auto change = [added](std::size_t& counter, std::size_t by) {
-        counter = added ? counter + by : counter - by;
+void Inbox::updateCounters(const Item& item, bool afterAdd) {
+    const auto change = [afterAdd](std::size_t& counter, std::size_t by) {
+        counter = afterAdd ? counter + by : counter - by;
     };
     if (const auto* message = std::get_if<swim::MessageReceived>(&item)) {
         change(m_messages, 1);
@@ -188,25 +189,25 @@ void Inbox::dropTaken() {
 
 void Inbox::mergeChanges() {
     dropTaken();
-    struct Seen {
-        Change::Kind first;
+    struct MergeState {
+        MemberChange::Kind first;
         std::uint64_t last;
     };
-    std::map<std::string_view, Seen> seen;
-    for (const auto& [change, number] : m_changes) {
-        seen.try_emplace(change.identity->name(), Seen{change.kind, number}).first->second.last =
-            number;
+    std::map<std::string_view, MergeState> seen;
+    for (const auto& [change, sequence] : m_changes) {
+        seen.try_emplace(change.identity->name(), MergeState{change.kind, sequence})
+            .first->second.last = sequence;
     }
-    std::vector<Waiting<Change>> kept;
-    for (const auto& [change, number] : m_changes) {
-        const Seen& member = seen.at(change.identity->name());
-        const auto kind = together(member.first, change.kind);
-        if (member.last == number && kind) {
-            kept.push_back({Change{change.identity, change.state, *kind}, number});
+    std::vector<Entry<MemberChange>> merged;
+    for (const auto& [change, sequence] : m_changes) {
+        const MergeState& member = seen.at(change.identity->name());
+        const auto kind = mergeKinds(member.first, change.kind);
+        if (member.last == sequence && kind) {
+            merged.push_back({MemberChange{change.identity, change.state, *kind}, sequence});
         }
     }
-    m_changes = std::move(kept);
-    m_mergeAt = std::max(kMaxWaitingChanges, 2 * m_changes.size());
+    m_changes = std::move(merged);
+    m_mergeThreshold = std::max(kMaxQueuedChanges, 2 * m_changes.size());
 }
 
 }  // namespace swimscope::cluster

@@ -16,28 +16,28 @@ namespace {
 
 /// Keeps the program's signals away from the thread that is made meanwhile: they belong to the
 /// threads that the program knows.
-class SignalsBlocked {
+class SignalBlocker {
 public:
-    SignalsBlocked() {
+    SignalBlocker() {
         sigset_t all;
         sigfillset(&all);
-        pthread_sigmask(SIG_SETMASK, &all, &m_before);
+        pthread_sigmask(SIG_SETMASK, &all, &m_previousMask);
     }
-    ~SignalsBlocked() { pthread_sigmask(SIG_SETMASK, &m_before, nullptr); }
-    SignalsBlocked(const SignalsBlocked&) = delete;
-    SignalsBlocked& operator=(const SignalsBlocked&) = delete;
+    ~SignalBlocker() { pthread_sigmask(SIG_SETMASK, &m_previousMask, nullptr); }
+    SignalBlocker(const SignalBlocker&) = delete;
+    SignalBlocker& operator=(const SignalBlocker&) = delete;
 
 private:
-    sigset_t m_before{};
+    sigset_t m_previousMask{};
 };
 
-std::uint64_t freshSeed() {
+std::uint64_t randomSeed() {
     std::random_device device;
     return std::uint64_t{device()} << 32 | device();
 }
 
 /// What an operator should know of an event; "" for most.
-struct Complaint {
+struct WarningFormatter {
     std::string operator()(const swim::Conflict& event) const {
         const std::string name(event.existing.name());
         return name + " is at " + event.existing.identity->address().toString() +
@@ -63,7 +63,7 @@ struct Complaint {
 }  // namespace
 
 base::Result<std::unique_ptr<MemberThread>> MemberThread::start(Config config, Inbox& inbox) {
-    auto settings = readConfig(config);
+    auto settings = parseConfig(config);
     if (!settings) {
         return base::Error{settings.error()};
     }
@@ -82,7 +82,7 @@ base::Result<std::unique_ptr<MemberThread>> MemberThread::start(Config config, I
 
 MemberThread::MemberThread(Config config, Inbox& inbox)
     : m_config(std::move(config)), m_inbox(inbox) {
-    m_application.meta = m_config.meta;
+    m_delegate.meta = m_config.meta;
 }
 
 MemberThread::~MemberThread() {
@@ -101,9 +101,9 @@ base::Status MemberThread::bind(Settings settings) {
     m_address = settings.advertise.value_or(bound);
     m_address.port = m_address.port == 0 ? bound.port : m_address.port;
     if (m_address.ip.isUnspecified()) {
-        m_address.ip = net::reachableAddress(bound.ip, settings.towards);
+        m_address.ip = net::chooseAdvertiseAddress(bound.ip, settings.routeHint);
         if (m_address.ip.isLoopback()) {
-            notice("this computer has no network address: only its own programs can reach us");
+            postNotice("this computer has no network address: only its own programs can reach us");
         }
     }
     swim::Options& options = settings.options;
@@ -115,7 +115,7 @@ base::Status MemberThread::bind(Settings settings) {
     }
     m_config.name = options.name;
     m_node = std::make_unique<swim::Node>(std::move(options), std::move(settings.security),
-                                          m_application, freshSeed());
+                                          m_delegate, randomSeed());
     m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_node,
                                              [this](base::Instant) { drain(); });
     return {};
@@ -125,14 +125,14 @@ void MemberThread::run() {
     m_loop.post([this] {
         m_node->start(m_loop.now());
         m_driver->start();
-        askSeeds();
+        joinSeedsIfAlone();
     });
-    const SignalsBlocked blocked;
+    const SignalBlocker blocked;
     m_thread = std::thread([this] { m_loop.run(); });
 }
 
-std::vector<swim::Member> MemberThread::living() {
-    std::vector<swim::Member> members = ask([this] { return m_node->members(); });
+std::vector<swim::Member> MemberThread::liveMembers() {
+    std::vector<swim::Member> members = invokeBlocking([this] { return m_node->members(); });
     std::erase_if(members, [](const swim::Member& member) {
         return member.state != swim::State::Alive && member.state != swim::State::Suspect;
     });
@@ -141,39 +141,39 @@ std::vector<swim::Member> MemberThread::living() {
 
 void MemberThread::command(swim::Command command, Done done) {
     m_loop.post([this, command = std::move(command), done = std::move(done)]() mutable {
-        perform(std::move(command), std::move(done));
+        submit(std::move(command), std::move(done));
     });
 }
 
 void MemberThread::setMeta(std::string meta, Done done) {
     m_loop.post([this, meta = std::move(meta), done = std::move(done)]() mutable {
         if (const base::Status status = checkMeta(meta); !status) {
-            return done(swim::Outcome{0, /*final=*/true, /*ok=*/false, status.error(), {}});
+            return done(swim::CommandResult{0, /*final=*/true, /*ok=*/false, status.error(), {}});
         }
-        m_application.meta = std::move(meta);
-        perform(swim::UpdateNode{}, std::move(done));
+        m_delegate.meta = std::move(meta);
+        submit(swim::UpdateNode{}, std::move(done));
     });
 }
 
 void MemberThread::every(base::Duration interval, std::function<void()> work) {
     m_loop.post([this, interval, work = std::make_shared<std::function<void()>>(std::move(work))] {
-        tick(interval, work);
+        scheduleRepeating(interval, work);
     });
 }
 
 /// The next interval begins when the program takes the work, so that it never piles up.
-void MemberThread::tick(base::Duration interval,
-                        const std::shared_ptr<std::function<void()>>& work) {
+void MemberThread::scheduleRepeating(base::Duration interval,
+                                     const std::shared_ptr<std::function<void()>>& work) {
     m_loop.after(interval, [this, interval, work] {
         m_inbox.put(Inbox::Work([this, interval, work] {
-            m_loop.post([this, interval, work] { tick(interval, work); });
+            m_loop.post([this, interval, work] { scheduleRepeating(interval, work); });
             (*work)();
         }));
     });
 }
 
-void MemberThread::perform(swim::Command command, Done done) {
-    m_waiting.emplace(++m_lastId, std::move(done));
+void MemberThread::submit(swim::Command command, Done done) {
+    m_callbacks.emplace(++m_lastId, std::move(done));
     m_node->command(m_loop.now(), m_lastId, std::move(command));
     m_driver->flush();
 }
@@ -183,101 +183,104 @@ void MemberThread::drain() {
     // Handling one may lead back here.
     auto events = std::exchange(m_events, {});
     for (swim::Event& event : events) {
-        on(event);
+        handleEvent(event);
     }
-    m_inbox.put(m_told);
+    m_inbox.put(m_batch);
     base::clearForReuse(events);
     m_events = std::move(events);
 }
 
-void MemberThread::tell(Inbox::Item item) {
-    m_told.push_back(std::move(item));
-    if (m_told.size() >= kPutTogether) {
-        m_inbox.put(m_told);
+void MemberThread::enqueue(Inbox::Item item) {
+    m_batch.push_back(std::move(item));
+    if (m_batch.size() >= kInboxBatchSize) {
+        m_inbox.put(m_batch);
     }
 }
 
-void MemberThread::on(swim::Event& event) {
-    using Kind = Change::Kind;
+void MemberThread::handleEvent(swim::Event& event) {
+    using Kind = MemberChange::Kind;
     if (auto* joined = std::get_if<swim::Joined>(&event)) {
-        tell(Kind::Join, m_config.onJoin, joined->member);
-    } else if (auto* arrived = std::get_if<swim::Arrived>(&event)) {
+        enqueue(Kind::Join, m_config.onJoin, joined->member);
+    } else if (auto* arrived = std::get_if<swim::JoinedBatch>(&event)) {
         if (m_config.onJoin) {
-            m_inbox.put(m_told);
+            m_inbox.put(m_batch);
             m_inbox.put(std::move(*arrived));
         }
     } else if (auto* died = std::get_if<swim::Died>(&event)) {
-        tell(Kind::Leave, m_config.onLeave, died->member);
-        askSeeds();
+        enqueue(Kind::Leave, m_config.onLeave, died->member);
+        joinSeedsIfAlone();
     } else if (auto* left = std::get_if<swim::Left>(&event)) {
-        tell(Kind::Leave, m_config.onLeave, left->member);
-        askSeeds();
+        enqueue(Kind::Leave, m_config.onLeave, left->member);
+        joinSeedsIfAlone();
     } else if (auto* updated = std::get_if<swim::Updated>(&event)) {
-        tell(Kind::Update, m_config.onUpdate, updated->member);
+        enqueue(Kind::Update, m_config.onUpdate, updated->member);
     } else if (auto* message = std::get_if<swim::MessageReceived>(&event)) {
         if (m_config.onMessage) {
-            tell(std::move(*message));
+            enqueue(std::move(*message));
         }
-    } else if (const auto* outcome = std::get_if<swim::Outcome>(&event)) {
-        finish(*outcome);
-    } else if (std::string text = std::visit(Complaint(), event); !text.empty()) {
-        base::Instant& quietUntil = m_quietUntil[event.index()];
-        if (const base::Instant now = m_loop.now(); now >= quietUntil) {
-            quietUntil = now + kComplaintPause;
-            notice(std::move(text));
-        }
-    }
-}
-
-void MemberThread::finish(const swim::Outcome& outcome) {
-    if (outcome.final) {
-        m_inbox.put(m_told);
-        if (const auto waiting = m_waiting.extract(outcome.id)) {
-            waiting.mapped()(outcome);
+    } else if (const auto* result = std::get_if<swim::CommandResult>(&event)) {
+        completeCommand(*result);
+    } else if (std::string text = std::visit(WarningFormatter(), event); !text.empty()) {
+        base::Instant& suppressUntil = m_suppressUntil[event.index()];
+        if (const base::Instant now = m_loop.now(); now >= suppressUntil) {
+            suppressUntil = now + kWarningInterval;
+            postNotice(std::move(text));
         }
     }
 }
 
-void MemberThread::tell(Change::Kind kind, const std::function<void(const Member&)>& handler,
-                        const swim::Member& member) {
+void MemberThread::completeCommand(const swim::CommandResult& result) {
+    if (result.final) {
+        m_inbox.put(m_batch);
+        if (const auto waiting = m_callbacks.extract(result.id)) {
+            waiting.mapped()(result);
+        }
+    }
+}
+
+void MemberThread::enqueue(MemberChange::Kind kind,
+                           const std::function<void(const Member&)>& handler,
+                           const swim::Member& member) {
     if (handler) {
-        tell(Change{member.identity, member.state, kind});
+        enqueue(MemberChange{member.identity, member.state, kind});
     }
 }
 
-void MemberThread::notice(std::string text) {
+void MemberThread::postNotice(std::string text) {
     if (m_config.onNotice) {
-        m_inbox.put(m_told);
+        m_inbox.put(m_batch);
         m_inbox.put(Notice{std::move(text)});
     }
 }
 
-void MemberThread::askSeeds() {
-    if (!m_asking && !m_config.seeds.empty() && !m_node->hasLeft() && m_node->livingCount() <= 1) {
-        m_asking = true;
-        perform(swim::Join{m_config.seeds},
-                [this](const swim::Outcome& outcome) { seedsAnswered(outcome); });
+void MemberThread::joinSeedsIfAlone() {
+    if (!m_joiningSeeds && !m_config.seeds.empty() && !m_node->hasLeft() &&
+        m_node->liveCount() <= 1) {
+        m_joiningSeeds = true;
+        submit(swim::Join{m_config.seeds},
+               [this](const swim::CommandResult& result) { handleSeedResult(result); });
     }
 }
 
-void MemberThread::seedsAnswered(const swim::Outcome& outcome) {
-    if (m_node->livingCount() > 1) {
-        m_asking = false;
+void MemberThread::handleSeedResult(const swim::CommandResult& result) {
+    if (m_node->liveCount() > 1) {
+        m_joiningSeeds = false;
         m_backoff = kSeedBackoffMin;
-        if (!std::exchange(m_trouble, {}).empty()) {
-            notice(outcome.text);
+        if (!std::exchange(m_lastSeedError, {}).empty()) {
+            postNotice(result.text);
         }
         return;
     }
     // Whoever is its own and only seed begins a cluster, and that is no trouble.
-    if (!outcome.ok && m_trouble != outcome.text.text()) {
-        m_trouble = outcome.text;
-        const bool ofVersions = m_trouble.find("delegate protocol version") != std::string::npos;
-        notice(m_trouble + (ofVersions ? "; see Config::delegateVersion" : ""));
+    if (!result.ok && m_lastSeedError != result.text.text()) {
+        m_lastSeedError = result.text;
+        const bool isVersionError =
+            m_lastSeedError.find("delegate protocol version") != std::string::npos;
+        postNotice(m_lastSeedError + (isVersionError ? "; see Config::delegateVersion" : ""));
     }
     m_loop.after(m_backoff, [this] {
-        m_asking = false;
-        askSeeds();
+        m_joiningSeeds = false;
+        joinSeedsIfAlone();
     });
     m_backoff = std::min(2 * m_backoff, kSeedBackoffMax);
 }

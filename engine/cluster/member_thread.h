@@ -26,7 +26,7 @@ namespace swimscope::cluster {
 class MemberThread {
 public:
     /// Runs on the member's thread.
-    using Done = std::function<void(const swim::Outcome&)>;
+    using Done = std::function<void(const swim::CommandResult&)>;
 
     /// Binds, and begins. The inbox outlives it.
     static base::Result<std::unique_ptr<MemberThread>> start(Config config, Inbox& inbox);
@@ -35,13 +35,13 @@ public:
     const std::string& name() const { return m_config.name; }
     const base::Endpoint& address() const { return m_address; }
     /// Alive or suspect, in order of name.
-    std::vector<swim::Member> living();
+    std::vector<swim::Member> liveMembers();
     void command(swim::Command command, Done done);
     void setMeta(std::string meta, Done done);
     void every(base::Duration interval, std::function<void()> work);
 
 private:
-    struct Application final : swim::Delegate {
+    struct MetaDelegate final : swim::Delegate {
         std::string meta;
         base::Bytes nodeMeta(std::size_t) override { return base::toBytes(std::string_view(meta)); }
     };
@@ -50,45 +50,46 @@ private:
     base::Status bind(Settings settings);
     void run();
     /// On the member's thread, while the caller waits for the answer.
-    template <typename Question>
-    auto ask(Question question) {
-        std::promise<decltype(question())> answer;
-        m_loop.post([&] { answer.set_value(question()); });
-        return answer.get_future().get();
+    template <typename Function>
+    auto invokeBlocking(Function function) {
+        std::promise<decltype(function())> promise;
+        m_loop.post([&] { promise.set_value(function()); });
+        return promise.get_future().get();
     }
 
     // On the member's thread.
-    void perform(swim::Command command, Done done);
+    void submit(swim::Command command, Done done);
     void drain();
-    void tick(base::Duration interval, const std::shared_ptr<std::function<void()>>& work);
-    void askSeeds();
-    void seedsAnswered(const swim::Outcome& outcome);
-    void on(swim::Event& event);
+    void scheduleRepeating(base::Duration interval,
+                           const std::shared_ptr<std::function<void()>>& work);
+    void joinSeedsIfAlone();
+    void handleSeedResult(const swim::CommandResult& result);
+    void handleEvent(swim::Event& event);
     /// Goes into the inbox with others, before drain() ends.
-    void tell(Inbox::Item item);
-    void finish(const swim::Outcome& outcome);
-    void tell(Change::Kind kind, const std::function<void(const Member&)>& handler,
-              const swim::Member& member);
-    void notice(std::string text);
+    void enqueue(Inbox::Item item);
+    void completeCommand(const swim::CommandResult& result);
+    void enqueue(MemberChange::Kind kind, const std::function<void(const Member&)>& handler,
+                 const swim::Member& member);
+    void postNotice(std::string text);
 
     Config m_config;
     Inbox& m_inbox;
     base::Endpoint m_address;
-    Application m_application;
+    MetaDelegate m_delegate;
     net::Loop m_loop;
     std::unique_ptr<swim::Node> m_node;
     std::unique_ptr<net::Driver> m_driver;
     std::vector<swim::Event> m_events;
-    std::vector<Inbox::Item> m_told;
-    std::map<swim::CommandId, Done> m_waiting;
+    std::vector<Inbox::Item> m_batch;
+    std::map<swim::CommandId, Done> m_callbacks;
     swim::CommandId m_lastId = 0;
     /// Seeds are being asked, or will be.
-    bool m_asking = false;
+    bool m_joiningSeeds = false;
     base::Duration m_backoff = kSeedBackoffMin;
     /// Why no seed answers, as it was told.
-    std::string m_trouble;
+    std::string m_lastSeedError;
     /// By kind of event: until then no more is told of what is wrong with peers.
-    std::map<std::size_t, base::Instant> m_quietUntil;
+    std::map<std::size_t, base::Instant> m_suppressUntil;
     std::thread m_thread;
 };
 

@@ -21,7 +21,7 @@ std::string hostName() {
     return ::gethostname(buffer.data(), buffer.size() - 1) == 0 ? buffer.data() : "";
 }
 
-swim::Timing timingOf(Timing timing) {
+swim::Timing toSwimTiming(Timing timing) {
     switch (timing) {
         case Timing::Wan:
             return swim::Timing::Wan;
@@ -33,12 +33,11 @@ swim::Timing timingOf(Timing timing) {
     return swim::Timing::Lan;
 }
 
-base::Status readAddresses(const Config& config, Settings& settings) {
+base::Status parseAddresses(const Config& config, Settings& settings) {
     const auto bind =
         base::parseIpPort(config.bind, {base::IpAddress::v4(0, 0, 0, 0), kDefaultPort});
     if (!bind) {
-        return base::Error{
-            base::sentence("the bind address is wrong: {0}", bind.error().sentence())};
+        return base::Error{base::phrase("the bind address is wrong: {0}", bind.error().phrase())};
     }
     settings.bind = *bind;
     if (config.advertise.empty()) {
@@ -47,39 +46,39 @@ base::Status readAddresses(const Config& config, Settings& settings) {
     const auto advertise = base::parseIpPort(config.advertise, {});
     if (!advertise) {
         return base::Error{
-            base::sentence("the advertise address is wrong: {0}", advertise.error().sentence())};
+            base::phrase("the advertise address is wrong: {0}", advertise.error().phrase())};
     }
     if (advertise->ip.empty() || advertise->ip.isUnspecified()) {
-        return base::Error{base::sentence(
+        return base::Error{base::phrase(
             "the advertise address must be one that peers can dial, {0} is not", config.advertise)};
     }
     settings.advertise = *advertise;
     return {};
 }
 
-base::Status readSeeds(const Config& config, Settings& settings) {
+base::Status parseSeeds(const Config& config, Settings& settings) {
     for (const std::string& text : config.seeds) {
         const auto seed = base::parseSeed(text, kDefaultPort);
         if (!seed) {
-            return base::Error{base::sentence(
-                "\"{0}\" is not an address of a member, {1}; write HOST, HOST:PORT or "
-                "NAME/HOST:PORT",
-                text, seed.error().sentence())};
+            return base::Error{
+                base::phrase("\"{0}\" is not an address of a member, {1}; write HOST, HOST:PORT or "
+                             "NAME/HOST:PORT",
+                             text, seed.error().phrase())};
         }
-        settings.towards = settings.towards ? settings.towards : seed->ip;
+        settings.routeHint = settings.routeHint ? settings.routeHint : seed->ip;
     }
     return {};
 }
 
-base::Status readSecrets(const Config& config, Settings& settings) {
+base::Status parseSecurity(const Config& config, Settings& settings) {
     if (config.label.size() > wire::kMaxLabel) {
         return base::Error{
-            base::sentence("a label has at most 255 bytes, this one has {0}", config.label.size())};
+            base::phrase("a label has at most 255 bytes, this one has {0}", config.label.size())};
     }
     settings.security.label = config.label;
     std::vector<base::Bytes> keys;
     for (const std::string& text : config.keys) {
-        auto read = base::readKeys(text);
+        auto read = base::parseKeys(text);
         if (!read) {
             return base::Error{read.error()};
         }
@@ -99,15 +98,15 @@ base::Status checkMeta(std::string_view meta) {
     return meta.size() <= wire::kMaxMeta
                ? base::Status()
                : base::Status(base::Error{
-                     base::sentence("metadata has at most 512 bytes, this has {0}", meta.size())});
+                     base::phrase("metadata has at most 512 bytes, this has {0}", meta.size())});
 }
 
-base::Result<Settings> readConfig(const Config& config) {
+base::Result<Settings> parseConfig(const Config& config) {
     Settings settings;
-    settings.options = swim::Options::of(timingOf(config.timing));
+    settings.options = swim::Options::preset(toSwimTiming(config.timing));
     settings.options.name = config.name.empty() ? hostName() : config.name;
     settings.options.versions.dCur = config.delegateVersion;
-    for (const auto read : {readAddresses, readSeeds, readSecrets}) {
+    for (const auto read : {parseAddresses, parseSeeds, parseSecurity}) {
         if (const base::Status status = read(config, settings); !status) {
             return base::Error{status.error()};
         }

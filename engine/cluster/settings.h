@@ -20,11 +20,11 @@ struct Settings {
     /// Port 0 means the bound port.
     std::optional<base::Endpoint> advertise;
     /// The first seed that is written as an address.
-    std::optional<base::IpAddress> towards;
+    std::optional<base::IpAddress> routeHint;
 };
 
 /// Checks all that can be checked without the network.
-base::Result<Settings> readConfig(const Config& config);
+base::Result<Settings> parseConfig(const Config& config);
 
 /// Nothing when it fits an announcement.
 base::Status checkMeta(std::string_view meta);

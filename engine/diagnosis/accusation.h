@@ -9,41 +9,41 @@
 namespace swimscope::diagnosis {
 
 /// What an accuser's word is worth.
-enum class Hand : std::uint8_t {
-    First,   ///< the accuser told us itself
-    Retold,  ///< somebody else gossips the accuser's word
+enum class SuspicionSource : std::uint8_t {
+    Direct,   ///< the accuser told us itself
+    Relayed,  ///< somebody else gossips the accuser's word
     /// The accuser has it from a table exchange: whoever merges a suspect or dead row accuses in
     /// its own name (protocol.md 6.4).
-    Second,
+    PushPull,
 };
 
 /// "`accuser` says that the member does not answer", at one incarnation.
-struct Accusation {
-    std::string accuser;
+struct SuspicionRecord {
+    std::string suspecter;
     std::uint32_t incarnation = 0;
-    Hand hand = Hand::First;
+    SuspicionSource source = SuspicionSource::Direct;
     /// It was declared dead, not only suspected.
     bool dead = false;
     /// Who told us first.
-    std::string teller;
+    std::string sender;
     base::Instant at{};
 };
 
 /// Somebody found out that a member does not answer.
-struct FirstNotice {
-    std::string who;
+struct FirstSuspicion {
+    std::string suspecter;
     base::Instant at{};
     /// Its own word came by gossip; else its table showed it.
-    bool told = false;
+    bool fromGossip = false;
 
-    bool operator==(const FirstNotice&) const = default;
+    bool operator==(const FirstSuspicion&) const = default;
 };
 
 /// Who accuses a member by gossip's words, whenever that changed: first hand first. Empty: nothing
 /// stands against it any more.
-struct Accused {
+struct SuspectedNode {
     std::string node;
-    std::vector<Accusation> accusations;
+    std::vector<SuspicionRecord> suspicions;
 };
 
 }  // namespace swimscope::diagnosis

@@ -17,91 +17,96 @@ using namespace std::chrono_literals;
 
 /// A suspicion that nobody repeats any more is over after this: the longest suspicion timeout of a
 /// LAN cluster of ten thousand.
-constexpr base::Duration kSuspicionLasts = 96s;
+constexpr base::Duration kMaxSuspicionAge = 96s;
 /// Of two things that are seen this close to each other, either may have been the first.
-constexpr base::Duration kAround = 20s;
-constexpr base::Duration kRefuting = 15s;
-constexpr base::Duration kGossipNeeds = 4s;
+constexpr base::Duration kOrderingTolerance = 20s;
+constexpr base::Duration kRefuteTimeout = 15s;
+constexpr base::Duration kGossipDelay = 4s;
 /// Accusations of this long ago say nothing about an accuser of today.
-constexpr base::Duration kAccuserWindow = 10min;
+constexpr base::Duration kSuspecterWindow = 10min;
 /// Doubts that were wrong, and members they were about, from which it is no chance any more. In
 /// simulations a culprit stands at an end of six doubts in ten or more, and whoever only bridges a
 /// split at fewer.
-constexpr std::size_t kMutualDoubts = 8;
-constexpr std::size_t kMutualVictims = 3;
+constexpr std::size_t kMinMutualSuspicions = 8;
+constexpr std::size_t kMinMutualTargets = 3;
 constexpr base::Duration kMutualWindow = 2min;
 
-bool accusing(watch::Belief belief) {
-    return belief == watch::Belief::Suspect || belief == watch::Belief::Dead;
+bool isSuspectOrDead(watch::ReportedState state) {
+    return state == watch::ReportedState::Suspect || state == watch::ReportedState::Dead;
 }
 
 /// Somebody doubts it for longer than a refutation takes.
-bool lasts(const Situation& situation, std::size_t member) {
-    const Sides sides = situation.sides(member);
-    const auto old = [&](std::size_t witness) {
-        return situation.once() || situation.now() > situation.since(member, witness) + kRefuting;
+bool isSuspectedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member) {
+    const ObserversByState sides = snapshot.observersByState(member);
+    const auto old = [&](std::size_t responder) {
+        return snapshot.isOneShot() ||
+               snapshot.now() > snapshot.since(member, responder) + kRefuteTimeout;
     };
     return std::any_of(sides.suspect.begin(), sides.suspect.end(), old) ||
            std::any_of(sides.dead.begin(), sides.dead.end(), old);
 }
 
 /// It has answered us since it was doubted.
-bool answeredSince(const Situation& situation, std::string_view member, base::Instant at) {
-    const MemberContact* contact = situation.contacts().find(member);
-    const auto last = contact ? contact->lastAnswer() : std::nullopt;
-    return last && *last > at && !contact->failing();
+bool hasRespondedSince(const ClusterSnapshot& snapshot, std::string_view member, base::Instant at) {
+    const Reachability* reach = snapshot.reachability().find(member);
+    const auto last = reach ? reach->lastResponse() : std::nullopt;
+    return last && *last > at && !reach->isFailing();
 }
 
 /// Its process was gone: who doubted it then was right.
-bool wasAway(const MemberStatus& status, base::Instant at) {
-    return std::any_of(
-        status.past()->absences.begin(), status.past()->absences.end(),
-        [at](const Absence& one) { return one.from <= at + kAround && at <= one.until + kAround; });
+bool wasDown(const MemberStatus& status, base::Instant at) {
+    return std::any_of(status.history()->absences.begin(), status.history()->absences.end(),
+                       [at](const Absence& item) {
+                           return item.from <= at + kOrderingTolerance &&
+                                  at <= item.until + kOrderingTolerance;
+                       });
 }
 
 /// Most others did not hold it alive about then.
-bool wasDenied(const Situation& situation, std::string_view name, base::Instant at) {
-    const auto member = situation.opinions().findMember(name);
+bool wasIsolated(const ClusterSnapshot& snapshot, std::string_view name, base::Instant at) {
+    const auto member = snapshot.matrix().findMember(name);
     if (!member) {
         return false;
     }
-    const MemberStatus& status = situation.status(*member);
-    return (status.past()->deniedSince && *status.past()->deniedSince <= at + kAround) ||
-           std::any_of(status.past()->denials.begin(), status.past()->denials.end(),
-                       [at](const Absence& one) {
-                           return one.from <= at + kAround && at <= one.until + kAround;
+    const MemberStatus& status = snapshot.status(*member);
+    return (status.history()->disputedSince &&
+            *status.history()->disputedSince <= at + kOrderingTolerance) ||
+           std::any_of(status.history()->disputes.begin(), status.history()->disputes.end(),
+                       [at](const Absence& item) {
+                           return item.from <= at + kOrderingTolerance &&
+                                  at <= item.until + kOrderingTolerance;
                        });
 }
 
 }  // namespace
 
-Sentence evidenceOf(const Accusation& accusation, const std::string& self) {
-    const Sentence said = accusation.dead ? sentence("{0} declared it dead at incarnation {1}",
-                                                     accusation.accuser, accusation.incarnation)
-                                          : sentence("{0} suspects it at incarnation {1}",
-                                                     accusation.accuser, accusation.incarnation);
-    if (!self.empty() && accusation.accuser == self) {
-        return sentence("{0}: that is our own node", said);
+Phrase formatEvidence(const SuspicionRecord& suspicion, const std::string& self) {
+    const Phrase summary = suspicion.dead ? phrase("{0} declared it dead at incarnation {1}",
+                                                   suspicion.suspecter, suspicion.incarnation)
+                                          : phrase("{0} suspects it at incarnation {1}",
+                                                   suspicion.suspecter, suspicion.incarnation);
+    if (!self.empty() && suspicion.suspecter == self) {
+        return phrase("{0}: that is our own node", summary);
     }
-    switch (accusation.hand) {
-        case Hand::First:
-            return sentence("{0}, first hand: it told us itself", said);
-        case Hand::Retold:
-            return accusation.teller == self
-                       ? sentence("{0}, as our own node has heard", said)
-                       : sentence("{0}, heard from {1}", said, accusation.teller);
-        case Hand::Second:
+    switch (suspicion.source) {
+        case SuspicionSource::Direct:
+            return phrase("{0}, first hand: it told us itself", summary);
+        case SuspicionSource::Relayed:
+            return suspicion.sender == self
+                       ? phrase("{0}, as our own node has heard", summary)
+                       : phrase("{0}, heard from {1}", summary, suspicion.sender);
+        case SuspicionSource::PushPull:
             break;
     }
-    return sentence("{0}, passed on: it has this from another's table", said);
+    return phrase("{0}, passed on: it has this from another's table", summary);
 }
 
-Accusations::Case* Accusations::caseOf(std::string_view victim) {
-    const auto known = m_cases.find(victim);
+SuspicionTracker::Case* SuspicionTracker::findOrAddCase(std::string_view target) {
+    const auto known = m_cases.find(target);
     if (known != m_cases.end()) {
         return &known->second;
     }
-    if (m_cases.size() >= kMaxCases) {
+    if (m_cases.size() >= kMaxSuspectedNodes) {
         const auto closed = std::find_if(m_cases.begin(), m_cases.end(),
                                          [](const auto& entry) { return !entry.second.open; });
         if (closed == m_cases.end()) {
@@ -110,183 +115,188 @@ Accusations::Case* Accusations::caseOf(std::string_view victim) {
         m_changed.erase(closed->first);
         m_cases.erase(closed);
     }
-    return &m_cases[std::string(victim)];
+    return &m_cases[std::string(target)];
 }
 
-void Accusations::reopen(std::string_view victim, Case& entry, std::uint32_t incarnation) {
+void SuspicionTracker::reopen(std::string_view target, Case& entry, std::uint32_t incarnation) {
     if (!entry.open || incarnation > entry.incarnation) {
-        m_changed.emplace(victim);
+        m_changed.emplace(target);
         entry.first.reset();
-        entry.before = false;
+        entry.onsetUnknown = false;
         entry.dead = false;
     }
     entry.open = true;
     entry.incarnation = std::max(entry.incarnation, incarnation);
 }
 
-bool Accusations::refute(std::string_view victim, std::uint32_t incarnation) {
-    const auto known = m_cases.find(victim);
+bool SuspicionTracker::refute(std::string_view target, std::uint32_t incarnation) {
+    const auto known = m_cases.find(target);
     if (known == m_cases.end() || incarnation <= known->second.incarnation) {
         return false;
     }
-    const bool stood = known->second.open;
-    closeAsWrong(known->first, known->second);
+    const bool wasOpen = known->second.open;
+    closeAsRefuted(known->first, known->second);
     known->second.incarnation = incarnation;
-    return stood;
+    return wasOpen;
 }
 
-void Accusations::close(const std::string& victim, Case& entry) {
+void SuspicionTracker::close(const std::string& target, Case& entry) {
     if (std::exchange(entry.open, false)) {
-        m_changed.insert(victim);
+        m_changed.insert(target);
     }
 }
 
-void Accusations::closeAsWrong(const std::string& victim, Case& entry) {
+void SuspicionTracker::closeAsRefuted(const std::string& target, Case& entry) {
     if (entry.open && entry.first) {
         if (entry.refuted.size() >= kMaxRefutations) {
             entry.refuted.erase(entry.refuted.begin());
         }
         entry.refuted.push_back(*entry.first);
     }
-    close(victim, entry);
+    close(target, entry);
 }
 
-void Accusations::heard(base::Instant now, const watch::Heard& heard) {
-    if (heard.kind == watch::GossipKind::Alive) {
-        refute(heard.node, heard.incarnation);
+void SuspicionTracker::handleGossip(base::Instant now, const watch::GossipReceived& gossip) {
+    if (gossip.kind == watch::GossipKind::Alive) {
+        refute(gossip.node, gossip.incarnation);
         return;
     }
-    const bool dead = heard.kind == watch::GossipKind::Dead;
-    if (heard.kind == watch::GossipKind::User || (dead && heard.from == heard.node)) {
+    const bool dead = gossip.kind == watch::GossipKind::Dead;
+    if (gossip.kind == watch::GossipKind::User || (dead && gossip.from == gossip.node)) {
         return;
     }
-    Case* entry = caseOf(heard.node);
-    if (!entry || heard.incarnation < entry->incarnation) {
+    Case* entry = findOrAddCase(gossip.node);
+    if (!entry || gossip.incarnation < entry->incarnation) {
         return;
     }
-    const Hand hand = heard.from == heard.node || (!dead && entry->open && entry->dead)
-                          ? Hand::Second
-                      : heard.from == heard.teller ? Hand::First
-                                                   : Hand::Retold;
-    reopen(heard.node, *entry, heard.incarnation);
+    const SuspicionSource source =
+        gossip.from == gossip.node || (!dead && entry->open && entry->dead)
+            ? SuspicionSource::PushPull
+        : gossip.from == gossip.sender ? SuspicionSource::Direct
+                                       : SuspicionSource::Relayed;
+    reopen(gossip.node, *entry, gossip.incarnation);
     entry->dead = entry->dead || dead;
-    entry->lastHeard = now;
+    entry->lastGossipAt = now;
     // A table that showed it before gossip could bring it is where it began: whoever merges that
     // table accuses in its own name.
-    const bool sooner = entry->first && now > entry->first->at + kGossipNeeds;
-    if (!entry->before &&
-        (!entry->first || (!entry->first->told && hand != Hand::Second && !sooner))) {
-        entry->first = FirstNotice{heard.from, now, /*told=*/true};
+    const bool sooner = entry->first && now > entry->first->at + kGossipDelay;
+    if (!entry->onsetUnknown &&
+        (!entry->first ||
+         (!entry->first->fromGossip && source != SuspicionSource::PushPull && !sooner))) {
+        entry->first = FirstSuspicion{gossip.from, now, /*fromGossip=*/true};
     }
-    for (Accusation& known : entry->accusations) {
-        if (known.accuser == heard.from && known.incarnation == heard.incarnation) {
-            if (known.dead < dead || hand < known.hand) {
-                m_changed.insert(heard.node);
+    for (SuspicionRecord& known : entry->suspicions) {
+        if (known.suspecter == gossip.from && known.incarnation == gossip.incarnation) {
+            if (known.dead < dead || source < known.source) {
+                m_changed.insert(gossip.node);
             }
             known.dead = known.dead || dead;
-            known.hand = std::min(known.hand, hand);
+            known.source = std::min(known.source, source);
             return;
         }
     }
-    if (entry->accusations.size() >= kMaxAccusations) {
-        entry->accusations.erase(entry->accusations.begin());
+    if (entry->suspicions.size() >= kMaxSuspicionsPerNode) {
+        entry->suspicions.erase(entry->suspicions.begin());
     }
-    m_changed.insert(heard.node);
-    entry->accusations.push_back({heard.from, heard.incarnation, hand, dead, heard.teller, now});
+    m_changed.insert(gossip.node);
+    entry->suspicions.push_back(
+        {gossip.from, gossip.incarnation, source, dead, gossip.sender, now});
 }
 
-void Accusations::answered(const OpinionTable& opinions, const watch::View& view) {
-    const std::optional<std::size_t> column = opinions.findObserver(view.observer);
+void SuspicionTracker::handleView(const ViewMatrix& matrix, const watch::MemberView& view) {
+    const std::optional<std::size_t> column = matrix.findObserver(view.observer);
     if (!column) {
         return;
     }
-    for (const watch::Row& row : view.rows) {
-        if (!accusing(row.belief)) {
+    for (const watch::ViewRow& row : view.rows) {
+        if (!isSuspectOrDead(row.state)) {
             continue;
         }
-        Case* entry = caseOf(row.name());
-        const auto observed = opinions.findMember(row.name());
-        if (!entry || !observed || row.incarnation < entry->incarnation) {
+        Case* entry = findOrAddCase(row.name());
+        const auto member = matrix.findMember(row.name());
+        if (!entry || !member || row.incarnation < entry->incarnation) {
             continue;
         }
         reopen(row.name(), *entry, row.incarnation);
-        entry->dead = entry->dead || row.belief == watch::Belief::Dead;
-        const bool turned = opinions.changed(*observed, *column);
-        if (!entry->first && !entry->before) {
-            entry->before = !turned;
-            if (turned) {
-                entry->first = FirstNotice{view.observer, view.answeredAt, /*told=*/false};
+        entry->dead = entry->dead || row.state == watch::ReportedState::Dead;
+        const bool hasChanged = matrix.changed(*member, *column);
+        if (!entry->first && !entry->onsetUnknown) {
+            entry->onsetUnknown = !hasChanged;
+            if (hasChanged) {
+                entry->first = FirstSuspicion{view.observer, view.receivedAt, /*fromGossip=*/false};
             }
         }
     }
-    for (auto& [victim, entry] : m_cases) {
-        const auto observed = opinions.findMember(victim);
-        if (observed) {
+    for (auto& [target, entry] : m_cases) {
+        const auto member = matrix.findMember(target);
+        if (member) {
             entry.listed = true;
             // Only a word for it can make those that most have said.
-            const watch::Row* said = entry.open ? view.find(victim) : nullptr;
-            if (said && said->belief == watch::Belief::Alive &&
-                said->incarnation > entry.incarnation) {
-                closeIfAlive(opinions, *observed, victim, entry);
-            } else if (said && said->belief == watch::Belief::Alive) {
-                withdraw(opinions, victim, entry, view.observer, view.askedAt);
+            const watch::ViewRow* reported = entry.open ? view.find(target) : nullptr;
+            if (reported && reported->state == watch::ReportedState::Alive &&
+                reported->incarnation > entry.incarnation) {
+                closeIfAlive(matrix, *member, target, entry);
+            } else if (reported && reported->state == watch::ReportedState::Alive) {
+                withdraw(matrix, target, entry, view.observer, view.requestedAt);
             }
         } else if (entry.listed) {
             // Everybody forgot it; who takes the name next begins at incarnation 1 again.
             entry.listed = false;
-            close(victim, entry);
+            close(target, entry);
             entry.incarnation = 0;
         }
     }
 }
 
-void Accusations::forget(const OpinionTable& opinions, std::string_view accuser) {
-    for (auto& [victim, entry] : m_cases) {
-        withdraw(opinions, victim, entry, accuser, base::Instant::max());
+void SuspicionTracker::removeSuspecter(const ViewMatrix& matrix, std::string_view suspecter) {
+    for (auto& [target, entry] : m_cases) {
+        withdraw(matrix, target, entry, suspecter, base::Instant::max());
     }
 }
 
-void Accusations::withdraw(const OpinionTable& opinions, const std::string& victim, Case& entry,
-                           std::string_view accuser, base::Instant until) {
-    const auto withdrawn = std::erase_if(entry.accusations, [&](const Accusation& one) {
-        return one.accuser == accuser && one.at < until;
+void SuspicionTracker::withdraw(const ViewMatrix& matrix, const std::string& target, Case& entry,
+                                std::string_view suspecter, base::Instant until) {
+    const auto withdrawn = std::erase_if(entry.suspicions, [&](const SuspicionRecord& item) {
+        return item.suspecter == suspecter && item.at < until;
     });
     if (withdrawn == 0) {
         return;
     }
-    m_changed.insert(victim);
-    const auto observed = opinions.findMember(victim);
-    bool stands = !entry.accusations.empty();
-    for (std::size_t column = 0; observed && column < opinions.observers().size(); ++column) {
-        const watch::Row* row = opinions.row(*observed, column);
-        stands = stands || (row && accusing(row->belief) && row->incarnation >= entry.incarnation);
+    m_changed.insert(target);
+    const auto member = matrix.findMember(target);
+    bool isOpen = !entry.suspicions.empty();
+    for (std::size_t column = 0; member && column < matrix.observers().size(); ++column) {
+        const watch::ViewRow* row = matrix.row(*member, column);
+        isOpen =
+            isOpen || (row && isSuspectOrDead(row->state) && row->incarnation >= entry.incarnation);
     }
-    if (!stands) {
-        close(victim, entry);
+    if (!isOpen) {
+        close(target, entry);
     }
 }
 
-void Accusations::closeIfAlive(const OpinionTable& opinions, std::size_t observed,
-                               const std::string& victim, Case& entry) {
+void SuspicionTracker::closeIfAlive(const ViewMatrix& matrix, std::size_t member,
+                                    const std::string& target, Case& entry) {
     if (!entry.open) {
         return;
     }
     std::size_t alive = 0;
     std::uint32_t newest = 0;
-    for (std::size_t column = 0; column < opinions.observers().size(); ++column) {
-        const watch::Row* row = opinions.row(observed, column);
-        if (row && row->belief == watch::Belief::Alive && row->incarnation > entry.incarnation) {
+    for (std::size_t column = 0; column < matrix.observers().size(); ++column) {
+        const watch::ViewRow* row = matrix.row(member, column);
+        if (row && row->state == watch::ReportedState::Alive &&
+            row->incarnation > entry.incarnation) {
             newest = std::max(newest, row->incarnation);
             ++alive;
         }
     }
-    if (2 * alive >= opinions.observers().size()) {
-        closeAsWrong(victim, entry);
+    if (2 * alive >= matrix.observers().size()) {
+        closeAsRefuted(target, entry);
         entry.incarnation = newest;
     }
 }
 
-std::vector<std::string_view> Accusations::concerned() const {
+std::vector<std::string_view> SuspicionTracker::trackedNodes() const {
     std::vector<std::string_view> all;
     all.reserve(m_cases.size());
     for (const auto& entry : m_cases) {
@@ -295,7 +305,7 @@ std::vector<std::string_view> Accusations::concerned() const {
     return all;
 }
 
-std::optional<FirstNotice> Accusations::noticedFirst(std::string_view node) const {
+std::optional<FirstSuspicion> SuspicionTracker::firstSuspicion(std::string_view node) const {
     const auto known = m_cases.find(node);
     if (known == m_cases.end() || !known->second.open) {
         return std::nullopt;
@@ -303,172 +313,181 @@ std::optional<FirstNotice> Accusations::noticedFirst(std::string_view node) cons
     return known->second.first;
 }
 
-std::vector<std::string> Accusations::accusers(std::string_view node) const {
+std::vector<std::string> SuspicionTracker::suspectedBy(std::string_view node) const {
     std::vector<std::string> names;
     const auto known = m_cases.find(node);
     if (known == m_cases.end() || !known->second.open) {
         return names;
     }
-    for (const Accusation& accusation : known->second.accusations) {
-        if (accusation.incarnation == known->second.incarnation) {
-            names.push_back(accusation.accuser);
+    for (const SuspicionRecord& suspicion : known->second.suspicions) {
+        if (suspicion.incarnation == known->second.incarnation) {
+            names.push_back(suspicion.suspecter);
         }
     }
     return names;
 }
 
-std::vector<Accusation> Accusations::standing(std::string_view node) const {
-    std::vector<Accusation> stand;
+std::vector<SuspicionRecord> SuspicionTracker::openSuspicions(std::string_view node) const {
+    std::vector<SuspicionRecord> result;
     const auto known = m_cases.find(node);
     if (known == m_cases.end() || !known->second.open) {
-        return stand;
+        return result;
     }
-    const auto& all = known->second.accusations;
-    std::copy_if(all.begin(), all.end(), std::back_inserter(stand), [&](const Accusation& one) {
-        return one.incarnation == known->second.incarnation;
-    });
-    std::stable_sort(stand.begin(), stand.end(),
-                     [](const Accusation& a, const Accusation& b) { return a.hand < b.hand; });
-    return stand;
+    const auto& all = known->second.suspicions;
+    std::copy_if(
+        all.begin(), all.end(), std::back_inserter(result),
+        [&](const SuspicionRecord& item) { return item.incarnation == known->second.incarnation; });
+    std::stable_sort(
+        result.begin(), result.end(),
+        [](const SuspicionRecord& a, const SuspicionRecord& b) { return a.source < b.source; });
+    return result;
 }
 
-std::vector<std::string> Accusations::takeChanged() {
+std::vector<std::string> SuspicionTracker::takeChanged() {
     const auto changed = std::exchange(m_changed, {});
     return {changed.begin(), changed.end()};
 }
 
-bool Accusations::stillHeard(const Situation& situation, std::string_view victim) const {
-    const auto known = m_cases.find(victim);
-    if (known == m_cases.end() || !known->second.open || known->second.accusations.empty() ||
-        situation.now() > known->second.lastHeard + kSuspicionLasts) {
+bool SuspicionTracker::isStillGossiped(const ClusterSnapshot& snapshot,
+                                       std::string_view target) const {
+    const auto known = m_cases.find(target);
+    if (known == m_cases.end() || !known->second.open || known->second.suspicions.empty() ||
+        snapshot.now() > known->second.lastGossipAt + kMaxSuspicionAge) {
         return false;
     }
     const Case& entry = known->second;
-    if (!situation.opinions().findMember(victim)) {
+    if (!snapshot.matrix().findMember(target)) {
         return true;
     }
     // Tables that were read after the gossip had time to arrive know better.
     std::size_t later = 0;
-    for (std::size_t witness = 0; witness < situation.witnesses(); ++witness) {
-        later += situation.view(witness).askedAt > entry.lastHeard + situation.settle() ? 1 : 0;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        later += snapshot.view(responder).requestedAt > entry.lastGossipAt + snapshot.gossipTime()
+                     ? 1
+                     : 0;
     }
-    return 2 * later <= situation.witnesses();
+    return 2 * later <= snapshot.responderCount();
 }
 
-std::vector<std::string> Accusations::victims() const {
+std::vector<std::string> SuspicionTracker::suspectedNodes() const {
     std::vector<std::string> names;
-    for (const auto& [victim, entry] : m_cases) {
+    for (const auto& [target, entry] : m_cases) {
         if (entry.open) {
-            names.push_back(victim);
+            names.push_back(target);
         }
     }
     return names;
 }
 
-std::string Accusations::beganWith(const Situation& situation, std::size_t member) const {
-    if (const auto first = noticedFirst(situation.member(member))) {
-        return first->who;
+std::string SuspicionTracker::firstSuspecter(const ClusterSnapshot& snapshot,
+                                             std::size_t member) const {
+    if (const auto first = firstSuspicion(snapshot.memberName(member))) {
+        return first->suspecter;
     }
-    const Tally tally = situation.opinions().tally(member);
+    const Tally tally = snapshot.matrix().tally(member);
     if (tally.suspect + tally.dead != 1) {
         return {};
     }
-    const Sides sides = situation.sides(member);
-    return situation.name(sides.dead.empty() ? sides.suspect.front() : sides.dead.front());
+    const ObserversByState sides = snapshot.observersByState(member);
+    return snapshot.responderName(sides.dead.empty() ? sides.suspect.front() : sides.dead.front());
 }
 
-std::set<std::string> Accusations::doubters(std::string_view victim) const {
+std::set<std::string> SuspicionTracker::refutedSuspecters(std::string_view target) const {
     std::set<std::string> names;
-    if (const auto known = m_cases.find(victim); known != m_cases.end()) {
-        for (const FirstNotice& notice : known->second.refuted) {
-            names.insert(notice.who);
+    if (const auto known = m_cases.find(target); known != m_cases.end()) {
+        for (const FirstSuspicion& suspicion : known->second.refuted) {
+            names.insert(suspicion.suspecter);
         }
     }
     return names;
 }
 
-void Accusations::weigh(const Situation& situation) {
-    std::vector<std::string> victims;
-    std::map<std::string_view, std::size_t> ends;
-    std::size_t doubts = 0;
-    std::size_t most = 0;
-    for (const std::size_t member : situation.notable()) {
-        const auto known = m_cases.find(situation.member(member));
-        if (known == m_cases.end() || !situation.answers(member)) {
+void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
+    std::vector<std::string> targets;
+    std::map<std::string_view, std::size_t> involvement;
+    std::size_t suspicionCount = 0;
+    std::size_t maxInvolved = 0;
+    for (const std::size_t member : snapshot.notable()) {
+        const auto known = m_cases.find(snapshot.memberName(member));
+        if (known == m_cases.end() || !snapshot.isResponding(member)) {
             continue;
         }
-        bool late = false;
-        for (const FirstNotice& notice : known->second.refuted) {
-            if (situation.now() < notice.at + kMutualWindow &&
-                !wasAway(situation.status(member), notice.at)) {
-                late = true;
-                ++doubts;
-                most = std::max({most, ++ends[known->first], ++ends[notice.who]});
+        bool isRecent = false;
+        for (const FirstSuspicion& suspicion : known->second.refuted) {
+            if (snapshot.now() < suspicion.at + kMutualWindow &&
+                !wasDown(snapshot.status(member), suspicion.at)) {
+                isRecent = true;
+                ++suspicionCount;
+                maxInvolved = std::max(
+                    {maxInvolved, ++involvement[known->first], ++involvement[suspicion.suspecter]});
             }
         }
-        if (late) {
-            victims.push_back(known->first);
+        if (isRecent) {
+            targets.push_back(known->first);
         }
     }
     // What was so a moment ago is so until somebody stands out.
-    const bool mutual = m_mutual.empty() ? doubts >= kMutualDoubts && 9 * most <= 5 * doubts
-                                         : 2 * doubts >= kMutualDoubts && 3 * most <= 2 * doubts;
+    const bool mutual =
+        m_mutual.empty()
+            ? suspicionCount >= kMinMutualSuspicions && 9 * maxInvolved <= 5 * suspicionCount
+            : 2 * suspicionCount >= kMinMutualSuspicions && 3 * maxInvolved <= 2 * suspicionCount;
     // In a rolling restart everybody is doubted once.
-    const bool again = 2 * doubts >= 3 * victims.size();
-    if (!mutual || !again || victims.size() < kMutualVictims) {
-        victims.clear();
+    const bool isRepeated = 2 * suspicionCount >= 3 * targets.size();
+    if (!mutual || !isRepeated || targets.size() < kMinMutualTargets) {
+        targets.clear();
     }
-    m_mutual = std::move(victims);
+    m_mutual = std::move(targets);
 }
 
-std::vector<FalseAccuser> Accusations::falseAccusers(const Situation& situation) const {
-    std::map<std::string, FalseAccuser> accusers;
+std::vector<FalseSuspecter> SuspicionTracker::findFalseSuspecters(
+    const ClusterSnapshot& snapshot) const {
+    std::map<std::string, FalseSuspecter> suspecters;
     std::size_t all = 0;
-    const auto count = [&](const std::string& who, const std::string& victim, bool proven) {
-        FalseAccuser& accuser = accusers[who];
-        accuser.name = who;
-        accuser.victims.insert(victim);
+    const auto count = [&](const std::string& nodeName, const std::string& target, bool proven) {
+        FalseSuspecter& suspecter = suspecters[nodeName];
+        suspecter.name = nodeName;
+        suspecter.targets.insert(target);
         if (proven) {
-            accuser.proven.insert(victim);
+            suspecter.proven.insert(target);
         }
-        ++accuser.doubts;
+        ++suspecter.suspicionCount;
         ++all;
     };
-    for (const std::size_t member : situation.notable()) {
-        const std::string_view victim = situation.member(member);
-        if (!situation.answers(member) || situation.status(member).swimscope()) {
+    for (const std::size_t member : snapshot.notable()) {
+        const std::string_view target = snapshot.memberName(member);
+        if (!snapshot.isResponding(member) || snapshot.status(member).isSwimscope()) {
             continue;
         }
-        if (const auto known = m_cases.find(victim); known != m_cases.end()) {
-            for (const FirstNotice& notice : known->second.refuted) {
-                if (situation.now() < notice.at + kAccuserWindow &&
-                    !wasAway(situation.status(member), notice.at) &&
-                    !wasDenied(situation, notice.who, notice.at)) {
-                    count(notice.who, std::string(victim), /*proven=*/true);
+        if (const auto known = m_cases.find(target); known != m_cases.end()) {
+            for (const FirstSuspicion& suspicion : known->second.refuted) {
+                if (snapshot.now() < suspicion.at + kSuspecterWindow &&
+                    !wasDown(snapshot.status(member), suspicion.at) &&
+                    !wasIsolated(snapshot, suspicion.suspecter, suspicion.at)) {
+                    count(suspicion.suspecter, std::string(target), /*proven=*/true);
                 }
             }
         }
-        const Tally tally = situation.opinions().tally(member);
+        const Tally tally = snapshot.matrix().tally(member);
         if (tally.suspect + tally.dead == 0) {
             continue;
         }
-        const auto first = noticedFirst(victim);
+        const auto first = firstSuspicion(target);
         // It is back, and not everybody has heard of that.
-        if (first && wasAway(situation.status(member), first->at)) {
+        if (first && wasDown(snapshot.status(member), first->at)) {
             continue;
         }
-        if (situation.once() || !first || answeredSince(situation, victim, first->at)) {
-            const std::string who = beganWith(situation, member);
-            if (!who.empty() && !wasDenied(situation, who, situation.now())) {
-                count(who, std::string(victim), lasts(situation, member));
-                ++accusers[who].standing;
+        if (snapshot.isOneShot() || !first || hasRespondedSince(snapshot, target, first->at)) {
+            const std::string nodeName = firstSuspecter(snapshot, member);
+            if (!nodeName.empty() && !wasIsolated(snapshot, nodeName, snapshot.now())) {
+                count(nodeName, std::string(target), isSuspectedPastTimeout(snapshot, member));
+                ++suspecters[nodeName].openCount;
             }
         }
     }
-    std::vector<FalseAccuser> found;
-    for (auto& [name, accuser] : accusers) {
-        accuser.ofAll = all;
-        found.push_back(std::move(accuser));
+    std::vector<FalseSuspecter> found;
+    for (auto& [name, suspecter] : suspecters) {
+        suspecter.totalCount = all;
+        found.push_back(std::move(suspecter));
     }
     return found;
 }

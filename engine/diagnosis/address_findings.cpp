@@ -15,134 +15,136 @@ namespace {
 using namespace std::chrono_literals;
 
 /// How long an address that gossip gave is compared with the tables.
-constexpr base::Duration kAliveCounts = 2min;
-constexpr std::size_t kWrongPulses = 2;
+constexpr base::Duration kGossipedAddressTtl = 2min;
+constexpr std::size_t kMinMismatches = 2;
 
-bool undialable(const base::Endpoint& address) {
+bool isUndialable(const base::Endpoint& address) {
     return address.ip.empty() || address.ip.isUnspecified();
 }
 
-void tellTwoPlaces(std::string_view name, const std::vector<Place>& places,
-                   std::vector<Finding>& out) {
-    FindingBuilder finding(CauseCode::SameName, Severity::Warning, name);
+void reportAddressConflict(std::string_view name, const std::vector<ReportedAddress>& addresses,
+                           std::vector<Finding>& out) {
+    FindingBuilder finding(CauseCode::DuplicateName, Severity::Warning, name);
     finding
-        .text(sentence("{0} is at {1} for {2}, but at {3} for {4}", name,
-                       places[0].address.toString(), places[0].givers(2),
-                       places[1].address.toString(), places[1].givers(2)))
+        .text(phrase("{0} is at {1} for {2}, but at {3} for {4}", name,
+                     addresses[0].address.toString(), addresses[0].formatSources(2),
+                     addresses[1].address.toString(), addresses[1].formatSources(2)))
         .advice(
-            sentence("Two members share the name, or one moved and some have not forgotten its old "
-                     "place: give one of them another name if both run."))
+            phrase("Two members share the name, or one moved and some have not forgotten its old "
+                   "place: give one of them another name if both run."))
         .node(name);
-    for (const Place& place : places) {
-        finding.evidence(sentence("{0}: {1}", place.address.toString(), place.givers(12)))
-            .nodes(place.holders);
+    for (const ReportedAddress& candidate : addresses) {
+        finding
+            .evidence(phrase("{0}: {1}", candidate.address.toString(), candidate.formatSources(12)))
+            .nodes(candidate.reporters);
     }
     out.push_back(finding.build());
 }
 
 /// It answers where the others know it to be, and says that it is somewhere else.
-void tellElsewhere(std::string_view name, const base::Endpoint& said, const base::Endpoint& answers,
-                   std::vector<Finding>& out) {
+void reportAdvertiseMismatch(std::string_view name, const base::Endpoint& advertised,
+                             const base::Endpoint& answers, std::vector<Finding>& out) {
     FindingBuilder finding(CauseCode::BehindNat, Severity::Warning, name);
     finding
-        .text(sentence("{0} is at {1}, and says that it is at {2}", name, answers.toString(),
-                       said.toString()))
-        .advice(sentence("A translation of addresses is in the way, or the advertise address of "
-                         "{0} is wrong: whoever meets it anew looks for it at {1}.",
-                         name, said.toString()))
+        .text(phrase("{0} is at {1}, and says that it is at {2}", name, answers.toString(),
+                     advertised.toString()))
+        .advice(phrase("A translation of addresses is in the way, or the advertise address of "
+                       "{0} is wrong: whoever meets it anew looks for it at {1}.",
+                       name, advertised.toString()))
         .culprit(name);
     out.push_back(finding.build());
 }
 
-void tellUndialable(std::string_view name, const base::Endpoint& address, bool loopback,
-                    std::vector<Finding>& out) {
-    FindingBuilder finding(CauseCode::BadAddress, Severity::Warning, name);
+void reportUndialable(std::string_view name, const base::Endpoint& address, bool loopback,
+                      std::vector<Finding>& out) {
+    FindingBuilder finding(CauseCode::BadAdvertiseAddress, Severity::Warning, name);
     finding
         .text(loopback
-                  ? sentence("{0} tells everybody that it is at {1}, which is loopback: on another "
-                             "host that is somebody else",
-                             name, address.toString())
-                  : sentence("{0} tells everybody that it is at {1}, which is no address that "
-                             "anybody can dial",
-                             name, address.toString()))
-        .evidence(sentence("the others are at ordinary addresses"))
-        .advice(sentence("Set the advertise address of {0} to one that the others can dial.", name))
+                  ? phrase("{0} tells everybody that it is at {1}, which is loopback: on another "
+                           "host that is somebody else",
+                           name, address.toString())
+                  : phrase("{0} tells everybody that it is at {1}, which is no address that "
+                           "anybody can dial",
+                           name, address.toString()))
+        .evidence(phrase("the others are at ordinary addresses"))
+        .advice(phrase("Set the advertise address of {0} to one that the others can dial.", name))
         .node(name);
     out.push_back(finding.build());
 }
 
 }  // namespace
 
-void AddressFindings::heard(base::Instant now, const watch::Heard& heard) {
-    if (heard.kind != watch::GossipKind::Alive ||
-        (m_alive.size() >= kMaxTracked && m_alive.count(heard.node) == 0)) {
+void AddressFindings::handleGossip(base::Instant now, const watch::GossipReceived& gossip) {
+    if (gossip.kind != watch::GossipKind::Alive || (m_gossipedAddresses.size() >= kMaxTracked &&
+                                                    m_gossipedAddresses.count(gossip.node) == 0)) {
         return;
     }
-    m_alive[heard.node] = Alive{heard.address, heard.teller, now};
+    m_gossipedAddresses[gossip.node] = GossipedAddress{gossip.address, gossip.sender, now};
 }
 
-void AddressFindings::pulse(const watch::PulseTaken& pulse) {
-    if (m_claims.size() >= kMaxTracked && m_claims.count(pulse.node) == 0) {
+void AddressFindings::handleReverseProbe(const watch::ReverseProbeReceived& probe) {
+    if (m_probeSources.size() >= kMaxTracked && m_probeSources.count(probe.node) == 0) {
         return;
     }
-    Claims& claims = m_claims[pulse.node];
-    const base::Endpoint source{pulse.source.ip.unmapped(), pulse.source.port};
+    ProbeSource& probeSource = m_probeSources[probe.node];
+    const base::Endpoint source{probe.source.ip.unmapped(), probe.source.port};
     const bool wrong =
-        pulse.claimedAddress.ip.unmapped() != source.ip || pulse.claimedName != pulse.node;
-    const bool same = claims.claimed == pulse.claimedAddress && claims.source.ip == source.ip &&
-                      claims.name == pulse.claimedName;
-    claims.wrong = !wrong ? 0 : same ? claims.wrong + 1 : 1;
-    claims.claimed = pulse.claimedAddress;
-    claims.source = source;
-    claims.name = pulse.claimedName;
+        probe.advertisedAddress.ip.unmapped() != source.ip || probe.advertisedName != probe.node;
+    const bool same = probeSource.claimed == probe.advertisedAddress &&
+                      probeSource.source.ip == source.ip &&
+                      probeSource.name == probe.advertisedName;
+    probeSource.mismatches = !wrong ? 0 : same ? probeSource.mismatches + 1 : 1;
+    probeSource.claimed = probe.advertisedAddress;
+    probeSource.source = source;
+    probeSource.name = probe.advertisedName;
 }
 
-void AddressFindings::findClaims(const Situation& situation, std::vector<Finding>& out) const {
-    std::set<std::string> told;
+void AddressFindings::findSourceMismatches(const ClusterSnapshot& snapshot,
+                                           std::vector<Finding>& out) const {
+    std::set<std::string> explained;
     for (const Finding& finding : out) {
-        if (finding.cause == CauseCode::CrossedAddresses ||
-            finding.cause == CauseCode::BadAddress ||
-            finding.cause == CauseCode::OneAddressTwoHosts ||
-            finding.cause == CauseCode::BehindNat) {
-            told.insert(finding.nodes.begin(), finding.nodes.end());
+        if (finding.cause == CauseCode::SwappedAddresses ||
+            finding.cause == CauseCode::BadAdvertiseAddress ||
+            finding.cause == CauseCode::DuplicateAddress || finding.cause == CauseCode::BehindNat) {
+            explained.insert(finding.nodes.begin(), finding.nodes.end());
         }
     }
-    for (const auto& entry : m_claims) {
+    for (const auto& entry : m_probeSources) {
         const std::string& node = entry.first;
-        const Claims& claims = entry.second;
-        const bool taken =
-            std::any_of(situation.contacts().all().begin(), situation.contacts().all().end(),
-                        [&](const auto& other) {
-                            return other.first != node && other.second.home == claims.claimed;
-                        });
-        if (claims.wrong < kWrongPulses || told.contains(node) || taken) {
+        const ProbeSource& probeSource = entry.second;
+        const bool taken = std::any_of(snapshot.reachability().all().begin(),
+                                       snapshot.reachability().all().end(), [&](const auto& other) {
+                                           return other.first != node &&
+                                                  other.second.stableAddress == probeSource.claimed;
+                                       });
+        if (probeSource.mismatches < kMinMismatches || explained.contains(node) || taken) {
             continue;
         }
-        if (claims.name != node && !claims.name.empty()) {
+        if (probeSource.name != node && !probeSource.name.empty()) {
             // One process after the other, under names of their own, is told as that.
-            const auto heir = situation.opinions().findMember(claims.name);
-            const auto was = situation.opinions().findMember(node);
-            if (heir && was &&
-                situation.status(*heir).address() == situation.status(*was).address()) {
+            const auto successor = snapshot.matrix().findMember(probeSource.name);
+            const auto predecessor = snapshot.matrix().findMember(node);
+            if (successor && predecessor &&
+                snapshot.status(*successor).address() == snapshot.status(*predecessor).address()) {
                 continue;
             }
             FindingBuilder finding(CauseCode::AnotherName, Severity::Warning, node + "|name");
-            finding.text(sentence("at the address of {0} answers {1}", node, claims.name))
-                .evidence(sentence("a ping came from {0} in the name of {1}",
-                                   claims.source.toString(), claims.name))
-                .advice(sentence("The address was taken over, or is advertised by mistake: look at "
-                                 "the advertise addresses of both."))
+            finding.text(phrase("at the address of {0} answers {1}", node, probeSource.name))
+                .evidence(phrase("a ping came from {0} in the name of {1}",
+                                 probeSource.source.toString(), probeSource.name))
+                .advice(phrase("The address was taken over, or is advertised by mistake: look at "
+                               "the advertise addresses of both."))
                 .node(node)
-                .node(claims.name);
+                .node(probeSource.name);
             out.push_back(finding.build());
             continue;
         }
         FindingBuilder finding(CauseCode::BehindNat, Severity::Warning, node);
         finding
-            .text(sentence("packets of {0} come from {1}, though it says that it is at {2}", node,
-                           claims.source.toString(), claims.claimed.toString()))
-            .evidence(sentence("{0} pings in a row said so", claims.wrong))
-            .advice(sentence(
+            .text(phrase("packets of {0} come from {1}, though it says that it is at {2}", node,
+                         probeSource.source.toString(), probeSource.claimed.toString()))
+            .evidence(phrase("{0} pings in a row said so", probeSource.mismatches))
+            .advice(phrase(
                 "A translation of addresses is in the way, or its advertise address is wrong; "
                 "the others answer to the address that it says."))
             .node(node);
@@ -150,122 +152,127 @@ void AddressFindings::findClaims(const Situation& situation, std::vector<Finding
     }
 }
 
-void AddressFindings::findTwoPlaces(const Situation& situation, std::size_t member,
-                                    std::vector<Finding>& out) const {
-    const std::string_view name = situation.member(member);
-    if (situation.opinions().addressDiffers(member)) {
-        const std::vector<Place> held = placesOf(situation, member);
-        const auto said = ownWord(situation, member);
-        const MemberContact* contact = situation.contacts().find(name);
+void AddressFindings::findAddressConflict(const ClusterSnapshot& snapshot, std::size_t member,
+                                          std::vector<Finding>& out) const {
+    const std::string_view name = snapshot.memberName(member);
+    if (snapshot.matrix().addressDiffers(member)) {
+        const std::vector<ReportedAddress> listedAt = reportedAddresses(snapshot, member);
+        const auto advertised = advertisedAddress(snapshot, member);
+        const Reachability* reach = snapshot.reachability().find(name);
         // One process has one word about itself, wherever it is asked; two have two.
-        if (held.size() > 1 && said && contact && contact->saidElsewhere) {
-            return tellElsewhere(name, *said, *contact->saidElsewhere, out);
+        if (listedAt.size() > 1 && advertised && reach && reach->unadvertisedAddress) {
+            return reportAdvertiseMismatch(name, *advertised, *reach->unadvertisedAddress, out);
         }
-        if (held.size() > 1) {
-            return tellTwoPlaces(name, held, out);
+        if (listedAt.size() > 1) {
+            return reportAddressConflict(name, listedAt, out);
         }
     }
-    const base::Endpoint address = situation.status(member).address();
-    const auto alive = m_alive.find(name);
-    if (alive != m_alive.end() && situation.now() < alive->second.at + kAliveCounts &&
-        situation.now() > alive->second.at + situation.settle() &&
-        !alive->second.address.reaches(address)) {
+    const base::Endpoint address = snapshot.status(member).address();
+    const auto alive = m_gossipedAddresses.find(name);
+    if (alive != m_gossipedAddresses.end() &&
+        snapshot.now() < alive->second.at + kGossipedAddressTtl &&
+        snapshot.now() > alive->second.at + snapshot.gossipTime() &&
+        !alive->second.address.isSameAddress(address)) {
         // What nobody can dial, and what is another one's, is told by the tables soon.
-        const auto& all = situation.contacts().all();
+        const auto& all = snapshot.reachability().all();
         const bool taken = std::any_of(all.begin(), all.end(), [&](const auto& other) {
-            return other.first != name && other.second.home == alive->second.address;
+            return other.first != name && other.second.stableAddress == alive->second.address;
         });
         if (taken || alive->second.address.ip.isLoopback()) {
             return;
         }
-        if (alive->second.teller == name) {
-            return tellElsewhere(name, alive->second.address, address, out);
+        if (alive->second.sender == name) {
+            return reportAdvertiseMismatch(name, alive->second.address, address, out);
         }
-        tellTwoPlaces(
+        reportAddressConflict(
             name,
-            {{address, {}, sentence("the tables")},
-             {alive->second.address, {}, sentence("gossip from {0}", alive->second.teller)}},
+            {{address, {}, phrase("the tables")},
+             {alive->second.address, {}, phrase("gossip from {0}", alive->second.sender)}},
             out);
     }
 }
 
 /// Of anybody else nothing is known but one address, so that nothing can be compared.
-std::set<std::size_t> AddressFindings::comparable(const Situation& situation) const {
+std::set<std::size_t> AddressFindings::comparableMembers(const ClusterSnapshot& snapshot) const {
     std::set<std::size_t> members;
-    for (const std::size_t member : situation.opinions().differing()) {
-        if (situation.opinions().addressDiffers(member)) {
+    for (const std::size_t member : snapshot.matrix().differingMembers()) {
+        if (snapshot.matrix().addressDiffers(member)) {
             members.insert(member);
         }
     }
     const auto add = [&](const std::string& name) {
-        if (const auto member = situation.opinions().findMember(name)) {
+        if (const auto member = snapshot.matrix().findMember(name)) {
             members.insert(*member);
         }
     };
-    std::ranges::for_each(situation.opinions().observers(), add);
-    for (const auto& entry : m_alive) {
+    std::ranges::for_each(snapshot.matrix().observers(), add);
+    for (const auto& entry : m_gossipedAddresses) {
         add(entry.first);
     }
     return members;
 }
 
-void AddressFindings::find(const Situation& situation, std::vector<Finding>& out) const {
-    const auto& observed = situation.opinions().members();
-    const Census& census = situation.census();
-    const std::set<std::size_t> compared = comparable(situation);
-    const auto findOtherPlaces = [&](std::size_t member) {
-        if (compared.contains(member) && situation.verdict(member) != Verdict::Dead &&
-            !situation.status(member).swimscope() && !findTakenPlace(situation, member, out)) {
-            findTwoPlaces(situation, member, out);
+void AddressFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const {
+    const auto& names = snapshot.matrix().members();
+    const MemberIndex& memberIndex = snapshot.memberIndex();
+    const std::set<std::size_t> compared = comparableMembers(snapshot);
+    const auto findOtherAddresses = [&](std::size_t member) {
+        if (compared.contains(member) && snapshot.verdict(member) != Verdict::Dead &&
+            !snapshot.status(member).isSwimscope() && !findAddressClash(snapshot, member, out)) {
+            findAddressConflict(snapshot, member, out);
         }
     };
     std::set<std::size_t> unusual = compared;
-    unusual.insert(census.unplaced.begin(), census.unplaced.end());
+    unusual.insert(memberIndex.undialableOrAbsent.begin(), memberIndex.undialableOrAbsent.end());
     std::set<std::size_t> loopback;
-    std::size_t elsewhere = observed.size() - census.unplaced.size() - census.atLoopback;
+    std::size_t elsewhere =
+        names.size() - memberIndex.undialableOrAbsent.size() - memberIndex.loopbackCount;
     for (const std::size_t member : unusual) {
-        const MemberTraits& traits = situation.traits(member);
-        elsewhere -= traits.placed() && !traits.loopback ? 1 : 0;
-        const std::string_view name = observed[member];
-        const MemberStatus& status = situation.status(member);
-        if (status.verdict() == Verdict::Left || !status.recorded()) {
+        const MemberTraits& traits = snapshot.traits(member);
+        elsewhere -= traits.isDialable() && !traits.loopback ? 1 : 0;
+        const std::string_view name = names[member];
+        const MemberStatus& status = snapshot.status(member);
+        if (status.verdict() == Verdict::Left || !status.hasRecord()) {
             continue;
         }
         // What nobody can dial is why others hold it dead, so it counts of the dead too.
-        const base::Endpoint held = status.address();
-        const base::Endpoint said = ownWord(situation, member).value_or(held);
-        if (undialable(said) || undialable(held)) {
-            tellUndialable(name, undialable(said) ? said : held, /*loopback=*/false, out);
-        } else if (said.ip.isLoopback() || held.ip.isLoopback()) {
+        const base::Endpoint listedAt = status.address();
+        const base::Endpoint advertised = advertisedAddress(snapshot, member).value_or(listedAt);
+        if (isUndialable(advertised) || isUndialable(listedAt)) {
+            reportUndialable(name, isUndialable(advertised) ? advertised : listedAt,
+                             /*loopback=*/false, out);
+        } else if (advertised.ip.isLoopback() || listedAt.ip.isLoopback()) {
             loopback.insert(member);
         } else {
             // Whoever came to look says nothing about where the members are.
-            elsewhere += status.verdict() != Verdict::Dead && !status.swimscope() ? 1 : 0;
-            findOtherPlaces(member);
+            elsewhere += status.verdict() != Verdict::Dead && !status.isSwimscope() ? 1 : 0;
+            findOtherAddresses(member);
         }
     }
-    const bool mixed = elsewhere > 0 && census.atLoopback > 0;
-    for (std::size_t member = 0; mixed && member < observed.size(); ++member) {
-        if (situation.traits(member).loopback && !unusual.contains(member)) {
+    const bool mixed = elsewhere > 0 && memberIndex.loopbackCount > 0;
+    for (std::size_t member = 0; mixed && member < names.size(); ++member) {
+        if (snapshot.traits(member).loopback && !unusual.contains(member)) {
             loopback.insert(member);
         }
     }
     for (const std::size_t member : loopback) {
-        const bool speaks = situation.opinions().ownColumn(member).has_value();
-        const auto witness = speaks ? situation.find(observed[member]) : std::nullopt;
-        const bool askedElsewhere =
-            witness && !situation.view(*witness).asked.ip.isLoopback() && situation.witnesses() > 1;
-        if (elsewhere > 0 || askedElsewhere) {
-            const auto said = ownWord(situation, member);
-            tellUndialable(
-                observed[member],
-                said && said->ip.isLoopback() ? *said : situation.status(member).address(),
-                /*loopback=*/true, out);
+        const bool isObserver = snapshot.matrix().selfColumn(member).has_value();
+        const auto responder = isObserver ? snapshot.findResponder(names[member]) : std::nullopt;
+        const bool polledRemotely = responder &&
+                                    !snapshot.view(*responder).address.ip.isLoopback() &&
+                                    snapshot.responderCount() > 1;
+        if (elsewhere > 0 || polledRemotely) {
+            const auto advertised = advertisedAddress(snapshot, member);
+            reportUndialable(names[member],
+                             advertised && advertised->ip.isLoopback()
+                                 ? *advertised
+                                 : snapshot.status(member).address(),
+                             /*loopback=*/true, out);
         } else {
-            findOtherPlaces(member);
+            findOtherAddresses(member);
         }
     }
-    findClaims(situation, out);
+    findSourceMismatches(snapshot, out);
 }
 
 }  // namespace swimscope::diagnosis

@@ -16,33 +16,33 @@ namespace swimscope::diagnosis {
 /// that it is. A whole cluster on loopback is a laboratory and no finding.
 class AddressFindings {
 public:
-    void heard(base::Instant now, const watch::Heard& heard);
-    void pulse(const watch::PulseTaken& pulse);
+    void handleGossip(base::Instant now, const watch::GossipReceived& gossip);
+    void handleReverseProbe(const watch::ReverseProbeReceived& probe);
 
-    void find(const Situation& situation, std::vector<Finding>& out) const;
+    void find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
 
 private:
-    struct Claims {
+    struct ProbeSource {
         base::Endpoint claimed;
         base::Endpoint source;
         std::string name;
         /// Pulses in a row that say the same wrong thing.
-        std::size_t wrong = 0;
+        std::size_t mismatches = 0;
     };
-    struct Alive {
+    struct GossipedAddress {
         base::Endpoint address;
-        std::string teller;
+        std::string sender;
         base::Instant at{};
     };
 
-    void findTwoPlaces(const Situation& situation, std::size_t member,
-                       std::vector<Finding>& out) const;
-    std::set<std::size_t> comparable(const Situation& situation) const;
-    void findClaims(const Situation& situation, std::vector<Finding>& out) const;
+    void findAddressConflict(const ClusterSnapshot& snapshot, std::size_t member,
+                             std::vector<Finding>& out) const;
+    std::set<std::size_t> comparableMembers(const ClusterSnapshot& snapshot) const;
+    void findSourceMismatches(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
 
-    std::map<std::string, Claims, std::less<>> m_claims;
+    std::map<std::string, ProbeSource, std::less<>> m_probeSources;
     /// The last place that gossip gave a member.
-    std::map<std::string, Alive, std::less<>> m_alive;
+    std::map<std::string, GossipedAddress, std::less<>> m_gossipedAddresses;
 };
 
 }  // namespace swimscope::diagnosis

@@ -6,12 +6,12 @@
 
 namespace swimscope::diagnosis {
 
-std::optional<base::Sentence> admitsOnlyServers(const std::vector<watch::Row>& members) {
+std::optional<base::Phrase> serverOnlyReason(const std::vector<watch::ViewRow>& members) {
     std::string product;
-    for (const watch::Row& member : members) {
+    for (const watch::ViewRow& member : members) {
         const dialect::MemberRole role = dialect::describeMember(member.identity->meta());
-        if (member.belief == watch::Belief::Alive && role.product != "Swimscope") {
-            if (!dialect::isOfServerPool(role, member.name())) {
+        if (member.state == watch::ReportedState::Alive && role.product != "Swimscope") {
+            if (!dialect::isInServerPool(role, member.name())) {
                 return std::nullopt;
             }
             product = role.product;
@@ -21,8 +21,8 @@ std::optional<base::Sentence> admitsOnlyServers(const std::vector<watch::Row>& m
         return std::nullopt;
     }
     return product == "Nomad"
-               ? base::sentence("These are Nomad's servers, and they admit only servers.")
-               : base::sentence("This is Consul's WAN pool: it admits only servers.");
+               ? base::phrase("These are Nomad's servers, and they admit only servers.")
+               : base::phrase("This is Consul's WAN pool: it admits only servers.");
 }
 
 }  // namespace swimscope::diagnosis

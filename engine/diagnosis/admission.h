@@ -10,6 +10,6 @@ namespace swimscope::diagnosis {
 
 /// Why a cluster with these members takes in none but its own servers; nothing where others may
 /// join.
-std::optional<base::Sentence> admitsOnlyServers(const std::vector<watch::Row>& members);
+std::optional<base::Phrase> serverOnlyReason(const std::vector<watch::ViewRow>& members);
 
 }  // namespace swimscope::diagnosis

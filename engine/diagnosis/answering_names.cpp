@@ -9,96 +9,101 @@ namespace swimscope::diagnosis {
 namespace {
 
 /// No process ends and starts again elsewhere within this.
-constexpr base::Duration kOneMoment = std::chrono::seconds(1);
+constexpr base::Duration kMinRestartTime = std::chrono::seconds(1);
 
 }  // namespace
 
-std::set<std::string> AnsweringNames::Place::names() const {
+std::set<std::string> AddressHistory::Entry::names() const {
     std::set<std::string> all;
-    for (const Turn& turn : turns) {
-        all.insert(turn.name);
+    for (const Period& period : periods) {
+        all.insert(period.name);
     }
     return all;
 }
 
-bool AnsweringNames::Place::returns() const {
-    return names().size() < turns.size();
+bool AddressHistory::Entry::isAlternating() const {
+    return names().size() < periods.size();
 }
 
-void AnsweringNames::answered(const watch::View& view) {
+void AddressHistory::handleView(const watch::MemberView& view) {
     if (!view.observer.empty()) {
-        return heard(view, view.observer);
+        return recordName(view, view.observer);
     }
     // Nobody gave the table for certain, and yet somebody answered to a name.
-    for (const std::string& name : {view.before, view.after}) {
+    for (const std::string& name : {view.nameBefore, view.nameAfter}) {
         if (!name.empty()) {
-            heard(view, name);
+            recordName(view, name);
         }
     }
 }
 
-void AnsweringNames::heard(const watch::View& view, const std::string& name) {
-    if (m_places.size() >= kMaxTracked && m_places.count(view.asked) == 0) {
+void AddressHistory::recordName(const watch::MemberView& view, const std::string& name) {
+    if (m_entries.size() >= kMaxTracked && m_entries.count(view.address) == 0) {
         return;
     }
-    Place& place = m_places[view.asked];
-    place.address = view.asked;
-    if (place.turns.empty() || place.turns.back().name != name) {
-        if (place.turns.size() >= kMaxTurns) {
-            place.turns.erase(place.turns.begin());
+    Entry& record = m_entries[view.address];
+    record.address = view.address;
+    if (record.periods.empty() || record.periods.back().name != name) {
+        if (record.periods.size() >= kMaxAddressPeriods) {
+            record.periods.erase(record.periods.begin());
         }
-        place.turns.push_back({name, view.answeredAt, view.answeredAt});
+        record.periods.push_back({name, view.receivedAt, view.receivedAt});
     }
-    place.turns.back().last = view.answeredAt;
-    const watch::Row* own = view.find(name);
-    place.turns.back().atHome = own && own->identity->address().reaches(view.asked);
+    record.periods.back().last = view.receivedAt;
+    const watch::ViewRow* selfRow = view.find(name);
+    record.periods.back().isAdvertised =
+        selfRow && selfRow->identity->address().isSameAddress(view.address);
 }
 
-std::vector<const AnsweringNames::Place*> AnsweringNames::shared(base::Instant from) const {
-    std::vector<const Place*> found;
-    for (const auto& entry : m_places) {
-        const auto& turns = entry.second.turns;
-        if (turns.size() > 1 && turns[turns.size() - 2].last >= from) {
+std::vector<const AddressHistory::Entry*> AddressHistory::sharedAddresses(
+    base::Instant from) const {
+    std::vector<const Entry*> found;
+    for (const auto& entry : m_entries) {
+        const auto& periods = entry.second.periods;
+        if (periods.size() > 1 && periods[periods.size() - 2].last >= from) {
             found.push_back(&entry.second);
         }
     }
     return found;
 }
 
-std::map<std::string, std::vector<base::Endpoint>> AnsweringNames::twins(base::Instant from) const {
-    std::map<std::string, std::vector<const Place*>> homes;
-    for (const auto& entry : m_places) {
-        const Place& place = entry.second;
-        if (!place.turns.empty() && place.turns.back().atHome && place.turns.back().last >= from) {
-            homes[place.turns.back().name].push_back(&place);
+std::map<std::string, std::vector<base::Endpoint>> AddressHistory::duplicateNames(
+    base::Instant from) const {
+    std::map<std::string, std::vector<const Entry*>> byName;
+    for (const auto& entry : m_entries) {
+        const Entry& record = entry.second;
+        if (!record.periods.empty() && record.periods.back().isAdvertised &&
+            record.periods.back().last >= from) {
+            byName[record.periods.back().name].push_back(&record);
         }
     }
     std::map<std::string, std::vector<base::Endpoint>> found;
-    for (const auto& [name, places] : homes) {
+    for (const auto& [name, entries] : byName) {
         const auto [first, last] =
-            std::minmax_element(places.begin(), places.end(), [](const Place* a, const Place* b) {
-                return a->turns.back().last < b->turns.back().last;
+            std::minmax_element(entries.begin(), entries.end(), [](const Entry* a, const Entry* b) {
+                return a->periods.back().last < b->periods.back().last;
             });
-        if (places.size() > 1 &&
-            (*last)->turns.back().last < (*first)->turns.back().last + kOneMoment) {
-            for (const Place* place : places) {
-                found[name].push_back(place->address);
+        if (entries.size() > 1 &&
+            (*last)->periods.back().last < (*first)->periods.back().last + kMinRestartTime) {
+            for (const Entry* record : entries) {
+                found[name].push_back(record->address);
             }
         }
     }
     return found;
 }
 
-bool AnsweringNames::isShared(const base::Endpoint& address) const {
-    const auto known = m_places.find(address);
-    return known != m_places.end() && known->second.returns();
+bool AddressHistory::isShared(const base::Endpoint& address) const {
+    const auto known = m_entries.find(address);
+    return known != m_entries.end() && known->second.isAlternating();
 }
 
-const std::string& AnsweringNames::lastAt(const base::Endpoint& address) const {
-    static const std::string kNobody;
-    const auto known = m_places.find(address);
-    return known == m_places.end() || known->second.turns.empty() ? kNobody
-                                                                  : known->second.turns.back().name;
+const std::string& AddressHistory::lastNameAt(const base::Endpoint& address) const {
+    static const std::string kNoName;
+    const auto known = m_entries.find(address);
+    return known == m_entries.end() || known->second.periods.empty()
+               ? kNoName
+               : known->second.periods.back().name;
 }
 
 }  // namespace swimscope::diagnosis

@@ -13,41 +13,41 @@ namespace swimscope::diagnosis {
 
 /// Who has answered where. An address is only a way: a restart under a new name, two hosts at one
 /// address, a load balancer and crossed addresses all show as another name than before.
-class AnsweringNames {
+class AddressHistory {
 public:
     /// One name that answered at an address, until another one did.
-    struct Turn {
+    struct Period {
         std::string name;
         base::Instant from{};
         base::Instant last{};
         /// By its own word it is at this address.
-        bool atHome = false;
+        bool isAdvertised = false;
     };
-    struct Place {
+    struct Entry {
         base::Endpoint address;
-        /// The oldest first; at most kMaxTurns.
-        std::vector<Turn> turns;
+        /// The oldest first; at most kMaxAddressPeriods.
+        std::vector<Period> periods;
 
         std::set<std::string> names() const;
         /// Somebody answered again after another had: both go on answering.
-        bool returns() const;
+        bool isAlternating() const;
     };
 
-    void answered(const watch::View& view);
+    void handleView(const watch::MemberView& view);
     /// Places where more than one name has answered since `from`.
-    std::vector<const Place*> shared(base::Instant from) const;
+    std::vector<const Entry*> sharedAddresses(base::Instant from) const;
     /// Names that answered at several addresses within a moment, and called each their own: a
     /// process has one.
-    std::map<std::string, std::vector<base::Endpoint>> twins(base::Instant from) const;
+    std::map<std::string, std::vector<base::Endpoint>> duplicateNames(base::Instant from) const;
     /// Several go on answering at an address in turn.
     bool isShared(const base::Endpoint& address) const;
     /// Who answered last at an address; "" when nobody could be named.
-    const std::string& lastAt(const base::Endpoint& address) const;
+    const std::string& lastNameAt(const base::Endpoint& address) const;
 
 private:
-    void heard(const watch::View& view, const std::string& name);
+    void recordName(const watch::MemberView& view, const std::string& name);
 
-    std::map<base::Endpoint, Place> m_places;
+    std::map<base::Endpoint, Entry> m_entries;
 };
 
 }  // namespace swimscope::diagnosis

@@ -8,7 +8,7 @@ namespace swimscope::diagnosis {
 namespace {
 
 /// In the order of CauseCode.
-constexpr std::array<const char*, kCauseCodes> kNames{
+constexpr std::array<const char*, kCauseCodeCount> kNames{
     "dead",
     "restarting",
     "split",
@@ -74,7 +74,7 @@ const char* causeName(CauseCode code) {
     return kNames[static_cast<std::size_t>(code)];
 }
 
-std::optional<CauseCode> causeNamed(std::string_view name) {
+std::optional<CauseCode> parseCauseCode(std::string_view name) {
     const auto found = std::find(kNames.begin(), kNames.end(), name);
     return found == kNames.end() ? std::nullopt
                                  : std::optional(static_cast<CauseCode>(found - kNames.begin()));

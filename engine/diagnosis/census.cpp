@@ -12,13 +12,13 @@ namespace {
 /// Of so many rows those whose place has these bits in common with another's: a sieve that lets one
 /// in sixteen through by chance.
 template <typename RowOf>
-std::vector<std::size_t> sieved(std::span<const MemberTraits> members, std::size_t rows,
-                                RowOf rowOf, int turn) {
+std::vector<std::size_t> filterCollisions(std::span<const MemberTraits> members, std::size_t rows,
+                                          RowOf rowOf, int rotation) {
     const std::size_t size = std::bit_ceil(16 * rows);
     std::vector<bool> once(size);
     std::vector<bool> twice(size);
     const auto bitOf = [&](std::size_t i) {
-        return std::rotr(members[rowOf(i)].place, turn) & (size - 1);
+        return std::rotr(members[rowOf(i)].addressHash, rotation) & (size - 1);
     };
     for (std::size_t i = 0; i < rows; ++i) {
         const std::size_t bit = bitOf(i);
@@ -33,27 +33,27 @@ std::vector<std::size_t> sieved(std::span<const MemberTraits> members, std::size
     return left;
 }
 
-std::vector<std::size_t> findCrowded(std::span<const MemberTraits> members) {
-    const std::vector<std::size_t> some = sieved(
-        members, members.size(), [](std::size_t i) { return i; }, /*turn=*/0);
-    return sieved(
-        members, some.size(), [&some](std::size_t i) { return some[i]; }, /*turn=*/16);
+std::vector<std::size_t> findAddressCollisions(std::span<const MemberTraits> members) {
+    const std::vector<std::size_t> some = filterCollisions(
+        members, members.size(), [](std::size_t i) { return i; }, /*rotation=*/0);
+    return filterCollisions(
+        members, some.size(), [&some](std::size_t i) { return some[i]; }, /*rotation=*/16);
 }
 
-std::vector<std::size_t> findOneOfEachVersion(std::span<const MemberTraits> members) {
+std::vector<std::size_t> findVersionSamples(std::span<const MemberTraits> members) {
     std::vector<std::size_t> found;
-    std::array<std::optional<std::size_t>, MemberTraits::kMany + 1> placeOf;
+    std::array<std::optional<std::size_t>, MemberTraits::kOverflowId + 1> slotByVersion;
     for (std::size_t row = 0; row < members.size(); ++row) {
         const MemberTraits& traits = members[row];
-        if (!traits.recorded || traits.swimscope) {
+        if (!traits.hasRecord || traits.isSwimscope) {
             continue;
         }
-        std::optional<std::size_t>& place = placeOf[traits.versions];
-        if (!place || traits.versions == MemberTraits::kMany) {
-            place = found.size();
+        std::optional<std::size_t>& slot = slotByVersion[traits.versionId];
+        if (!slot || traits.versionId == MemberTraits::kOverflowId) {
+            slot = found.size();
             found.push_back(row);
-        } else if (members[found[*place]].verdict() != Verdict::Alive) {
-            found[*place] = row;
+        } else if (members[found[*slot]].verdict() != Verdict::Alive) {
+            found[*slot] = row;
         }
     }
     return found;
@@ -61,27 +61,28 @@ std::vector<std::size_t> findOneOfEachVersion(std::span<const MemberTraits> memb
 
 }  // namespace
 
-Census::Census(std::span<const MemberTraits> members)
-    : crowded(findCrowded(members)), oneOfEachVersion(findOneOfEachVersion(members)) {
+MemberIndex::MemberIndex(std::span<const MemberTraits> members)
+    : addressCollisions(findAddressCollisions(members)),
+      versionSamples(findVersionSamples(members)) {
     constexpr std::uint8_t kNoProduct = 0;
     std::uint8_t product = kNoProduct;
     for (std::size_t row = 0; row < members.size(); ++row) {
         const MemberTraits& traits = members[row];
-        counts.add(traits.judgement);
-        if (traits.present() && (!traits.plainName || traits.hasNodeId)) {
-            mistakable.push_back(row);
+        counts.add(traits.nodeVerdict);
+        if (traits.isLivePeer() && (!traits.hasNormalizedName || traits.hasNodeId)) {
+            ambiguousIdentities.push_back(row);
         }
-        if (traits.placed()) {
-            atLoopback += traits.loopback ? 1 : 0;
+        if (traits.isDialable()) {
+            loopbackCount += traits.loopback ? 1 : 0;
         } else {
-            unplaced.push_back(row);
+            undialableOrAbsent.push_back(row);
         }
-        if (traits.product != kNoProduct) {
-            oneProduct = oneProduct && traits.product != MemberTraits::kMany &&
-                         (product == kNoProduct || product == traits.product);
-            product = traits.product;
+        if (traits.productId != kNoProduct) {
+            hasSingleProduct = hasSingleProduct && traits.productId != MemberTraits::kOverflowId &&
+                               (product == kNoProduct || product == traits.productId);
+            product = traits.productId;
         }
-        anybodyCame = anybodyCame || traits.came;
+        hasNewMembers = hasNewMembers || traits.isNew;
     }
 }
 

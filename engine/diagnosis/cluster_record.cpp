@@ -26,152 +26,155 @@ namespace {
 using namespace std::chrono_literals;
 
 /// The table of an observer that has not answered for so long is not worth its memory.
-constexpr base::Duration kPastTable = 10min;
+constexpr base::Duration kStaleViewRetention = 10min;
 /// Rings are read again after this.
-constexpr base::Duration kRings = 1s;
+constexpr base::Duration kRingRefreshInterval = 1s;
 /// Who answered under our own name is there for so long.
-constexpr base::Duration kNamesake = 5s;
+constexpr base::Duration kNameConflictTtl = 5s;
 /// Without a new event, what depends on time alone is looked at again after this.
-constexpr base::Duration kLookAgain = 1s;
+constexpr base::Duration kReevaluateInterval = 1s;
 
-MemberBook::Seam seamOf(const Islands& islands) {
-    return !islands.split()      ? MemberBook::Seam::None
-           : islands.strangers() ? MemberBook::Seam::SeveralClusters
-                                 : MemberBook::Seam::Split;
+MemberTracker::Topology classifyTopology(const Partitions& partitions) {
+    return !partitions.isPartitioned()        ? MemberTracker::Topology::Connected
+           : partitions.areSeparateClusters() ? MemberTracker::Topology::SeparateClusters
+                                              : MemberTracker::Topology::Partitioned;
 }
 
 }  // namespace
 
-struct ClusterRecord::Impl {
-    OpinionTable opinions;
-    MemberContacts contacts;
+struct Analyzer::Impl {
+    ViewMatrix matrix;
+    ReachabilityTracker reachability;
     SerfLists serf;
     /// By the last member that told them: all hold the same in a moment.
-    RingPlaces rings;
+    RingMembership rings;
     std::optional<base::Instant> ringsReadAt;
-    std::vector<dialect::UnreadPart> unreadWithRings;
-    StatesRead states;
-    Accusations accusations;
-    AnsweringNames names;
+    std::vector<dialect::UndecodedPart> undecodedRingParts;
+    AppStateMap states;
+    SuspicionTracker suspicions;
+    AddressHistory names;
     LinkFindings links;
-    Comparisons comparisons;
-    Rhythm rhythm;
-    MemberBook book;
-    FindingLedger ledger;
+    ConsistencyChecks checks;
+    PollCadence cadence;
+    MemberTracker tracker;
+    FindingTracker findingTracker;
     std::string self;
-    OwnRemains remains;
+    StaleSelfEntries staleSelfEntries;
     /// Where others hold our own name to be, and when somebody answered under it last.
     base::Endpoint nameHolder;
-    std::optional<base::Instant> namesakeAnswered;
+    std::optional<base::Instant> nameConflictSeenAt;
     /// Members were asked in vain to ping us.
-    bool unreached = false;
-    MemberBook::Seam seam = MemberBook::Seam::None;
+    bool inboundUdpBlocked = false;
+    MemberTracker::Topology topology = MemberTracker::Topology::Connected;
 
-    bool heardSince = false;
+    bool dirty = false;
     /// The last time in which things could begin without being seen: until everybody was asked
     /// once, and while nobody answered.
     struct {
         base::Instant from = base::Instant::max();
         base::Instant until{};
-        bool lasts = true;
-    } unseen;
+        bool isOpen = true;
+    } coverageGap;
     ClusterStatusRef status;
     std::vector<Symptom> symptoms;
     std::vector<Change> changes;
     base::Instant wallInstant{};
     std::chrono::system_clock::time_point wallTime;
 
-    void hear(base::Instant, const watch::Answered& event);
-    void hear(base::Instant now, const watch::Unanswered& event) {
-        watch::Unanswered named = event;
+    void handle(base::Instant, const watch::FetchSucceeded& event);
+    void handle(base::Instant now, const watch::FetchFailed& event) {
+        watch::FetchFailed named = event;
         if (named.name.empty()) {
-            named.name = book.onlyOneAt(event.asked);
+            named.name = tracker.findSoleMemberAt(event.address);
         }
-        contacts.unanswered(now, named);
+        reachability.handleFetchFailure(now, named);
     }
-    void hear(base::Instant, const watch::SweepProgress& event) { rhythm.progress(event); }
+    void handle(base::Instant, const watch::PollProgress& event) { cadence.handleProgress(event); }
     /// Our own node tells its table again and again, and rounds follow each other: of these only
     /// what is another one afterwards is news.
-    bool repeats(const watch::Event& event) const {
-        const auto* answered = std::get_if<watch::Answered>(&event);
-        return std::holds_alternative<watch::SweepProgress>(event) ||
+    bool isPeriodic(const watch::PollerEvent& event) const {
+        const auto* answered = std::get_if<watch::FetchSucceeded>(&event);
+        return std::holds_alternative<watch::PollProgress>(event) ||
                (answered != nullptr && answered->view && !self.empty() &&
                 answered->view->observer == self);
     }
-    std::tuple<std::uint64_t, bool, bool> repeated() const {
-        return {opinions.changes(), rhythm.once(), rhythm.wholeRound()};
+    std::tuple<std::uint64_t, bool, bool> changeStamp() const {
+        return {matrix.revision(), cadence.isOneShot(), cadence.hasCompletedRound()};
     }
-    void hear(base::Instant now, const watch::Heard& event) {
-        accusations.heard(now, event);
-        comparisons.hear(now, event);
+    void handle(base::Instant now, const watch::GossipReceived& event) {
+        suspicions.handleGossip(now, event);
+        checks.handle(now, event);
     }
-    void hear(base::Instant now, const watch::Pinged& event) {
-        contacts.pinged(now, event);
-        comparisons.hear(event);
+    void handle(base::Instant now, const watch::PingCompleted& event) {
+        reachability.handlePing(now, event);
+        checks.handle(event);
     }
-    void arrived(std::span<const swim::Member> members);
-    void probed(base::Instant now, const swim::ProbeAnswered& answered);
-    void lostProbe(base::Instant now, const std::string& node, bool othersReachIt);
-    void hear(base::Instant now, const watch::LinkProbed& event) {
-        links.probed(now, event);
-        comparisons.hear(event);
+    void handleJoins(std::span<const swim::Member> members);
+    void handleProbeAck(base::Instant now, const swim::ProbeAnswered& answered);
+    void handleLostProbe(base::Instant now, const std::string& node, bool ackedIndirectly);
+    void handle(base::Instant now, const watch::LinkProbed& event) {
+        links.handleLinkProbe(now, event);
+        checks.handle(event);
     }
-    void hear(base::Instant now, const watch::PulseTaken& event) {
-        contacts.pulse(now, event);
-        comparisons.hear(event);
+    void handle(base::Instant now, const watch::ReverseProbeReceived& event) {
+        reachability.handleReverseProbe(now, event);
+        checks.handle(event);
     }
     template <typename Other>
-    void hear(base::Instant, const Other&) {}
+    void handle(base::Instant, const Other&) {}
 
     /// It may lie before the clock of this run began.
-    base::Instant instantOf(std::chrono::system_clock::time_point wall) const {
+    base::Instant toInstant(std::chrono::system_clock::time_point wall) const {
         return wallInstant - std::chrono::duration_cast<base::Duration>(wallTime - wall);
     }
-    base::Instant presentFrom(base::Instant now) const;
-    void updatePresence(base::Instant now);
-    void dropDoubles();
-    void forgetPast(base::Instant now);
-    void updateSight(base::Instant now);
-    std::optional<base::Instant> blindSince(base::Instant now) const;
-    std::vector<base::Endpoint> nobodyAt(base::Instant now) const;
-    std::vector<Finding> find(const Situation& situation, const Islands& islands);
-    static void sayWhere(const Situation& situation, Finding& finding);
-    void conclude(base::Instant now);
-    void tellSight(base::Instant now, const ClusterStatus& next);
+    base::Instant freshnessCutoff(base::Instant now) const;
+    void updateResponders(base::Instant now);
+    void dropDuplicateViews();
+    void pruneStaleState(base::Instant now);
+    void updateCoverageGap(base::Instant now);
+    std::optional<base::Instant> connectionLostSince(base::Instant now) const;
+    std::vector<base::Endpoint> unreachableAddresses(base::Instant now) const;
+    std::vector<Finding> collectFindings(const ClusterSnapshot& snapshot,
+                                         const Partitions& partitions);
+    static void addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding);
+    void evaluate(base::Instant now);
+    void collectChanges(base::Instant now, const ClusterStatus& next);
 };
 
-void ClusterRecord::Impl::hear(base::Instant, const watch::Answered& event) {
+void Analyzer::Impl::handle(base::Instant, const watch::FetchSucceeded& event) {
     if (!event.view) {
         return;
     }
-    const watch::View& view = *event.view;
+    const watch::MemberView& view = *event.view;
     // That our own node is there says nothing of the network.
     if (self.empty() || view.observer != self) {
-        contacts.answered(view);
-        names.answered(view);
+        reachability.handleView(view);
+        names.handleView(view);
     }
-    if (!opinions.put(event.view)) {
+    if (!matrix.updateView(event.view)) {
         return;
     }
-    accusations.answered(opinions, view);
+    suspicions.handleView(matrix, view);
     // The rings of Loki and the like are large, and all members hold the same.
-    const bool knownRings = view.tcpOnly && ringsReadAt && view.answeredAt < *ringsReadAt + kRings;
-    const dialect::PeekState state =
-        knownRings ? dialect::PeekState() : dialect::readPeekState(view.userState);
-    comparisons.answered(view, state);
+    const bool knownRings =
+        view.tcpOnly && ringsReadAt && view.receivedAt < *ringsReadAt + kRingRefreshInterval;
+    const dialect::UserState state =
+        knownRings ? dialect::UserState() : dialect::decodeUserState(view.userState);
+    checks.handleView(view, state);
     if (const auto* agent = std::get_if<dialect::SerfPushPull>(&state)) {
-        serf.answered(view, *agent);
+        serf.handleView(view, *agent);
     } else if (std::holds_alternative<dialect::RingState>(state)) {
-        ringsReadAt = view.answeredAt;
-        rings = RingPlaces(view, state);
-        unreadWithRings = dialect::unreadParts(state, view.userState);
+        ringsReadAt = view.receivedAt;
+        rings = RingMembership(view, state);
+        undecodedRingParts = dialect::undecodedParts(state, view.userState);
     }
-    StateFacts facts;
-    facts.unread = knownRings ? unreadWithRings : dialect::unreadParts(state, view.userState);
+    AppStateInfo facts;
+    facts.undecoded =
+        knownRings ? undecodedRingParts : dialect::undecodedParts(state, view.userState);
     if (const auto* replica = std::get_if<dialect::AlertmanagerState>(&state)) {
         facts.product = replica->product;
     }
-    if (view.partial || (facts.unread.empty() && facts.product.empty())) {
+    if (view.partial || (facts.undecoded.empty() && facts.product.empty())) {
         states.erase(view.observer);
     } else {
         states[view.observer] = std::move(facts);
@@ -180,149 +183,153 @@ void ClusterRecord::Impl::hear(base::Instant, const watch::Answered& event) {
 
 /// Whoever is back has refuted what stood against it. Those who are new wait for the node's table,
 /// so that thousands are judged once and not with every packet.
-void ClusterRecord::Impl::arrived(std::span<const swim::Member> members) {
+void Analyzer::Impl::handleJoins(std::span<const swim::Member> members) {
     for (const swim::Member& member : members) {
-        heardSince = accusations.refute(member.name(), member.incarnation) || heardSince;
+        dirty = suspicions.refute(member.name(), member.incarnation) || dirty;
     }
 }
 
 /// A probe of our own node is a ping of ours like a watcher's: who was reached by others or by
 /// stream has not answered that. It is news unless all were answered before.
-void ClusterRecord::Impl::probed(base::Instant now, const swim::ProbeAnswered& answered) {
+void Analyzer::Impl::handleProbeAck(base::Instant now, const swim::ProbeAnswered& answered) {
     if (answered.node == self) {
         // Nobody pings itself.
         if (nameHolder != base::Endpoint{}) {
-            namesakeAnswered = now;
-            heardSince = true;
+            nameConflictSeenAt = now;
+            dirty = true;
         }
         return;
     }
     if (answered.rtt) {
-        const MemberContact* contact = contacts.find(answered.node);
-        heardSince = heardSince || !contact || contact->lostBits != 0;
-        return hear(now, watch::Pinged{answered.node, {}, answered.rtt, answered.payload});
+        const Reachability* reach = reachability.find(answered.node);
+        dirty = dirty || !reach || reach->lostBits != 0;
+        return handle(now, watch::PingCompleted{answered.node, {}, answered.rtt, answered.payload});
     }
     if (answered.kind == swim::ProbeKind::Stream) {
-        watch::Pinged byStream{answered.node, {}, base::Duration::zero(), {}};
-        byStream.byStream = true;
-        contacts.pinged(now, byStream);
+        watch::PingCompleted byStream{answered.node, {}, base::Duration::zero(), {}};
+        byStream.viaTcp = true;
+        reachability.handlePing(now, byStream);
     }
-    lostProbe(now, answered.node, answered.kind == swim::ProbeKind::Indirect);
+    handleLostProbe(now, answered.node, answered.kind == swim::ProbeKind::Indirect);
 }
 
-void ClusterRecord::Impl::lostProbe(base::Instant now, const std::string& node,
-                                    bool othersReachIt) {
-    const auto ours = opinions.findObserver(self);
-    const watch::Row* row = ours ? opinions.view(*ours)->find(node) : nullptr;
-    const watch::Pinged lost{
+void Analyzer::Impl::handleLostProbe(base::Instant now, const std::string& node,
+                                     bool ackedIndirectly) {
+    const auto localColumn = matrix.findObserver(self);
+    const watch::ViewRow* row = localColumn ? matrix.view(*localColumn)->find(node) : nullptr;
+    const watch::PingCompleted lost{
         node, row ? row->identity->address() : base::Endpoint{}, std::nullopt, {}};
-    othersReachIt ? contacts.pingedByOthers(now, lost) : contacts.pinged(now, lost);
-    heardSince = true;
+    ackedIndirectly ? reachability.handleIndirectAck(now, lost)
+                    : reachability.handlePing(now, lost);
+    dirty = true;
 }
 
 /// Answers of before this are history. Where nobody looks again by itself, what was read together
 /// stands together.
-base::Instant ClusterRecord::Impl::presentFrom(base::Instant now) const {
-    if (const auto patience = rhythm.patience()) {
-        return std::max(now - *patience, rhythm.awakeSince());
+base::Instant Analyzer::Impl::freshnessCutoff(base::Instant now) const {
+    if (const auto timeout = cadence.staleAfter()) {
+        return std::max(now - *timeout, cadence.awakeSince());
     }
     base::Instant newest{};
-    for (const auto& entry : contacts.all()) {
-        newest = std::max(newest, entry.second.read.value_or(base::Instant{}));
+    for (const auto& entry : reachability.all()) {
+        newest = std::max(newest, entry.second.fetchedAt.value_or(base::Instant{}));
     }
-    return std::max(newest - Rhythm::kOnePeek, rhythm.awakeSince());
+    return std::max(newest - PollCadence::kOneShotWindow, cadence.awakeSince());
 }
 
-void ClusterRecord::Impl::updatePresence(base::Instant now) {
-    const base::Instant from = presentFrom(now);
-    const auto witnesses = contacts.witnesses();
-    const bool cutOff = std::none_of(witnesses.begin(), witnesses.end(), [](const auto* witness) {
-        return !witness->second.silent() || witness->second.reachesHost();
-    });
-    bool others = false;
-    for (std::size_t i = 0; i < opinions.observers().size(); ++i) {
-        const std::string& name = opinions.observers()[i];
+void Analyzer::Impl::updateResponders(base::Instant now) {
+    const base::Instant from = freshnessCutoff(now);
+    const auto responders = reachability.referenceNodes();
+    const bool connectionLost =
+        std::none_of(responders.begin(), responders.end(), [](const auto* responder) {
+            return !responder->second.isSilent() || responder->second.isHostReachable();
+        });
+    bool anyPeerResponds = false;
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        const std::string& name = matrix.observers()[i];
         if (!self.empty() && name == self) {
             continue;
         }
-        const MemberContact* contact = contacts.find(name);
-        const bool present = contact && contact->read && !contact->failing() &&
-                             !contact->silent() && *contact->read >= from &&
-                             !(cutOff && contacts.isNeighbour(*contact));
-        opinions.setPresent(i, present);
-        others = others || present;
+        const Reachability* reach = reachability.find(name);
+        const bool responding = reach && reach->fetchedAt && !reach->isFailing() &&
+                                !reach->isSilent() && *reach->fetchedAt >= from &&
+                                !(connectionLost && reachability.isOnThisHost(*reach));
+        matrix.setResponding(i, responding);
+        anyPeerResponds = anyPeerResponds || responding;
     }
-    dropDoubles();
-    const auto ours = self.empty() ? std::nullopt : opinions.findObserver(self);
+    dropDuplicateViews();
+    const auto localColumn = self.empty() ? std::nullopt : matrix.findObserver(self);
     // When nobody else can be reached, our own node sees its own network fail, and no deaths; and
     // while it knows nobody, it cannot miss anybody.
-    if (ours) {
-        const bool knowsOthers = opinions.view(*ours)->rows.size() > 1;
-        opinions.setPresent(*ours, knowsOthers && (others || opinions.observers().size() == 1));
+    if (localColumn) {
+        const bool hasPeers = matrix.view(*localColumn)->rows.size() > 1;
+        matrix.setResponding(*localColumn,
+                             hasPeers && (anyPeerResponds || matrix.observers().size() == 1));
     }
 }
 
 /// An answer that nobody could name, from where a member answers whom we know, is that member's.
-void ClusterRecord::Impl::dropDoubles() {
+void Analyzer::Impl::dropDuplicateViews() {
     std::set<base::Endpoint> named;
     std::vector<base::Endpoint> unnamed;
-    for (std::size_t i = 0; i < opinions.observers().size(); ++i) {
-        const watch::View& view = *opinions.view(i);
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        const watch::MemberView& view = *matrix.view(i);
         if (view.observer.empty()) {
-            unnamed.push_back(view.asked);
-        } else if (opinions.isPresent(i)) {
-            named.insert(view.asked);
+            unnamed.push_back(view.address);
+        } else if (matrix.isResponding(i)) {
+            named.insert(view.address);
         }
     }
-    for (const base::Endpoint& place : unnamed) {
-        if (named.contains(place)) {
-            opinions.forget(place.toString());
+    for (const base::Endpoint& address : unnamed) {
+        if (named.contains(address)) {
+            matrix.removeObserver(address.toString());
         }
     }
 }
 
-void ClusterRecord::Impl::updateSight(base::Instant now) {
-    const bool sees = rhythm.wholeRound() && !rhythm.once() && !blindSince(now);
-    if (unseen.lasts || !sees) {
-        unseen.from = unseen.lasts ? unseen.from : now;
-        unseen.until = now;
+void Analyzer::Impl::updateCoverageGap(base::Instant now) {
+    const bool hasCoverage =
+        cadence.hasCompletedRound() && !cadence.isOneShot() && !connectionLostSince(now);
+    if (coverageGap.isOpen || !hasCoverage) {
+        coverageGap.from = coverageGap.isOpen ? coverageGap.from : now;
+        coverageGap.until = now;
     }
-    unseen.lasts = !sees;
+    coverageGap.isOpen = !hasCoverage;
 }
 
-void ClusterRecord::Impl::forgetPast(base::Instant now) {
+void Analyzer::Impl::pruneStaleState(base::Instant now) {
     std::vector<std::string> old;
-    for (std::size_t i = 0; i < opinions.observers().size(); ++i) {
-        if (!opinions.isPresent(i) && now > opinions.view(i)->answeredAt + kPastTable) {
-            old.push_back(opinions.observers()[i]);
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        if (!matrix.isResponding(i) && now > matrix.view(i)->receivedAt + kStaleViewRetention) {
+            old.push_back(matrix.observers()[i]);
         }
     }
-    const std::vector<std::string> gone = book.takeGone();
-    old.insert(old.end(), gone.begin(), gone.end());
+    const std::vector<std::string> expired = tracker.takeExpired();
+    old.insert(old.end(), expired.begin(), expired.end());
     for (const std::string& name : old) {
-        opinions.forget(name);
-        serf.forget(name);
+        matrix.removeObserver(name);
+        serf.remove(name);
         states.erase(name);
     }
-    if (!gone.empty()) {
-        opinions.drop(gone);
-        for (const std::string& name : gone) {
+    if (!expired.empty()) {
+        matrix.removeMembers(expired);
+        for (const std::string& name : expired) {
             // Somebody's last table may still list it.
-            if (!opinions.findMember(name)) {
-                contacts.forget(name);
-                book.forget(name);
+            if (!matrix.findMember(name)) {
+                reachability.remove(name);
+                tracker.remove(name);
             }
         }
     }
 }
 
-std::optional<base::Instant> ClusterRecord::Impl::blindSince(base::Instant now) const {
-    const base::Instant from = presentFrom(now);
+std::optional<base::Instant> Analyzer::Impl::connectionLostSince(base::Instant now) const {
+    const base::Instant from = freshnessCutoff(now);
     base::Instant last{};
-    for (const MemberContacts::Named* witness : contacts.witnesses()) {
-        const MemberContact& contact = witness->second;
-        const auto answer = contact.lastAnswer();
-        if (answer && *answer >= from && !contact.silent()) {
+    for (const ReachabilityTracker::Entry* responder : reachability.referenceNodes()) {
+        const Reachability& reach = responder->second;
+        const auto answer = reach.lastResponse();
+        if (answer && *answer >= from && !reach.isSilent()) {
             return std::nullopt;
         }
         last = std::max(last, answer.value_or(base::Instant{}));
@@ -330,307 +337,311 @@ std::optional<base::Instant> ClusterRecord::Impl::blindSince(base::Instant now) 
     return last == base::Instant{} ? std::nullopt : std::optional(last);
 }
 
-std::vector<base::Endpoint> ClusterRecord::Impl::nobodyAt(base::Instant now) const {
-    const base::Instant from = presentFrom(now);
-    std::vector<base::Endpoint> places;
-    for (const auto& [name, contact] : contacts.all()) {
-        if (contact.failing() && contact.failedLast >= from && name == contact.address.toString()) {
-            places.push_back(contact.address);
+std::vector<base::Endpoint> Analyzer::Impl::unreachableAddresses(base::Instant now) const {
+    const base::Instant from = freshnessCutoff(now);
+    std::vector<base::Endpoint> addresses;
+    for (const auto& [name, reach] : reachability.all()) {
+        if (reach.isFailing() && reach.lastFailureAt >= from && name == reach.address.toString()) {
+            addresses.push_back(reach.address);
         }
     }
-    return places;
+    return addresses;
 }
 
-std::vector<Finding> ClusterRecord::Impl::find(const Situation& situation, const Islands& islands) {
+std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snapshot,
+                                                     const Partitions& partitions) {
     std::vector<Finding> badLinks;
-    links.find(situation, islands, badLinks);
-    accusations.weigh(situation);
-    const Evidence evidence{situation, islands,   accusations, names,
-                            badLinks,  unreached, self,        remains};
+    links.find(snapshot, partitions, badLinks);
+    suspicions.updateMutualSuspicions(snapshot);
+    const RuleContext context{snapshot, partitions,        suspicions, names,
+                              badLinks, inboundUdpBlocked, self,       staleSelfEntries};
     Hypotheses hypotheses;
-    proposeAll(evidence, hypotheses);
+    proposeAll(context, hypotheses);
     std::vector<Finding> compared;
-    if (!islands.strangers()) {
-        comparisons.find(situation, islands.split(), compared);
+    if (!partitions.areSeparateClusters()) {
+        checks.find(snapshot, partitions.isPartitioned(), compared);
     }
     for (Finding& finding : compared) {
         hypotheses.prove(std::move(finding));
     }
-    symptoms = collectSymptoms(evidence);
+    symptoms = collectSymptoms(context);
     Solution explanation = explain(symptoms, hypotheses.take());
-    std::vector<Finding> plain = tellUnexplained(situation, std::move(explanation.unexplained));
+    std::vector<Finding> plain = reportUnexplained(snapshot, std::move(explanation.unexplained));
     std::vector<Finding> all = std::move(explanation.findings);
     std::move(plain.begin(), plain.end(), std::back_inserter(all));
-    if (namesakeAnswered && situation.now() < *namesakeAnswered + kNamesake) {
-        all.push_back(FindingBuilder(CauseCode::SameName, Severity::Warning, self)
-                          .text(base::sentence("the name {0} is taken by {1}, so nobody lists us",
-                                               self, nameHolder.toString()))
-                          .advice(base::sentence("Join under another name."))
+    if (nameConflictSeenAt && snapshot.now() < *nameConflictSeenAt + kNameConflictTtl) {
+        all.push_back(FindingBuilder(CauseCode::DuplicateName, Severity::Warning, self)
+                          .text(base::phrase("the name {0} is taken by {1}, so nobody lists us",
+                                             self, nameHolder.toString()))
+                          .advice(base::phrase("Join under another name."))
                           .culprit(self)
                           .build());
     }
     for (Finding& finding : all) {
         if (finding.evidence.empty()) {
-            sayWhere(situation, finding);
+            addAddressEvidence(snapshot, finding);
         }
     }
     return all;
 }
 
 /// What rests on names alone is found by their addresses.
-void ClusterRecord::Impl::sayWhere(const Situation& situation, Finding& finding) {
+void Analyzer::Impl::addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
     for (const std::string& name : finding.nodes) {
-        const auto member = situation.opinions().findMember(name);
+        const auto member = snapshot.matrix().findMember(name);
         if (member && finding.evidence.size() < kMaxEvidenceLines) {
-            finding.evidence.push_back(base::sentence(
-                "{0} is at {1}", name, situation.status(*member).address().toString()));
+            finding.evidence.push_back(
+                base::phrase("{0} is at {1}", name, snapshot.status(*member).address().toString()));
         }
     }
 }
 
-void ClusterRecord::Impl::conclude(base::Instant now) {
-    updatePresence(now);
-    const SerfLists::Standings standings = serf.standings([this](const std::string& agent) {
-        const auto column = opinions.findObserver(agent);
-        return column && opinions.isPresent(*column);
+void Analyzer::Impl::evaluate(base::Instant now) {
+    updateResponders(now);
+    const SerfLists::StatusCounts serfCounts = serf.statusCounts([this](const std::string& agent) {
+        const auto column = matrix.findObserver(agent);
+        return column && matrix.isResponding(*column);
     });
-    for (const auto& entry : standings) {
-        opinions.add(entry.first);
+    for (const auto& entry : serfCounts) {
+        matrix.addMember(entry.first);
     }
-    remains.look(opinions);
-    const auto judge = [&] {
-        book.judge({now, presentFrom(now), opinions, contacts, accusations, standings, serf.known(),
-                    rings, states, !rhythm.once(), rhythm.wholeRound(), self, remains, seam});
+    staleSelfEntries.update(matrix);
+    const auto updateVerdicts = [&] {
+        tracker.evaluate({now, freshnessCutoff(now), matrix, reachability, suspicions, serfCounts,
+                          serf.hasData(), rings, states, !cadence.isOneShot(),
+                          cadence.hasCompletedRound(), self, staleSelfEntries, topology});
     };
-    judge();
-    std::optional<Situation> moment(std::in_place, now, opinions, book, contacts, rhythm);
-    std::optional<Islands> groups(std::in_place, *moment);
+    updateVerdicts();
+    std::optional<ClusterSnapshot> current(std::in_place, now, matrix, tracker, reachability,
+                                           cadence);
+    std::optional<Partitions> groups(std::in_place, *current);
     // Who is apart from whom decides what is disputed, and nothing else.
-    if (const MemberBook::Seam found = seamOf(*groups); found != seam) {
-        seam = found;
-        judge();
-        moment.emplace(now, opinions, book, contacts, rhythm);
-        groups.emplace(*moment);
+    if (const MemberTracker::Topology found = classifyTopology(*groups); found != topology) {
+        topology = found;
+        updateVerdicts();
+        current.emplace(now, matrix, tracker, reachability, cadence);
+        groups.emplace(*current);
     }
-    const Situation& situation = *moment;
-    const Islands& islands = *groups;
-    std::vector<Finding> findings = find(situation, islands);
-    updateSight(now);
+    const ClusterSnapshot& snapshot = *current;
+    const Partitions& partitions = *groups;
+    std::vector<Finding> findings = collectFindings(snapshot, partitions);
+    updateCoverageGap(now);
     for (Finding& finding : findings) {
         finding.since = finding.since == base::Instant{} ? now : finding.since;
-        finding.sinceBefore =
-            finding.sinceBefore || (finding.since >= unseen.from && finding.since <= unseen.until);
+        finding.sinceIsUpperBound =
+            finding.sinceIsUpperBound ||
+            (finding.since >= coverageGap.from && finding.since <= coverageGap.until);
     }
-    ledger.replace(now, std::move(findings));
+    findingTracker.update(now, std::move(findings));
 
     auto next = std::make_shared<ClusterStatus>();
     next->at = now;
-    next->blindSince = blindSince(now);
-    next->members = book.members();
-    next->counts = book.census().counts;
-    if (islands.split()) {
-        for (const auto& group : islands.groups()) {
-            next->islands.push_back(situation.names(group));
+    next->connectionLostSince = connectionLostSince(now);
+    next->members = tracker.members();
+    next->counts = tracker.memberIndex().counts;
+    if (partitions.isPartitioned()) {
+        for (const auto& group : partitions.groups()) {
+            next->partitions.push_back(snapshot.responderNames(group));
         }
     }
-    next->findings = ledger.findings();
-    next->past = ledger.past();
-    next->nobodyAt = nobodyAt(now);
-    next->undecidedUntil = situation.waiting();
-    opinions.settle();
-    next->opinions = opinions;
-    next->headline = headlineOf(*next);
-    tellSight(now, *next);
+    next->findings = findingTracker.findings();
+    next->resolvedFindings = findingTracker.resolved();
+    next->unreachableAddresses = unreachableAddresses(now);
+    next->undecidedUntil = snapshot.recheckAt();
+    matrix.computeSummaries();
+    next->matrix = matrix;
+    next->headline = makeHeadline(*next);
+    collectChanges(now, *next);
     status = std::move(next);
-    forgetPast(now);
+    pruneStaleState(now);
 }
 
-void ClusterRecord::Impl::tellSight(base::Instant now, const ClusterStatus& next) {
-    const auto add = [this](std::vector<Change> happened) {
-        std::move(happened.begin(), happened.end(), std::back_inserter(changes));
+void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next) {
+    const auto add = [this](std::vector<Change> newChanges) {
+        std::move(newChanges.begin(), newChanges.end(), std::back_inserter(changes));
     };
-    add(book.takeChanges());
-    add(ledger.takeChanges());
-    const bool wasBlind = status && status->blindSince;
-    if (next.blindSince && !wasBlind) {
-        changes.push_back({Change::Kind::WentBlind,
-                           *next.blindSince,
+    add(tracker.takeChanges());
+    add(findingTracker.takeChanges());
+    const bool wasDisconnected = status && status->connectionLostSince;
+    if (next.connectionLostSince && !wasDisconnected) {
+        changes.push_back({Change::Kind::ConnectionLost,
+                           *next.connectionLostSince,
                            {},
                            Severity::Critical,
-                           base::sentence("nobody answers us any more")});
-    } else if (!next.blindSince && wasBlind) {
-        changes.push_back({Change::Kind::SeesAgain,
+                           base::phrase("nobody answers us any more")});
+    } else if (!next.connectionLostSince && wasDisconnected) {
+        changes.push_back({Change::Kind::ConnectionRestored,
                            now,
                            {},
                            Severity::Info,
-                           base::sentence("members answer us again")});
+                           base::phrase("members answer us again")});
     }
 }
 
-ClusterRecord::ClusterRecord() : m_impl(std::make_unique<Impl>()) {}
-ClusterRecord::~ClusterRecord() = default;
+Analyzer::Analyzer() : m_impl(std::make_unique<Impl>()) {}
+Analyzer::~Analyzer() = default;
 
-bool ClusterRecord::hear(base::Instant now, const watch::Event& event) {
-    const auto before = m_impl->repeated();
-    std::visit([&](const auto& what) { m_impl->hear(now, what); }, event);
-    m_impl->unseen.from = std::min(m_impl->unseen.from, now);
-    m_impl->heardSince =
-        m_impl->heardSince || !m_impl->repeats(event) || m_impl->repeated() != before;
-    return m_impl->heardSince;
+bool Analyzer::handle(base::Instant now, const watch::PollerEvent& event) {
+    const auto before = m_impl->changeStamp();
+    std::visit([&](const auto& payload) { m_impl->handle(now, payload); }, event);
+    m_impl->coverageGap.from = std::min(m_impl->coverageGap.from, now);
+    m_impl->dirty = m_impl->dirty || !m_impl->isPeriodic(event) || m_impl->changeStamp() != before;
+    return m_impl->dirty;
 }
 
-bool ClusterRecord::hear(base::Instant now, const swim::Event& event) {
-    const auto accuse = [&](const swim::Member& member, const std::string& from,
-                            watch::GossipKind kind) {
-        watch::Heard heard;
-        heard.kind = kind;
-        heard.node = member.name();
-        heard.incarnation = member.incarnation;
-        heard.from = from;
-        heard.teller = m_impl->self;
-        m_impl->accusations.heard(now, heard);
-        m_impl->heardSince = true;
+bool Analyzer::handle(base::Instant now, const swim::Event& event) {
+    const auto recordGossip = [&](const swim::Member& member, const std::string& from,
+                                  watch::GossipKind kind) {
+        watch::GossipReceived gossip;
+        gossip.kind = kind;
+        gossip.node = member.name();
+        gossip.incarnation = member.incarnation;
+        gossip.from = from;
+        gossip.sender = m_impl->self;
+        m_impl->suspicions.handleGossip(now, gossip);
+        m_impl->dirty = true;
     };
-    if (const auto* arrived = std::get_if<swim::Arrived>(&event)) {
-        m_impl->arrived(arrived->members);
+    if (const auto* arrived = std::get_if<swim::JoinedBatch>(&event)) {
+        m_impl->handleJoins(arrived->members);
     } else if (const auto* joined = std::get_if<swim::Joined>(&event)) {
-        m_impl->arrived({&joined->member, 1});
+        m_impl->handleJoins({&joined->member, 1});
     } else if (const auto* suspected = std::get_if<swim::Suspected>(&event)) {
-        accuse(suspected->member, suspected->from, watch::GossipKind::Suspect);
+        recordGossip(suspected->member, suspected->from, watch::GossipKind::Suspect);
     } else if (const auto* confirmed = std::get_if<swim::SuspicionConfirmed>(&event)) {
-        accuse(confirmed->member, confirmed->from, watch::GossipKind::Suspect);
+        recordGossip(confirmed->member, confirmed->from, watch::GossipKind::Suspect);
     } else if (const auto* died = std::get_if<swim::Died>(&event)) {
-        accuse(died->member, died->from, watch::GossipKind::Dead);
+        recordGossip(died->member, died->from, watch::GossipKind::Dead);
     } else if (const auto* refuted = std::get_if<swim::Refuted>(&event)) {
-        accuse(refuted->member, {}, watch::GossipKind::Alive);
+        recordGossip(refuted->member, {}, watch::GossipKind::Alive);
     } else if (const auto* taken = std::get_if<swim::NameTaken>(&event)) {
         m_impl->nameHolder = taken->holder;
-        m_impl->namesakeAnswered.reset();
-        m_impl->heardSince = true;
+        m_impl->nameConflictSeenAt.reset();
+        m_impl->dirty = true;
     } else if (const auto* answered = std::get_if<swim::ProbeAnswered>(&event)) {
-        m_impl->probed(now, *answered);
+        m_impl->handleProbeAck(now, *answered);
     } else if (const auto* failed = std::get_if<swim::ProbeFailed>(&event)) {
-        m_impl->lostProbe(now, failed->node, /*othersReachIt=*/false);
+        m_impl->handleLostProbe(now, failed->node, /*ackedIndirectly=*/false);
     }
-    return m_impl->heardSince;
+    return m_impl->dirty;
 }
 
-void ClusterRecord::joinedAs(std::string name) {
+void Analyzer::setLocalName(std::string name) {
     m_impl->self = std::move(name);
     m_impl->nameHolder = {};
-    m_impl->namesakeAnswered.reset();
-    m_impl->heardSince = true;
+    m_impl->nameConflictSeenAt.reset();
+    m_impl->dirty = true;
 }
 
-void ClusterRecord::left(std::string_view address) {
+void Analyzer::handleLocalLeave(std::string_view address) {
     const std::string name = std::exchange(m_impl->self, {});
-    m_impl->opinions.forget(address);
-    m_impl->opinions.forget(name);
-    m_impl->accusations.forget(m_impl->opinions, name);
-    const auto row = m_impl->opinions.findMember(name);
-    const watch::Row* held = row ? m_impl->opinions.newest(*row) : nullptr;
-    m_impl->contacts.forget(name);
-    if (!held || held->identity->address().toString() != address) {
-        m_impl->book.forget(name);
+    m_impl->matrix.removeObserver(address);
+    m_impl->matrix.removeObserver(name);
+    m_impl->suspicions.removeSuspecter(m_impl->matrix, name);
+    const auto row = m_impl->matrix.findMember(name);
+    const watch::ViewRow* reported = row ? m_impl->matrix.newest(*row) : nullptr;
+    m_impl->reachability.remove(name);
+    if (!reported || reported->identity->address().toString() != address) {
+        m_impl->tracker.remove(name);
     }
-    if (row && !held) {
+    if (row && !reported) {
         // Nobody ever knew us.
-        m_impl->opinions.drop({name});
+        m_impl->matrix.removeMembers({name});
     }
-    joinedAs({});
+    setLocalName({});
 }
 
-void ClusterRecord::reached(bool byDatagram) {
-    m_impl->heardSince = m_impl->heardSince || m_impl->unreached == byDatagram;
-    m_impl->unreached = !byDatagram;
+void Analyzer::setInboundUdpReachable(bool reachable) {
+    m_impl->dirty = m_impl->dirty || m_impl->inboundUdpBlocked == reachable;
+    m_impl->inboundUdpBlocked = !reachable;
 }
 
-void ClusterRecord::liveAt(const std::vector<base::IpAddress>& ours) {
-    m_impl->contacts.liveAt(ours);
+void Analyzer::addLocalAddresses(const std::vector<base::IpAddress>& addresses) {
+    m_impl->reachability.addLocalAddresses(addresses);
 }
 
-void ClusterRecord::wall(base::Instant instant, std::chrono::system_clock::time_point time) {
+void Analyzer::syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time) {
     m_impl->wallInstant = instant;
     m_impl->wallTime = time;
-    m_impl->comparisons.wall(instant, time);
+    m_impl->checks.syncWallClock(instant, time);
 }
 
-void ClusterRecord::slept(base::Instant now) {
-    m_impl->rhythm.slept(now);
-    m_impl->heardSince = true;
+void Analyzer::handleWakeUp(base::Instant now) {
+    m_impl->cadence.handleWakeUp(now);
+    m_impl->dirty = true;
 }
 
-bool ClusterRecord::acknowledge(std::string_view member, bool acknowledged) {
-    m_impl->heardSince = true;
-    return m_impl->book.acknowledge(member, acknowledged);
+bool Analyzer::acknowledge(std::string_view member, bool acknowledged) {
+    m_impl->dirty = true;
+    return m_impl->tracker.acknowledge(member, acknowledged);
 }
 
-ClusterStatusRef ClusterRecord::conclude(base::Instant now) {
-    const bool due = !m_impl->status || now >= m_impl->status->at + kLookAgain;
-    if (m_impl->heardSince || due) {
-        m_impl->heardSince = false;
-        m_impl->conclude(now);
+ClusterStatusRef Analyzer::evaluate(base::Instant now) {
+    const bool due = !m_impl->status || now >= m_impl->status->at + kReevaluateInterval;
+    if (m_impl->dirty || due) {
+        m_impl->dirty = false;
+        m_impl->evaluate(now);
     }
     return m_impl->status;
 }
 
-const std::vector<Symptom>& ClusterRecord::symptoms() const {
+const std::vector<Symptom>& Analyzer::symptoms() const {
     return m_impl->symptoms;
 }
 
-std::vector<Change> ClusterRecord::takeChanges() {
+std::vector<Change> Analyzer::takeChanges() {
     return std::exchange(m_impl->changes, {});
 }
 
-std::vector<Accused> ClusterRecord::takeAccused() {
-    std::vector<Accused> all;
-    for (std::string& node : m_impl->accusations.takeChanged()) {
-        std::vector<Accusation> standing = m_impl->accusations.standing(node);
-        all.push_back({std::move(node), std::move(standing)});
+std::vector<SuspectedNode> Analyzer::takeSuspectedNodes() {
+    std::vector<SuspectedNode> all;
+    for (std::string& node : m_impl->suspicions.takeChanged()) {
+        std::vector<SuspicionRecord> open = m_impl->suspicions.openSuspicions(node);
+        all.push_back({std::move(node), std::move(open)});
     }
     return all;
 }
 
-std::vector<SavedMember> ClusterRecord::save() const {
+std::vector<SavedMember> Analyzer::save() const {
     using std::chrono::duration_cast;
     using SystemDuration = std::chrono::system_clock::duration;
     const auto wall = [this](base::Instant instant) {
         return m_impl->wallTime + duration_cast<SystemDuration>(instant - m_impl->wallInstant);
     };
     std::vector<SavedMember> all;
-    for (const MemberStatus& member : m_impl->book.members()) {
-        if (!member.swimscope() && !(member.acknowledged() && member.forgottenSince())) {
+    for (const MemberStatus& member : m_impl->tracker.members()) {
+        if (!member.isSwimscope() && !(member.acknowledged() && member.reapedSince())) {
             all.push_back({std::string(member.name()), member.address(), member.verdict(),
-                           wall(member.since()), wall(member.lastAnswer().value_or(member.since())),
-                           member.sinceBefore()});
+                           wall(member.since()),
+                           wall(member.lastResponse().value_or(member.since())),
+                           member.sinceIsUpperBound()});
         }
     }
     return all;
 }
 
-void ClusterRecord::restore(base::Instant now, const std::vector<SavedMember>& members) {
+void Analyzer::restore(base::Instant now, const std::vector<SavedMember>& members) {
     for (const SavedMember& member : members) {
-        Assessment status;
-        status.judgement.verdict = member.verdict;
+        NodeEvaluation status;
+        status.nodeVerdict.verdict = member.verdict;
         // Whoever was alive may have been away since: nobody was there to see.
         const bool wasAlive = member.verdict == Verdict::Alive;
-        status.since = wasAlive ? now : m_impl->instantOf(member.since);
-        status.sinceBefore = wasAlive || member.sinceBefore;
-        m_impl->book.restore(
-            {wire::Identity::of(member.name, member.address, {}, {}), std::move(status)});
-        m_impl->opinions.add(member.name);
+        status.since = wasAlive ? now : m_impl->toInstant(member.since);
+        status.sinceIsUpperBound = wasAlive || member.sinceIsUpperBound;
+        m_impl->tracker.restore(
+            {wire::Identity::create(member.name, member.address, {}, {}), std::move(status)});
+        m_impl->matrix.addMember(member.name);
     }
-    m_impl->heardSince = true;
+    m_impl->dirty = true;
 }
 
-void ClusterRecord::endedUnheard(std::vector<UnheardNode> nodes) {
-    std::vector<OwnRemains::Remains> all;
-    for (UnheardNode& node : nodes) {
-        const base::Instant ended = m_impl->instantOf(node.node.since);
+void Analyzer::setUnconfirmedLeaves(std::vector<UnconfirmedLeave> nodes) {
+    std::vector<StaleSelfEntries::Entry> all;
+    for (UnconfirmedLeave& node : nodes) {
+        const base::Instant ended = m_impl->toInstant(node.node.since);
         all.push_back({std::move(node), ended});
     }
-    m_impl->remains.know(std::move(all));
-    m_impl->heardSince = true;
+    m_impl->staleSelfEntries.setEntries(std::move(all));
+    m_impl->dirty = true;
 }
 
 }  // namespace swimscope::diagnosis

@@ -23,21 +23,21 @@ struct SavedMember {
     /// Since when it was so, and when it was last confirmed.
     std::chrono::system_clock::time_point since;
     std::chrono::system_clock::time_point confirmed;
-    /// As MemberStatus::sinceBefore.
-    bool sinceBefore = false;
+    /// As MemberStatus::sinceIsUpperBound.
+    bool sinceIsUpperBound = false;
 
     bool operator==(const SavedMember&) const = default;
 };
 
 /// A node of this computer's that ended while nobody could hear its goodbye. The others see it
 /// fail, and it is nobody's death.
-struct UnheardNode {
+struct UnconfirmedLeave {
     /// It is gone `since` it ended.
     SavedMember node;
     /// Who was with it: by them its cluster is known again.
-    std::vector<SavedMember> company;
+    std::vector<SavedMember> peers;
 
-    bool operator==(const UnheardNode&) const = default;
+    bool operator==(const UnconfirmedLeave&) const = default;
 };
 
 /// Everything that is known of one cluster, in one place. It hears what a watcher and our own node
@@ -49,31 +49,31 @@ struct UnheardNode {
 ///
 /// Pure: no clock, no thread, no chance. The same events at the same instants give the same
 /// conclusions. `now` never goes backwards.
-class ClusterRecord {
+class Analyzer {
 public:
-    ClusterRecord();
-    ~ClusterRecord();
-    ClusterRecord(const ClusterRecord&) = delete;
-    ClusterRecord& operator=(const ClusterRecord&) = delete;
+    Analyzer();
+    ~Analyzer();
+    Analyzer(const Analyzer&) = delete;
+    Analyzer& operator=(const Analyzer&) = delete;
 
     /// False: nothing new follows from it, nor from what was heard before.
-    bool hear(base::Instant now, const watch::Event& event);
+    bool handle(base::Instant now, const watch::PollerEvent& event);
     /// What our own node tells when we have joined. Its table comes as an Answered of its own name.
-    bool hear(base::Instant now, const swim::Event& event);
+    bool handle(base::Instant now, const swim::Event& event);
     /// Our own node's name; "" when we have not joined. It is never a finding.
-    void joinedAs(std::string name);
+    void setLocalName(std::string name);
     /// Our node is gone; `address` is where it was read. Whoever else has its name is not blamed
     /// for anything that it did.
-    void left(std::string_view address);
+    void handleLocalLeave(std::string_view address);
     /// Whether members' datagrams reach this computer, where that was tried: their tables come.
-    void reached(bool byDatagram);
-    /// As MemberContacts::liveAt(). What else runs on this computer is no witness while its network
-    /// is down.
-    void liveAt(const std::vector<base::IpAddress>& ours);
+    void setInboundUdpReachable(bool reachable);
+    /// As ReachabilityTracker::addLocalAddresses(). What else runs on this computer is no witness
+    /// while its network is down.
+    void addLocalAddresses(const std::vector<base::IpAddress>& addresses);
     /// What the wall shows at an instant; once, and again after its clock was set.
-    void wall(base::Instant instant, std::chrono::system_clock::time_point time);
+    void syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time);
     /// This computer has slept until now: all that was known is past until it is confirmed.
-    void slept(base::Instant now);
+    void handleWakeUp(base::Instant now);
     /// Sets or clears the acknowledgment of a dead node. The verdict and the findings stay as they
     /// are; see ClusterStatus::isAcknowledged(). The acknowledgment ends when the node returns or
     /// leaves. Returns false if the node is not dead or, when clearing, not acknowledged.
@@ -81,7 +81,7 @@ public:
 
     /// The status of this moment; the same object as before while nothing has changed. Costs what
     /// changed, and an analysis of the whole when anything did.
-    ClusterStatusRef conclude(base::Instant now);
+    ClusterStatusRef evaluate(base::Instant now);
     /// What contradicted a healthy cluster at the last conclusion, explained or not: what a study
     /// counts. Valid until the next one.
     const std::vector<Symptom>& symptoms() const;
@@ -89,14 +89,14 @@ public:
     std::vector<Change> takeChanges();
     /// What gossip's words against a member are now, of everybody about whom they changed since the
     /// last call; nothing when they do not stand any more.
-    std::vector<Accused> takeAccused();
+    std::vector<SuspectedNode> takeSuspectedNodes();
 
     /// Omits Swimscope nodes, and acknowledged nodes that every member list has reaped.
     std::vector<SavedMember> save() const;
     /// Members known from an earlier start; before anything is heard, and after wall().
     void restore(base::Instant now, const std::vector<SavedMember>& members);
     /// Of whatever cluster they were; after wall().
-    void endedUnheard(std::vector<UnheardNode> nodes);
+    void setUnconfirmedLeaves(std::vector<UnconfirmedLeave> nodes);
 
 private:
     struct Impl;

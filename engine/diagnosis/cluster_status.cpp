@@ -2,12 +2,12 @@
 
 namespace swimscope::diagnosis {
 
-void VerdictCounts::add(const Judgement& judgement) {
-    if (judgement.disputed) {
+void VerdictCounts::add(const NodeVerdict& nodeVerdict) {
+    if (nodeVerdict.disputed) {
         ++disputed;
         return;
     }
-    switch (judgement.verdict) {
+    switch (nodeVerdict.verdict) {
         case Verdict::Unknown:
             ++unknown;
             break;
@@ -26,14 +26,14 @@ void VerdictCounts::add(const Judgement& judgement) {
     }
 }
 
-Change arrivalOf(const wire::Identity& newcomer, base::Instant at) {
-    return {Change::Kind::Came, at, std::string(newcomer.name()), Severity::Info,
-            base::sentence("{0} came, at {1}", newcomer.name(), newcomer.address().toString())};
+Change makeJoinChange(const wire::Identity& newcomer, base::Instant at) {
+    return {Change::Kind::Joined, at, std::string(newcomer.name()), Severity::Info,
+            base::phrase("{0} came, at {1}", newcomer.name(), newcomer.address().toString())};
 }
 
 const char* changeName(Change::Kind kind) {
     switch (kind) {
-        case Change::Kind::Came:
+        case Change::Kind::Joined:
             return "came";
         case Change::Kind::Suspected:
             return "suspected";
@@ -57,16 +57,16 @@ const char* changeName(Change::Kind kind) {
             return "finding-began";
         case Change::Kind::FindingEnded:
             return "finding-ended";
-        case Change::Kind::WentBlind:
+        case Change::Kind::ConnectionLost:
             return "went-blind";
-        case Change::Kind::SeesAgain:
+        case Change::Kind::ConnectionRestored:
             break;
     }
     return "sees-again";
 }
 
 const MemberStatus* ClusterStatus::find(std::string_view name) const {
-    const auto row = opinions.findMember(name);
+    const auto row = matrix.findMember(name);
     return row ? &members[*row] : nullptr;
 }
 
@@ -74,11 +74,12 @@ bool ClusterStatus::isAcknowledged(const Finding& finding) const {
     for (std::size_t i = 0; i < finding.nodes.size(); ++i) {
         const MemberStatus* member = find(finding.nodes[i]);
         const bool isDead = member != nullptr && member->verdict() == Verdict::Dead;
-        if ((i < finding.culprits || isDead) && (member == nullptr || !member->acknowledged())) {
+        if ((i < finding.culpritCount || isDead) &&
+            (member == nullptr || !member->acknowledged())) {
             return false;
         }
     }
-    return finding.culprits > 0 && !finding.until;
+    return finding.culpritCount > 0 && !finding.until;
 }
 
 }  // namespace swimscope::diagnosis

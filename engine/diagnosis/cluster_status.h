@@ -29,24 +29,24 @@ struct VerdictCounts {
     std::size_t disputed = 0;
     std::size_t unknown = 0;
 
-    void add(const Judgement& judgement);
+    void add(const NodeVerdict& nodeVerdict);
     std::size_t all() const { return alive + suspect + dead + left + disputed + unknown; }
     bool operator==(const VerdictCounts&) const = default;
 };
 
 /// The whole cluster in one sentence, and where it is best seen.
 struct Headline {
-    enum class Place : std::uint8_t { Nodes, Beliefs, Links, Findings };
+    enum class Page : std::uint8_t { Nodes, MemberViews, Connectivity, Findings };
     /// Nothing is wrong, and everything that was asked for was measured.
     bool healthy = false;
     Severity severity = Severity::Info;
-    base::Sentence text;
-    Place place = Place::Nodes;
+    base::Phrase text;
+    Page page = Page::Nodes;
     /// Members to show there.
     std::vector<std::string> nodes;
-    /// Since when it is so; `sinceBefore` as in Assessment.
+    /// Since when it is so; `sinceIsUpperBound` as in Assessment.
     std::optional<base::Instant> since;
-    bool sinceBefore = false;
+    bool sinceIsUpperBound = false;
 
     bool operator==(const Headline&) const = default;
 };
@@ -54,7 +54,7 @@ struct Headline {
 /// Something that happened in the cluster, at the time at which it did.
 struct Change {
     enum class Kind : std::uint8_t {
-        Came,
+        Joined,
         Suspected,
         Died,
         Returned,  ///< it was suspect or dead, and is alive
@@ -66,24 +66,24 @@ struct Change {
         Restarted,
         FindingBegan,
         FindingEnded,
-        WentBlind,  ///< nobody answers us any more
-        SeesAgain,
+        ConnectionLost,  ///< nobody answers us any more
+        ConnectionRestored,
     };
-    Kind kind = Kind::Came;
+    Kind kind = Kind::Joined;
     base::Instant at{};
     /// Nothing for findings and for ourselves.
     std::string node;
     Severity severity = Severity::Info;
-    base::Sentence text;
+    base::Phrase text;
     /// Of a finding; at most kMaxFindingNodes.
     std::vector<std::string> culprits{};
-    /// Many who came at once are one change without `node` and `text`; see arrivalOf.
+    /// Many who came at once are one change without `node` and `text`; see makeJoinChange.
     std::vector<wire::IdentityRef> newcomers{};
 
     bool operator==(const Change&) const = default;
 };
 /// That one member came.
-Change arrivalOf(const wire::Identity& newcomer, base::Instant at);
+Change makeJoinChange(const wire::Identity& newcomer, base::Instant at);
 /// "came", "died", "finding-began", ...: stable, for scripts.
 const char* changeName(Change::Kind kind);
 
@@ -92,21 +92,21 @@ const char* changeName(Change::Kind kind);
 struct ClusterStatus {
     base::Instant at{};
     /// Since when nobody answers us: what is shown is as of then, and never healthy.
-    std::optional<base::Instant> blindSince;
+    std::optional<base::Instant> connectionLostSince;
     /// By name, bytewise: the rows of `opinions`, one for one.
     MemberStatuses members;
     VerdictCounts counts;
-    OpinionTable opinions;
+    ViewMatrix matrix;
     /// Present observers in groups that hold each other alive and not the others, the largest
     /// first; empty while the cluster is whole.
-    std::vector<std::vector<std::string>> islands;
+    std::vector<std::vector<std::string>> partitions;
     /// The gravest first, then the oldest.
     std::vector<Finding> findings;
-    /// Those that are over, the last one first; at most kMaxPastFindings.
-    std::vector<Finding> past;
+    /// Those that are over, the last one first; at most kMaxResolvedFindings.
+    std::vector<Finding> resolvedFindings;
     Headline headline;
     /// Addresses that were asked, where nobody answers and no member is known.
-    std::vector<base::Endpoint> nobodyAt;
+    std::vector<base::Endpoint> unreachableAddresses;
     /// Observers differ in something that may still be on its way; asking them all again after this
     /// moment decides it.
     std::optional<base::Instant> undecidedUntil;

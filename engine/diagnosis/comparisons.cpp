@@ -7,48 +7,49 @@
 
 namespace swimscope::diagnosis {
 
-void Comparisons::answered(const watch::View& view, const dialect::PeekState& state) {
+void ConsistencyChecks::handleView(const watch::MemberView& view, const dialect::UserState& state) {
     if (view.partial || view.observer.empty()) {
         return;
     }
     // Our own nodes keep clocks of their own while they are alone.
-    const watch::Row* own = view.find(view.observer);
-    if (own != nullptr && dialect::isSwimscope(own->identity->meta())) {
+    const watch::ViewRow* selfRow = view.find(view.observer);
+    if (selfRow != nullptr && dialect::isSwimscope(selfRow->identity->meta())) {
         return;
     }
     if (const auto* agent = std::get_if<dialect::SerfPushPull>(&state)) {
-        m_serf.answered(view, *agent);
-        m_orders.answered(view, *agent);
+        m_serf.handleView(view, *agent);
+        m_leaveIntents.handleView(view, *agent);
     } else if (const auto* replica = std::get_if<dialect::AlertmanagerState>(&state)) {
-        m_replicas.answered(view, *replica);
+        m_replicas.handleView(view, *replica);
     }
 }
 
-void Comparisons::hear(const watch::LinkProbed& event) {
-    m_roundTrips.probed(event);
-    m_settings.probed(event);
+void ConsistencyChecks::handle(const watch::LinkProbed& event) {
+    m_roundTrips.handleLinkProbe(event);
+    m_settings.handleLinkProbe(event);
 }
 
-void Comparisons::hear(const watch::PulseTaken& event) {
-    m_settings.pulse(event);
-    m_addresses.pulse(event);
+void ConsistencyChecks::handle(const watch::ReverseProbeReceived& event) {
+    m_settings.handleReverseProbe(event);
+    m_addresses.handleReverseProbe(event);
 }
 
-void Comparisons::find(const Situation& situation, bool split, std::vector<Finding>& out) {
-    for (const std::size_t member : situation.opinions().differing()) {
-        findMetadataDifference(situation, member, out);
+void ConsistencyChecks::find(const ClusterSnapshot& snapshot, bool isPartitioned,
+                             std::vector<Finding>& out) {
+    for (const std::size_t member : snapshot.matrix().differingMembers()) {
+        findMetadataDifference(snapshot, member, out);
     }
     m_roundTrips.find(out);
-    m_settings.find(situation, out);
-    m_addresses.find(situation, out);
-    findVersionRange(situation, out);
+    m_settings.find(snapshot, out);
+    m_addresses.find(snapshot, out);
+    findVersionConflicts(snapshot, out);
     // Agents that do not hear each other lack each other's news.
-    if (!split) {
-        m_serf.find(situation, out);
-        m_orders.find(situation, out);
+    if (!isPartitioned) {
+        m_serf.find(snapshot, out);
+        m_leaveIntents.find(snapshot, out);
     }
-    m_replicas.find(situation, out);
-    findMergedProducts(situation, out);
+    m_replicas.find(snapshot, out);
+    findMergedProducts(snapshot, out);
 }
 
 }  // namespace swimscope::diagnosis

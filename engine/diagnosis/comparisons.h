@@ -16,25 +16,27 @@ namespace swimscope::diagnosis {
 
 /// What members say of themselves, compared: settings, versions, addresses, round trips, and the
 /// states of their applications. What differs is proven by their own words.
-class Comparisons {
+class ConsistencyChecks {
 public:
-    void answered(const watch::View& view, const dialect::PeekState& state);
-    void hear(base::Instant now, const watch::Heard& event) { m_addresses.heard(now, event); }
-    void hear(const watch::Pinged& event) { m_roundTrips.pinged(event); }
-    void hear(const watch::LinkProbed& event);
-    void hear(const watch::PulseTaken& event);
-    void wall(base::Instant instant, std::chrono::system_clock::time_point time) {
-        m_replicas.wall(instant, time);
+    void handleView(const watch::MemberView& view, const dialect::UserState& state);
+    void handle(base::Instant now, const watch::GossipReceived& event) {
+        m_addresses.handleGossip(now, event);
+    }
+    void handle(const watch::PingCompleted& event) { m_roundTrips.handlePing(event); }
+    void handle(const watch::LinkProbed& event);
+    void handle(const watch::ReverseProbeReceived& event);
+    void syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time) {
+        m_replicas.syncWallClock(instant, time);
     }
 
-    void find(const Situation& situation, bool split, std::vector<Finding>& out);
+    void find(const ClusterSnapshot& snapshot, bool isPartitioned, std::vector<Finding>& out);
 
 private:
     RoundTripFindings m_roundTrips;
     SettingFindings m_settings;
     AddressFindings m_addresses;
     SerfFindings m_serf;
-    LeaveOrders m_orders;
+    StaleLeaveIntents m_leaveIntents;
     ReplicaFindings m_replicas;
 };
 

@@ -11,37 +11,37 @@
 namespace swimscope::diagnosis {
 
 /// What is said of a contact, and whose bytes decided.
-struct ContactWords {
-    base::Sentence text;
-    base::Sentence advice;
-    const watch::Reaction* deciding = nullptr;
+struct EndpointMessage {
+    base::Phrase text;
+    base::Phrase advice;
+    const watch::CheckResponse* decisiveResponse = nullptr;
 };
 
 /// One thing that can be wrong with a contact.
-struct ContactCause {
+struct EndpointCause {
     CauseCode code;
     /// Without all of these it is not this cause.
-    ContactSigns needs;
+    EndpointSigns requiresAll;
     /// Nor without one of these, where there are any.
-    ContactSigns needsOneOf;
+    EndpointSigns requiresAny;
     /// Signs that it brings about.
-    ContactSigns explains;
+    EndpointSigns explains;
     /// Signs that rule it out.
-    ContactSigns excludedBy;
-    ContactWords (*say)(const watch::Chart& chart);
+    EndpointSigns excludedBy;
+    EndpointMessage (*describe)(const watch::EndpointCheckResult& check);
 
-    bool fits(ContactSigns signs) const {
-        return signs.hasAll(needs) && (signs & excludedBy).none() &&
-               (needsOneOf.none() || !(signs & needsOneOf).none());
+    bool matches(EndpointSigns signs) const {
+        return signs.hasAll(requiresAll) && (signs & excludedBy).none() &&
+               (requiresAny.none() || !(signs & requiresAny).none());
     }
 };
 
 /// The likelier ones first.
-std::span<const ContactCause> contactCauses();
+std::span<const EndpointCause> endpointCauses();
 /// The one that fits and explains most, of equals the likelier; nothing without symptoms.
-const ContactCause* causeOf(ContactSigns signs);
+const EndpointCause* findCause(EndpointSigns signs);
 
 /// Of a contact that is as it should be.
-ContactWords sayHealthy(const watch::Chart& chart);
+EndpointMessage describeHealthy(const watch::EndpointCheckResult& check);
 
 }  // namespace swimscope::diagnosis

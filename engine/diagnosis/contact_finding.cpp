@@ -10,81 +10,83 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-int badness(const ContactFinding& finding) {
-    return !finding.healthy() ? (finding.answers ? 2 : 3)
-                              : static_cast<int>(finding.wayBack == WayBack::Closed);
+int severityRank(const EndpointDiagnosis& finding) {
+    return !finding.healthy() ? (finding.responds ? 2 : 3)
+                              : static_cast<int>(finding.inbound == InboundStatus::Closed);
 }
 
 /// Who neither acknowledges our pings nor sends its own may still hear neither; who gave its table
 /// lives, so that datagrams are lost on the way.
-WayBack wayBackOf(const watch::Chart& chart) {
-    if (!chart.wantsBack) {
-        return WayBack::NotAsked;
+InboundStatus inboundStatus(const watch::EndpointCheckResult& check) {
+    if (!check.reversePingRequested) {
+        return InboundStatus::NotRequested;
     }
-    if (chart.back.rtt) {
-        return WayBack::Open;
+    if (check.reversePing.rtt) {
+        return InboundStatus::Open;
     }
-    const watch::Reaction* first = chart.find(watch::Opening::AsConfigured);
-    const bool read = first != nullptr && first->reply == watch::Reply::Table;
-    return read && chart.back.sent > 0 ? WayBack::Closed : WayBack::NotMeasured;
+    const watch::CheckResponse* first = check.find(watch::CheckKind::AsConfigured);
+    const bool read = first != nullptr && first->reply == watch::CheckReply::MemberList;
+    return read && check.reversePing.sent > 0 ? InboundStatus::Closed : InboundStatus::NotMeasured;
 }
 
-base::Sentence joiningText(WayBack wayBack) {
-    switch (wayBack) {
-        case WayBack::NotAsked:
+base::Phrase formatJoinAdvice(InboundStatus inbound) {
+    switch (inbound) {
+        case InboundStatus::NotRequested:
             return {};
-        case WayBack::NotMeasured:
-            return base::sentence("Whether members can ping this computer is not measured.");
-        case WayBack::Open:
-            return base::sentence("It can ping this computer, as members must.");
-        case WayBack::Closed:
+        case InboundStatus::NotMeasured:
+            return base::phrase("Whether members can ping this computer is not measured.");
+        case InboundStatus::Open:
+            return base::phrase("It can ping this computer, as members must.");
+        case InboundStatus::Closed:
             break;
     }
-    return base::sentence(
+    return base::phrase(
         "It cannot ping this computer: address translation or a firewall is in between. Members "
         "would accuse us all the time if we joined: read the cluster instead.");
 }
 
 }  // namespace
 
-ContactFinding examine(const watch::Chart& chart) {
-    const ContactSigns signs = signsOf(chart);
-    const ContactCause* cause = causeOf(signs);
-    const ContactWords words = cause != nullptr ? cause->say(chart) : sayHealthy(chart);
-    ContactFinding finding;
+EndpointDiagnosis diagnoseEndpoint(const watch::EndpointCheckResult& check) {
+    const EndpointSigns signs = collectSigns(check);
+    const EndpointCause* cause = findCause(signs);
+    const EndpointMessage message =
+        cause != nullptr ? cause->describe(check) : describeHealthy(check);
+    EndpointDiagnosis finding;
     if (cause != nullptr) {
         finding.cause = cause->code;
     }
-    finding.answers = !(signs & ContactSigns{ContactSign::Table, ContactSign::Acks,
-                                             ContactSign::StreamAcks, ContactSign::BrokenOff})
-                           .none();
-    if (const watch::Reaction* dskit = chart.find(watch::Opening::Dskit)) {
-        finding.answers = finding.answers || dskit->reply == watch::Reply::Table;
+    finding.responds = !(signs & EndpointSigns{EndpointSign::MemberList, EndpointSign::UdpAck,
+                                               EndpointSign::TcpAck, EndpointSign::Truncated})
+                            .none();
+    if (const watch::CheckResponse* dskit = check.find(watch::CheckKind::Dskit)) {
+        finding.responds = finding.responds || dskit->reply == watch::CheckReply::MemberList;
     }
-    finding.address = chart.address;
-    finding.node = watch::namingOf(chart).who;
-    finding.text = words.text;
-    finding.evidence = evidenceOf(chart);
-    if (words.deciding != nullptr) {
-        finding.bytes = words.deciding->bytes;
+    finding.address = check.address;
+    finding.node = watch::lookUpName(check).name;
+    finding.text = message.text;
+    finding.evidence = formatEvidence(check);
+    if (message.decisiveResponse != nullptr) {
+        finding.bytes = message.decisiveResponse->bytes;
     }
-    finding.advice = words.advice;
-    finding.wayBack = wayBackOf(chart);
-    finding.joining = joiningText(finding.wayBack);
-    if (const auto bar = admitsOnlyServers(chart.table); bar && !finding.joining.empty()) {
-        finding.joining = base::sentence("{0} Read it without joining.", *bar);
+    finding.advice = message.advice;
+    finding.inbound = inboundStatus(check);
+    finding.joinAdvice = formatJoinAdvice(finding.inbound);
+    if (const auto restriction = serverOnlyReason(check.memberList);
+        restriction && !finding.joinAdvice.empty()) {
+        finding.joinAdvice = base::phrase("{0} Read it without joining.", *restriction);
     }
-    if (finding.healthy() && finding.wayBack == WayBack::Closed) {
-        finding.advice = base::sentence("Let UDP in before you join.");
+    if (finding.healthy() && finding.inbound == InboundStatus::Closed) {
+        finding.advice = base::phrase("Let UDP in before you join.");
     }
     if (finding.cause == CauseCode::KeyOrder) {
-        finding.key = chart.find(watch::Opening::OtherKey)->tried.key;
+        finding.key = check.find(watch::CheckKind::OtherKey)->request.key;
     }
     return finding;
 }
 
-bool keepsUsOut(const ContactFinding& finding) {
-    switch (finding.cause.value_or(CauseCode::Unread)) {
+bool preventsJoin(const EndpointDiagnosis& finding) {
+    switch (finding.cause.value_or(CauseCode::Unreachable)) {
         case CauseCode::Label:
         case CauseCode::VersionDiffers:
         case CauseCode::Http:
@@ -101,10 +103,11 @@ bool keepsUsOut(const ContactFinding& finding) {
     }
 }
 
-const ContactFinding& worstOf(const ContactFindings& findings) {
-    return *std::max_element(
-        findings.begin(), findings.end(),
-        [](const ContactFinding& a, const ContactFinding& b) { return badness(a) < badness(b); });
+const EndpointDiagnosis& worstDiagnosis(const EndpointDiagnoses& findings) {
+    return *std::max_element(findings.begin(), findings.end(),
+                             [](const EndpointDiagnosis& a, const EndpointDiagnosis& b) {
+                                 return severityRank(a) < severityRank(b);
+                             });
 }
 
 }  // namespace swimscope::diagnosis

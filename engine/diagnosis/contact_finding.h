@@ -14,41 +14,41 @@
 namespace swimscope::diagnosis {
 
 /// Whether a contact can ping this computer, without which whoever joins is accused all the time.
-enum class WayBack : std::uint8_t { NotAsked, NotMeasured, Open, Closed };
+enum class InboundStatus : std::uint8_t { NotRequested, NotMeasured, Open, Closed };
 
 /// What an examination of one contact leads to: one sentence, what it rests on, what to do.
-struct ContactFinding {
+struct EndpointDiagnosis {
     /// Nothing: the contact is as it should be.
     std::optional<CauseCode> cause;
     /// A member answers there in at least one way, though something may be wrong with it.
-    bool answers = false;
+    bool responds = false;
     base::Endpoint address;
     /// Who lives there, as far as it told; "" when it did not.
     std::string node;
-    base::Sentence text;
+    base::Phrase text;
     /// What was done and what came back, a line each.
-    std::vector<base::Sentence> evidence;
+    std::vector<base::Phrase> evidence;
     /// The bytes that decided, at most watch::kMaxEvidence.
     base::Bytes bytes;
-    base::Sentence advice;
-    WayBack wayBack = WayBack::NotAsked;
+    base::Phrase advice;
+    InboundStatus inbound = InboundStatus::NotRequested;
     /// The same for a person, with what to do; empty when nobody asked.
-    base::Sentence joining;
+    base::Phrase joinAdvice;
     /// Of keys in the wrong order: the place among ours, from 0, of the one that is read there.
     std::optional<std::size_t> key;
 
     bool healthy() const { return !cause; }
-    bool operator==(const ContactFinding&) const = default;
+    bool operator==(const EndpointDiagnosis&) const = default;
 };
 
 /// Somebody is there who does not take us in as we are configured, and waiting changes nothing.
-bool keepsUsOut(const ContactFinding& finding);
+bool preventsJoin(const EndpointDiagnosis& finding);
 
-using ContactFindings = std::vector<ContactFinding>;
+using EndpointDiagnoses = std::vector<EndpointDiagnosis>;
 
 /// The likeliest cause that explains most of what the contact showed and that none of it excludes.
-ContactFinding examine(const watch::Chart& chart);
+EndpointDiagnosis diagnoseEndpoint(const watch::EndpointCheckResult& check);
 /// The worst of several, which a person should hear first; of equals the first. Not empty.
-const ContactFinding& worstOf(const ContactFindings& findings);
+const EndpointDiagnosis& worstDiagnosis(const EndpointDiagnoses& findings);
 
 }  // namespace swimscope::diagnosis

@@ -8,152 +8,157 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-using watch::Chart;
-using watch::Opening;
-using watch::Reaction;
-using watch::Reply;
+using watch::CheckKind;
+using watch::CheckReply;
+using watch::CheckResponse;
+using watch::EndpointCheckResult;
 
-ContactSign unconnected(machine::Failure failure) {
+EndpointSign signForFailure(machine::Failure failure) {
     switch (failure) {
         case machine::Failure::Refused:
-            return ContactSign::Refused;
+            return EndpointSign::Refused;
         case machine::Failure::NoNetwork:
-        case machine::Failure::AddressGone:
-            return ContactSign::NoNetwork;
+        case machine::Failure::AddressUnavailable:
+            return EndpointSign::NoNetwork;
         case machine::Failure::Forbidden:
-            return ContactSign::Forbidden;
+            return EndpointSign::Forbidden;
         default:
-            return ContactSign::NoWay;
+            return EndpointSign::NoRoute;
     }
 }
 
 /// What the push/pull shows that was sent as we are configured.
-ContactSign signOf(const Reaction& first) {
+EndpointSign signForResponse(const CheckResponse& first) {
     switch (first.reply) {
-        case Reply::NotConnected:
-            return unconnected(first.failure);
-        case Reply::Unresponsive:
-            return ContactSign::Unresponsive;
-        case Reply::Closed:
-        case Reply::LabelRead:
-            return ContactSign::Closed;
-        case Reply::Table:
-            return ContactSign::Table;
-        case Reply::Err:
-            return ContactSign::WantsKey;
-        case Reply::KeyRefused:
-            return ContactSign::KeyRefused;
-        case Reply::Sealed:
-            return ContactSign::Sealed;
-        case Reply::WrongKey:
-            return ContactSign::WrongKey;
-        case Reply::InTheClear:
-            return first.detail.empty() ? ContactSign::InTheClear : ContactSign::KeyUnwanted;
-        case Reply::Http:
-        case Reply::Http2:
-            return ContactSign::Http;
-        case Reply::Tls:
-            return ContactSign::Tls;
-        case Reply::BrokenOff:
-            return ContactSign::BrokenOff;
-        case Reply::Ack:
-        case Reply::Text:
-        case Reply::Garbage:
+        case CheckReply::NotConnected:
+            return signForFailure(first.failure);
+        case CheckReply::Unresponsive:
+            return EndpointSign::Unresponsive;
+        case CheckReply::Closed:
+        case CheckReply::LabelRead:
+            return EndpointSign::Closed;
+        case CheckReply::MemberList:
+            return EndpointSign::MemberList;
+        case CheckReply::Err:
+            return EndpointSign::KeyRequired;
+        case CheckReply::KeyRefused:
+            return EndpointSign::KeyRefused;
+        case CheckReply::Encrypted:
+            return EndpointSign::Encrypted;
+        case CheckReply::WrongKey:
+            return EndpointSign::WrongKey;
+        case CheckReply::Plaintext:
+            return first.detail.empty() ? EndpointSign::Plaintext : EndpointSign::KeyUnsupported;
+        case CheckReply::Http:
+        case CheckReply::Http2:
+            return EndpointSign::Http;
+        case CheckReply::Tls:
+            return EndpointSign::Tls;
+        case CheckReply::Truncated:
+            return EndpointSign::Truncated;
+        case CheckReply::Ack:
+        case CheckReply::Text:
+        case CheckReply::Garbage:
             break;
     }
-    return ContactSign::OtherBytes;
+    return EndpointSign::UnknownProtocol;
 }
 
-bool speaksMemberlist(Reply reply) {
-    return reply == Reply::Table || reply == Reply::Err || reply == Reply::Sealed ||
-           reply == Reply::KeyRefused || reply == Reply::WrongKey || reply == Reply::InTheClear;
+bool isMemberlistReply(CheckReply reply) {
+    return reply == CheckReply::MemberList || reply == CheckReply::Err ||
+           reply == CheckReply::Encrypted || reply == CheckReply::KeyRefused ||
+           reply == CheckReply::WrongKey || reply == CheckReply::Plaintext;
 }
 
 /// What the further experiments show.
-void addFurther(const Reaction& reaction, ContactSigns& signs) {
-    const Reply reply = reaction.reply;
-    const bool web = reply == Reply::Http || reply == Reply::Http2;
-    signs.add(ContactSign::Http, web);
-    signs.add(ContactSign::Tls, reply == Reply::Tls);
-    switch (reaction.tried.opening) {
-        case Opening::AsConfigured:
+void addFollowUpSigns(const CheckResponse& response, EndpointSigns& signs) {
+    const CheckReply reply = response.reply;
+    const bool web = reply == CheckReply::Http || reply == CheckReply::Http2;
+    signs.add(EndpointSign::Http, web);
+    signs.add(EndpointSign::Tls, reply == CheckReply::Tls);
+    switch (response.request.kind) {
+        case CheckKind::AsConfigured:
             break;
-        case Opening::OtherKey:
-            signs.add(ContactSign::OtherKeyReads, reply == Reply::Table);
-            signs.add(ContactSign::Table, reply == Reply::Table);
+        case CheckKind::OtherKey:
+            signs.add(EndpointSign::OtherKeyAccepted, reply == CheckReply::MemberList);
+            signs.add(EndpointSign::MemberList, reply == CheckReply::MemberList);
             break;
-        case Opening::Unlabelled:
-            signs.add(ContactSign::LabelUnwanted, speaksMemberlist(reply));
+        case CheckKind::Unlabeled:
+            signs.add(EndpointSign::LabelNotExpected, isMemberlistReply(reply));
             break;
-        case Opening::HalfLabel:
-            signs.add(ContactSign::LabelRead, reply == Reply::LabelRead);
-            signs.add(ContactSign::LabelUnread, reply == Reply::Closed);
+        case CheckKind::PartialLabel:
+            signs.add(EndpointSign::LabelMismatch, reply == CheckReply::LabelRead);
+            signs.add(EndpointSign::LabelUnsupported, reply == CheckReply::Closed);
             break;
-        case Opening::Dskit:
-            signs.add(ContactSign::Dskit, speaksMemberlist(reply));
+        case CheckKind::Dskit:
+            signs.add(EndpointSign::Dskit, isMemberlistReply(reply));
             break;
-        case Opening::TlsHello:
+        case CheckKind::TlsHello:
             break;
-        case Opening::Ping:
-        case Opening::NamedPing:
-            signs.add(ContactSign::Swapped, reaction.tried.elsewhere && reply == Reply::Ack);
-            signs.add(ContactSign::StreamAcks, !reaction.tried.elsewhere && reply == Reply::Ack);
+        case CheckKind::Ping:
+        case CheckKind::NamedPing:
+            signs.add(EndpointSign::Swapped,
+                      response.request.otherAddress && reply == CheckReply::Ack);
+            signs.add(EndpointSign::TcpAck,
+                      !response.request.otherAddress && reply == CheckReply::Ack);
             break;
     }
 }
 
 /// Somebody answers, and not to the name that is expected or that the table has for the address.
-bool anotherName(const Chart& chart, const watch::Naming& naming) {
-    const bool known = !naming.who.empty();
-    const bool denied = !chart.expected.empty() && chart.askedFor(chart.expected).no > 0;
-    const bool unexpected = !chart.expected.empty() && known && naming.who != chart.expected;
-    const bool misplaced =
-        known && !chart.here.empty() &&
-        std::find(chart.here.begin(), chart.here.end(), naming.who) == chart.here.end();
+bool hasUnexpectedName(const EndpointCheckResult& check, const watch::NameLookup& naming) {
+    const bool known = !naming.name.empty();
+    const bool denied =
+        !check.expectedName.empty() && check.countNamedPings(check.expectedName).rejected > 0;
+    const bool unexpected =
+        !check.expectedName.empty() && known && naming.name != check.expectedName;
+    const bool misplaced = known && !check.namesAtAddress.empty() &&
+                           std::find(check.namesAtAddress.begin(), check.namesAtAddress.end(),
+                                     naming.name) == check.namesAtAddress.end();
     return (denied && !known) || unexpected || misplaced;
 }
 
-void addNames(const Chart& chart, ContactSigns& signs) {
-    const watch::Naming naming = watch::namingOf(chart);
-    signs.add(ContactSign::Varies, naming.varies);
-    signs.add(ContactSign::AnotherName, !naming.varies && anotherName(chart, naming));
-    signs.add(ContactSign::SharedAddress, chart.here.size() > 1);
+void addNameSigns(const EndpointCheckResult& check, EndpointSigns& signs) {
+    const watch::NameLookup naming = watch::lookUpName(check);
+    signs.add(EndpointSign::NameVaries, naming.varies);
+    signs.add(EndpointSign::UnexpectedName, !naming.varies && hasUnexpectedName(check, naming));
+    signs.add(EndpointSign::SharedAddress, check.namesAtAddress.size() > 1);
 }
 
-void addPings(const Chart& chart, ContactSigns& signs) {
-    const auto& failed = chart.unnamed.failed;
-    const bool forbidden = failed && failed->how == machine::Failure::Forbidden;
-    signs.add(ContactSign::Acks, chart.acked());
-    signs.add(ContactSign::Forbidden, forbidden && !chart.acked());
-    signs.add(ContactSign::NoAck, chart.unnamed.sent > 0 && !chart.acked());
+void addPingSigns(const EndpointCheckResult& check, EndpointSigns& signs) {
+    const auto& failed = check.unnamedPing.sendError;
+    const bool forbidden = failed && failed->kind == machine::Failure::Forbidden;
+    signs.add(EndpointSign::UdpAck, check.hasUdpAck());
+    signs.add(EndpointSign::Forbidden, forbidden && !check.hasUdpAck());
+    signs.add(EndpointSign::NoAck, check.unnamedPing.sent > 0 && !check.hasUdpAck());
 }
 
 }  // namespace
 
-ContactSigns contactSymptoms(ContactSigns signs) {
-    ContactSigns symptoms;
-    for (int i = 0; i <= static_cast<int>(ContactSign::VersionClash); ++i) {
-        symptoms.add(static_cast<ContactSign>(i));
+EndpointSigns filterSymptoms(EndpointSigns signs) {
+    EndpointSigns symptoms;
+    for (int i = 0; i <= static_cast<int>(EndpointSign::VersionConflict); ++i) {
+        symptoms.add(static_cast<EndpointSign>(i));
     }
     return signs & symptoms;
 }
 
-ContactSigns signsOf(const Chart& chart) {
-    ContactSigns signs;
-    const Reaction* first = chart.find(Opening::AsConfigured);
-    if (chart.unresolved || first == nullptr) {
-        return {ContactSign::NameUnknown};
+EndpointSigns collectSigns(const EndpointCheckResult& check) {
+    EndpointSigns signs;
+    const CheckResponse* first = check.find(CheckKind::AsConfigured);
+    if (check.unresolved || first == nullptr) {
+        return {EndpointSign::NameUnknown};
     }
-    signs.add(signOf(*first));
-    for (const Reaction& reaction : chart.reactions) {
-        addFurther(reaction, signs);
+    signs.add(signForResponse(*first));
+    for (const CheckResponse& response : check.responses) {
+        addFollowUpSigns(response, signs);
     }
-    addPings(chart, signs);
-    addNames(chart, signs);
-    signs.add(ContactSign::VersionClash, chart.clash.has_value());
-    signs.add(ContactSign::WeDoNotFit, chart.ourClash.has_value());
-    const auto port = dialect::productPort(chart.address.port);
-    signs.add(ContactSign::OtherPort, port && port->use != dialect::PortUse::Gossip);
+    addPingSigns(check, signs);
+    addNameSigns(check, signs);
+    signs.add(EndpointSign::VersionConflict, check.versionConflict.has_value());
+    signs.add(EndpointSign::LocalVersionRejected, check.localVersionConflict.has_value());
+    const auto port = dialect::findProductPort(check.address.port);
+    signs.add(EndpointSign::OtherPort, port && port->use != dialect::PortUse::Gossip);
     return signs;
 }
 

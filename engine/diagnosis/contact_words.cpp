@@ -9,16 +9,16 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-using base::sentence;
-using base::Sentence;
-using watch::Chart;
-using watch::Opening;
-using watch::PingsReading;
-using watch::Reaction;
-using watch::Reply;
+using base::phrase;
+using base::Phrase;
+using watch::CheckKind;
+using watch::CheckReply;
+using watch::CheckResponse;
+using watch::EndpointCheckResult;
+using watch::PingResult;
 
 /// A peer's words as they may be shown: nothing in them moves a terminal's cursor.
-std::string printable(std::string_view text) {
+std::string sanitize(std::string_view text) {
     std::string out;
     base::BytesView rest = base::asBytes(text);
     while (!rest.empty()) {
@@ -40,108 +40,110 @@ std::string printable(std::string_view text) {
 }
 
 /// An empty one for what is not said.
-Sentence inBrackets(const Sentence& said, const std::string& detail) {
-    return detail.empty() ? said : sentence("{0} ({1})", said, detail);
+Phrase appendDetail(const Phrase& text, const std::string& detail) {
+    return detail.empty() ? text : phrase("{0} ({1})", text, detail);
 }
 
-Sentence pushPull(const Sentence& what, const Chart& chart) {
-    return chart.keys > 0 ? sentence("{0}, encrypted", what) : sentence("{0}, in the clear", what);
+Phrase formatPushPull(const Phrase& description, const EndpointCheckResult& check) {
+    return check.keys > 0 ? phrase("{0}, encrypted", description)
+                          : phrase("{0}, in the clear", description);
 }
 
-Sentence openingText(const watch::Experiment& tried, const Chart& chart) {
-    switch (tried.opening) {
-        case Opening::AsConfigured:
-            return pushPull(chart.label.empty() ? sentence("an empty push/pull")
-                                                : sentence("an empty push/pull with label {0}",
-                                                           inQuotes(chart.label)),
-                            chart);
-        case Opening::OtherKey:
-            return sentence("an empty push/pull, encrypted with key {0} of {1}", tried.key + 1,
-                            chart.keys);
-        case Opening::Unlabelled:
-            return pushPull(sentence("an empty push/pull without a label"), chart);
-        case Opening::HalfLabel:
-            return sentence("half a label, and later the rest");
-        case Opening::Dskit:
-            return sentence("the byte 02 of dskit's transport, then an empty push/pull");
-        case Opening::TlsHello:
-            return sentence("a TLS hello");
-        case Opening::Ping:
-            return sentence("a stream ping for nobody by name");
-        case Opening::NamedPing:
+Phrase formatRequest(const watch::CheckRequest& tried, const EndpointCheckResult& check) {
+    switch (tried.kind) {
+        case CheckKind::AsConfigured:
+            return formatPushPull(check.label.empty() ? phrase("an empty push/pull")
+                                                      : phrase("an empty push/pull with label {0}",
+                                                               quoteUntrusted(check.label)),
+                                  check);
+        case CheckKind::OtherKey:
+            return phrase("an empty push/pull, encrypted with key {0} of {1}", tried.key + 1,
+                          check.keys);
+        case CheckKind::Unlabeled:
+            return formatPushPull(phrase("an empty push/pull without a label"), check);
+        case CheckKind::PartialLabel:
+            return phrase("half a label, and later the rest");
+        case CheckKind::Dskit:
+            return phrase("the byte 02 of dskit's transport, then an empty push/pull");
+        case CheckKind::TlsHello:
+            return phrase("a TLS hello");
+        case CheckKind::Ping:
+            return phrase("a stream ping for nobody by name");
+        case CheckKind::NamedPing:
             break;
     }
-    return sentence("a stream ping for {0}", inQuotes(tried.whom));
+    return phrase("a stream ping for {0}", quoteUntrusted(tried.targetName));
 }
 
-Sentence cameBack(const Reaction& reaction) {
-    switch (reaction.reply) {
-        case Reply::NotConnected:
-            return sentence("not connected: {0}", reaction.detail);
-        case Reply::Unresponsive:
-            return sentence("connected, and no byte came within {0}",
-                            base::inMilliseconds(reaction.took));
-        case Reply::Closed:
-            return inBrackets(sentence("connected, and closed without a byte"), reaction.detail);
-        case Reply::LabelRead:
-            return sentence("connected, and closed when the label was whole");
+Phrase formatResponse(const CheckResponse& response) {
+    switch (response.reply) {
+        case CheckReply::NotConnected:
+            return phrase("not connected: {0}", response.detail);
+        case CheckReply::Unresponsive:
+            return phrase("connected, and no byte came within {0}",
+                          base::formatMilliseconds(response.elapsed));
+        case CheckReply::Closed:
+            return appendDetail(phrase("connected, and closed without a byte"), response.detail);
+        case CheckReply::LabelRead:
+            return phrase("connected, and closed when the label was whole");
         default:
             break;
     }
-    const auto shown =
-        base::BytesView(reaction.bytes).first(std::min<std::size_t>(reaction.bytes.size(), 16));
-    return sentence("{0} bytes after {1}, beginning {2}", reaction.received,
-                    base::inMilliseconds(reaction.took), base::toHex(shown));
+    const auto prefix =
+        base::BytesView(response.bytes).first(std::min<std::size_t>(response.bytes.size(), 16));
+    return phrase("{0} bytes after {1}, beginning {2}", response.received,
+                  base::formatMilliseconds(response.elapsed), base::toHex(prefix));
 }
 
-void tellPings(const PingsReading& pings, const Sentence& whom, std::vector<Sentence>& out) {
+void appendPingEvidence(const PingResult& pings, const Phrase& target, std::vector<Phrase>& out) {
     if (pings.sent == 0) {
         return;
     }
-    Sentence came = pings.rtt ? sentence("ack after {0}", base::inMilliseconds(*pings.rtt))
-                              : inBrackets(sentence("no ack to {0}", pings.sent),
-                                           pings.failed ? pings.failed->why.text() : "");
-    out.push_back(sentence("UDP: ping for {0}: {1}", whom, came));
+    Phrase result = pings.rtt ? phrase("ack after {0}", base::formatMilliseconds(*pings.rtt))
+                              : appendDetail(phrase("no ack to {0}", pings.sent),
+                                             pings.sendError ? pings.sendError->reason.text() : "");
+    out.push_back(phrase("UDP: ping for {0}: {1}", target, result));
 }
 
-Sentence namesOf(const std::vector<std::string>& names) {
-    std::vector<Sentence> out;
+Phrase formatNames(const std::vector<std::string>& names) {
+    std::vector<Phrase> out;
     for (const std::string& name : names) {
-        out.push_back(base::verbatim(inQuotes(name)));
+        out.push_back(base::verbatim(quoteUntrusted(name)));
     }
-    return base::listed(std::move(out));
+    return base::formatList(std::move(out));
 }
 
 }  // namespace
 
-std::string inQuotes(std::string_view text) {
-    return '\'' + base::clipped(printable(text), 80) + '\'';
+std::string quoteUntrusted(std::string_view text) {
+    return '\'' + base::truncateText(sanitize(text), 80) + '\'';
 }
 
-std::vector<Sentence> evidenceOf(const Chart& chart) {
-    if (chart.unresolved) {
-        return {sentence("looked up {0}: {1}", inQuotes(chart.asked), chart.resolveWhy)};
+std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {
+    if (check.unresolved) {
+        return {phrase("looked up {0}: {1}", quoteUntrusted(check.target), check.resolveError)};
     }
-    std::vector<Sentence> out;
-    for (const Reaction& reaction : chart.reactions) {
-        out.push_back(sentence("TCP {0}: {1}: {2}", reaction.at.toString(),
-                               openingText(reaction.tried, chart), cameBack(reaction)));
+    std::vector<Phrase> out;
+    for (const CheckResponse& response : check.responses) {
+        out.push_back(phrase("TCP {0}: {1}: {2}", response.address.toString(),
+                             formatRequest(response.request, check), formatResponse(response)));
     }
-    tellPings(chart.unnamed, sentence("nobody by name"), out);
-    tellPings(chart.named, base::verbatim(inQuotes(chart.pinged)), out);
-    if (chart.back.sent > 0) {
-        out.push_back(chart.back.rtt
-                          ? sentence("UDP: asked to ping us at {0}: it did after {1}",
-                                     chart.self.toString(), base::inMilliseconds(*chart.back.rtt))
-                          : sentence("UDP: asked to ping us at {0}: no ping came to {1} requests",
-                                     chart.self.toString(), chart.back.sent));
+    appendPingEvidence(check.unnamedPing, phrase("nobody by name"), out);
+    appendPingEvidence(check.namedPing, base::verbatim(quoteUntrusted(check.pingedName)), out);
+    if (check.reversePing.sent > 0) {
+        out.push_back(check.reversePing.rtt
+                          ? phrase("UDP: asked to ping us at {0}: it did after {1}",
+                                   check.self.toString(),
+                                   base::formatMilliseconds(*check.reversePing.rtt))
+                          : phrase("UDP: asked to ping us at {0}: no ping came to {1} requests",
+                                   check.self.toString(), check.reversePing.sent));
     }
-    if (chart.rows > 0) {
-        Sentence rows = base::counted(chart.rows, "{0} row", "{0} rows");
-        out.push_back(
-            chart.here.empty()
-                ? sentence("its table has {0}, none of them at this address", rows)
-                : sentence("its table has {0}, {1} at this address", rows, namesOf(chart.here)));
+    if (check.rows > 0) {
+        Phrase rows = base::counted(check.rows, "{0} row", "{0} rows");
+        out.push_back(check.namesAtAddress.empty()
+                          ? phrase("its table has {0}, none of them at this address", rows)
+                          : phrase("its table has {0}, {1} at this address", rows,
+                                   formatNames(check.namesAtAddress)));
     }
     return out;
 }

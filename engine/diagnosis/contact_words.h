@@ -10,9 +10,9 @@
 namespace swimscope::diagnosis {
 
 /// Returns untrusted text in single quotes, truncated and without control characters.
-std::string inQuotes(std::string_view text);
+std::string quoteUntrusted(std::string_view text);
 
 /// What was done and what came back, a line each.
-std::vector<base::Sentence> evidenceOf(const watch::Chart& chart);
+std::vector<base::Phrase> formatEvidence(const watch::EndpointCheckResult& check);
 
 }  // namespace swimscope::diagnosis

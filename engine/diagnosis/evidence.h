@@ -13,21 +13,21 @@
 namespace swimscope::diagnosis {
 
 /// All that causes look at; borrowed for one conclusion.
-struct Evidence {
-    const Situation& situation;
-    const Islands& islands;
-    const Accusations& accusations;
-    const AnsweringNames& names;
+struct RuleContext {
+    const ClusterSnapshot& snapshot;
+    const Partitions& partitions;
+    const SuspicionTracker& suspicions;
+    const AddressHistory& names;
     /// Pairs that do not reach each other, as LinkFindings tells them.
     const std::vector<Finding>& badLinks;
     /// Members say that they cannot ping this computer, or our own node hears none of them.
-    bool unreached;
+    bool inboundUdpBlocked;
     /// Our own node's name; "" without one.
     const std::string& self;
-    const OwnRemains& remains;
+    const StaleSelfEntries& staleSelfEntries;
 };
 
 /// What contradicts a healthy cluster now, in order of members. Our own nodes have no symptoms.
-std::vector<Symptom> collectSymptoms(const Evidence& evidence);
+std::vector<Symptom> collectSymptoms(const RuleContext& context);
 
 }  // namespace swimscope::diagnosis

@@ -13,107 +13,108 @@ namespace swimscope::diagnosis {
 namespace {
 
 /// What comes back within this has not been over.
-constexpr base::Duration kResumed = std::chrono::seconds(30);
+constexpr base::Duration kReopenWindow = std::chrono::seconds(30);
 
 /// While some lose a member and others find it again, one look may show neither; and one that
 /// misses a round of looking shows nothing of its state.
-constexpr base::Duration kOneLook = std::chrono::milliseconds(1500);
+constexpr base::Duration kShortLinger = std::chrono::milliseconds(1500);
 
 /// Until everybody was read once more: a round begins five seconds after the last one, and takes
 /// time itself.
-constexpr base::Duration kNextLook = std::chrono::seconds(7);
+constexpr base::Duration kNextPollRound = std::chrono::seconds(7);
 
 /// What is seen and not explained tells less than a cause.
-bool isPlain(const Finding& finding) {
-    return finding.cause == CauseCode::Unread || finding.cause == CauseCode::Doubted;
+bool isUnexplained(const Finding& finding) {
+    return finding.cause == CauseCode::Unreachable || finding.cause == CauseCode::Suspected;
 }
 
 /// Read off what is lost or doubted now and then, or off who of several answers: there are moments
 /// in which nothing shows it.
-bool showsNowAndThen(const Finding& finding) {
+bool isIntermittent(const Finding& finding) {
     switch (finding.cause) {
         case CauseCode::LinkBroken:
             // Of a pair that was measured it is known.
             return finding.subject == "cluster";
-        case CauseCode::FalseAccuser:
-        case CauseCode::Lossy:
+        case CauseCode::FalseSuspicions:
+        case CauseCode::PacketLoss:
         case CauseCode::Flapping:
         case CauseCode::CrashLoop:
         case CauseCode::SettingDiffers:
         case CauseCode::SlowLink:
-        case CauseCode::SameName:
-        case CauseCode::OneAddressTwoHosts:
+        case CauseCode::DuplicateName:
+        case CauseCode::DuplicateAddress:
             return true;
         default:
             return false;
     }
 }
 
-bool blames(const Finding& finding, const std::string& name) {
-    const auto culprits = finding.nodes.begin() + static_cast<std::ptrdiff_t>(finding.culprits);
+bool hasCulprit(const Finding& finding, const std::string& name) {
+    const auto culprits = finding.nodes.begin() + static_cast<std::ptrdiff_t>(finding.culpritCount);
     return std::find(finding.nodes.begin(), culprits, name) != culprits;
 }
 
 /// For how long its end is only a lull: for whoever was wrong about others before, where one
 /// trouble follows the other, and for a doubt, which may come back with the next look. A restart
 /// that is done is done.
-base::Duration restOf(const Finding& finding, bool follows) {
-    return finding.cause == CauseCode::FalseAccuser            ? 4 * kResumed
-           : follows && finding.cause != CauseCode::Restarting ? kResumed
-           : finding.cause == CauseCode::Doubted               ? kNextLook
-                                                               : base::Duration();
+base::Duration dormancyPeriod(const Finding& finding, bool isRecurring) {
+    return finding.cause == CauseCode::FalseSuspicions             ? 4 * kReopenWindow
+           : isRecurring && finding.cause != CauseCode::Restarting ? kReopenWindow
+           : finding.cause == CauseCode::Suspected                 ? kNextPollRound
+                                                                   : base::Duration();
 }
 
-std::vector<std::string> culpritsOf(const Finding& finding) {
-    const std::size_t count = std::min({finding.culprits, finding.nodes.size(), kMaxFindingNodes});
+std::vector<std::string> listCulprits(const Finding& finding) {
+    const std::size_t count =
+        std::min({finding.culpritCount, finding.nodes.size(), kMaxFindingNodes});
     return {finding.nodes.begin(), finding.nodes.begin() + static_cast<std::ptrdiff_t>(count)};
 }
 
 /// Nobody is accused of what is not so at this moment, and nothing is advised against it.
-Finding atRest(const Finding& finding) {
+Finding makeDormant(const Finding& finding) {
     Finding remark = finding;
     remark.severity = Severity::Info;
-    remark.removes = false;
-    remark.text = base::sentence("just over, unless it comes back: {0}", finding.text);
-    remark.advice = base::sentence("Wait a little: if it does not come back, this goes by itself.");
+    remark.advisesRemoval = false;
+    remark.text = base::phrase("just over, unless it comes back: {0}", finding.text);
+    remark.advice = base::phrase("Wait a little: if it does not come back, this goes by itself.");
     return remark;
 }
 
 /// It is the one that was there before.
-void beginAs(const Finding& before, Finding& finding) {
+void inheritOnset(const Finding& before, Finding& finding) {
     finding.since = before.since;
-    finding.sinceBefore = before.sinceBefore;
+    finding.sinceIsUpperBound = before.sinceIsUpperBound;
 }
 
-bool comesFirst(const Finding& a, const Finding& b) {
-    const bool plainA = isPlain(a);
-    const bool plainB = isPlain(b);
+bool ranksBefore(const Finding& a, const Finding& b) {
+    const bool plainA = isUnexplained(a);
+    const bool plainB = isUnexplained(b);
     return std::tie(b.severity, plainA, a.since, a.cause, a.subject) <
            std::tie(a.severity, plainB, b.since, b.cause, b.subject);
 }
 
 }  // namespace
 
-void FindingLedger::replace(base::Instant now, std::vector<Finding> findings) {
+void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
     std::map<Key, Finding> before;
     for (Finding& finding : m_findings) {
         before.emplace(Key{finding.cause, finding.subject}, std::move(finding));
     }
     m_findings.clear();
-    std::set<Key> told;
-    std::map<Key, Trace> traces;
+    std::set<Key> seenKeys;
+    std::map<Key, Tracking> trackings;
     for (Finding& finding : findings) {
         Key key{finding.cause, finding.subject};
-        if (!told.insert(key).second) {
+        if (!seenKeys.insert(key).second) {
             continue;
         }
-        Trace trace;
-        trace.seen = now;
+        Tracking tracking;
+        tracking.lastSeen = now;
         if (const auto known = before.find(key); known != before.end()) {
-            beginAs(known->second, finding);
+            inheritOnset(known->second, finding);
             before.erase(known);
-        } else if (const auto over = resume(now, key)) {
-            beginAs(*over, finding);
+        } else if (const auto previous = reopen(now, key)) {
+            inheritOnset(*previous, finding);
         } else {
             if (finding.since == base::Instant{}) {
                 finding.since = now;
@@ -123,51 +124,56 @@ void FindingLedger::replace(base::Instant now, std::vector<Finding> findings) {
                                  {},
                                  finding.severity,
                                  finding.text,
-                                 culpritsOf(finding)});
+                                 listCulprits(finding)});
         }
         if (finding.nodes.size() > kMaxFindingNodes) {
             finding.nodes.resize(kMaxFindingNodes);
-            finding.culprits = std::min(finding.culprits, kMaxFindingNodes);
+            finding.culpritCount = std::min(finding.culpritCount, kMaxFindingNodes);
         }
-        traces.emplace(std::move(key), std::move(trace));
+        trackings.emplace(std::move(key), std::move(tracking));
         m_findings.push_back(std::move(finding));
     }
-    const bool follows =
-        before.size() > 1 || (!m_past.empty() && now < *m_past.front().until + 2 * kResumed);
+    const bool isRecurring =
+        before.size() > 1 ||
+        (!m_resolved.empty() && now < *m_resolved.front().until + 2 * kReopenWindow);
     for (auto& [key, finding] : before) {
-        Trace& trace = m_traces[key];
-        if (lingers(now, trace, finding)) {
+        Tracking& tracking = m_tracking[key];
+        if (shouldLinger(now, tracking, finding)) {
             m_findings.push_back(std::move(finding));
-            traces.emplace(key, std::move(trace));
+            trackings.emplace(key, std::move(tracking));
         } else if (m_findings.empty() &&
-                   now < trace.seen + restOf(trace.resting ? *trace.resting : finding, follows)) {
-            trace.resting = trace.resting.value_or(std::move(finding));
-            m_findings.push_back(atRest(*trace.resting));
-            traces.emplace(key, std::move(trace));
+                   now < tracking.lastSeen +
+                             dormancyPeriod(tracking.dormant ? *tracking.dormant : finding,
+                                            isRecurring)) {
+            tracking.dormant = tracking.dormant.value_or(std::move(finding));
+            m_findings.push_back(makeDormant(*tracking.dormant));
+            trackings.emplace(key, std::move(tracking));
         } else {
-            end(trace.resting ? trace.seen : now, trace.resting.value_or(std::move(finding)));
+            resolve(tracking.dormant ? tracking.lastSeen : now,
+                    tracking.dormant.value_or(std::move(finding)));
         }
     }
-    m_traces = std::move(traces);
-    std::sort(m_findings.begin(), m_findings.end(), comesFirst);
+    m_tracking = std::move(trackings);
+    std::sort(m_findings.begin(), m_findings.end(), ranksBefore);
     if (m_findings.size() > kMaxFindings) {
         m_findings.resize(kMaxFindings);
     }
 }
 
-bool FindingLedger::lingers(base::Instant now, const Trace& trace, const Finding& finding) const {
+bool FindingTracker::shouldLinger(base::Instant now, const Tracking& tracking,
+                                  const Finding& finding) const {
     const bool skips =
-        finding.cause == CauseCode::CutOff || finding.cause == CauseCode::StateBehind;
-    const base::Duration kept = showsNowAndThen(finding) ? kResumed
-                                : skips                  ? kOneLook
-                                                         : base::Duration();
-    return !trace.resting && now < trace.seen + kept && !isReplaced(finding);
+        finding.cause == CauseCode::Isolated || finding.cause == CauseCode::StateDiverged;
+    const base::Duration lingerTime = isIntermittent(finding) ? kReopenWindow
+                                      : skips                 ? kShortLinger
+                                                              : base::Duration();
+    return !tracking.dormant && now < tracking.lastSeen + lingerTime && !isSuperseded(finding);
 }
 
-bool FindingLedger::isReplaced(const Finding& finding) const {
+bool FindingTracker::isSuperseded(const Finding& finding) const {
     return std::any_of(m_findings.begin(), m_findings.end(), [&finding](const Finding& other) {
         // Who is on one side of a split doubts the other side with good reason.
-        if (other.cause == CauseCode::Split && other.severity == Severity::Critical) {
+        if (other.cause == CauseCode::Partition && other.severity == Severity::Critical) {
             return std::find(other.nodes.begin(), other.nodes.end(), finding.subject) !=
                    other.nodes.end();
         }
@@ -175,38 +181,39 @@ bool FindingLedger::isReplaced(const Finding& finding) const {
         const std::size_t all = std::min(named, finding.nodes.size());
         return std::any_of(finding.nodes.begin(),
                            finding.nodes.begin() + static_cast<std::ptrdiff_t>(all),
-                           [&other](const auto& name) { return blames(other, name); });
+                           [&other](const auto& name) { return hasCulprit(other, name); });
     });
 }
 
-void FindingLedger::end(base::Instant at, Finding finding) {
+void FindingTracker::resolve(base::Instant at, Finding finding) {
     m_changes.push_back({Change::Kind::FindingEnded,
                          at,
                          {},
                          Severity::Info,
-                         base::sentence("over: {0}", finding.text),
-                         culpritsOf(finding)});
+                         base::phrase("over: {0}", finding.text),
+                         listCulprits(finding)});
     finding.until = at;
-    m_past.insert(m_past.begin(), std::move(finding));
-    if (m_past.size() > kMaxPastFindings) {
-        m_past.pop_back();
+    m_resolved.insert(m_resolved.begin(), std::move(finding));
+    if (m_resolved.size() > kMaxResolvedFindings) {
+        m_resolved.pop_back();
     }
 }
 
-std::optional<Finding> FindingLedger::resume(base::Instant now, const Key& key) {
+std::optional<Finding> FindingTracker::reopen(base::Instant now, const Key& key) {
     // Members have answered in between: that one is over, and this is another outage of ours.
-    if (key.first == CauseCode::WeAreCutOff) {
+    if (key.first == CauseCode::ConnectionLost) {
         return std::nullopt;
     }
-    const auto known = std::find_if(m_past.begin(), m_past.end(), [&](const Finding& finding) {
-        return finding.cause == key.first && finding.subject == key.second;
-    });
-    if (known == m_past.end() || now > *known->until + kResumed) {
+    const auto known =
+        std::find_if(m_resolved.begin(), m_resolved.end(), [&](const Finding& finding) {
+            return finding.cause == key.first && finding.subject == key.second;
+        });
+    if (known == m_resolved.end() || now > *known->until + kReopenWindow) {
         return std::nullopt;
     }
-    Finding over = std::move(*known);
-    m_past.erase(known);
-    return over;
+    Finding previous = std::move(*known);
+    m_resolved.erase(known);
+    return previous;
 }
 
 FindingBuilder::FindingBuilder(CauseCode cause, Severity severity, std::string_view subject) {
@@ -217,29 +224,29 @@ FindingBuilder::FindingBuilder(CauseCode cause, Severity severity, std::string_v
 
 FindingBuilder::FindingBuilder(Finding finding) : m_finding(std::move(finding)) {
     m_lines = m_finding.evidence.size();
-    m_closed = m_lines >= kMaxEvidenceLines;
+    m_evidenceFull = m_lines >= kMaxEvidenceLines;
 }
 
-FindingBuilder& FindingBuilder::text(base::Sentence text) {
+FindingBuilder& FindingBuilder::text(base::Phrase text) {
     m_finding.text = std::move(text);
     return *this;
 }
 
-FindingBuilder& FindingBuilder::evidence(base::Sentence line) {
-    if (!m_closed && ++m_lines < kMaxEvidenceLines) {
+FindingBuilder& FindingBuilder::evidence(base::Phrase line) {
+    if (!m_evidenceFull && ++m_lines < kMaxEvidenceLines) {
         m_finding.evidence.push_back(std::move(line));
     }
     return *this;
 }
 
-FindingBuilder& FindingBuilder::advice(base::Sentence advice) {
+FindingBuilder& FindingBuilder::advice(base::Phrase advice) {
     m_finding.advice = std::move(advice);
     return *this;
 }
 
 FindingBuilder& FindingBuilder::culprit(std::string_view name) {
     node(name);
-    m_finding.culprits = m_finding.nodes.size();
+    m_finding.culpritCount = m_finding.nodes.size();
     return *this;
 }
 
@@ -252,10 +259,10 @@ FindingBuilder& FindingBuilder::node(std::string_view name) {
         }
         return *this;
     }
-    if (m_named.empty()) {
-        m_named.insert(nodes.begin(), nodes.end());
+    if (m_nodeSet.empty()) {
+        m_nodeSet.insert(nodes.begin(), nodes.end());
     }
-    if (m_named.emplace(name).second) {
+    if (m_nodeSet.emplace(name).second) {
         nodes.emplace_back(name);
     }
     return *this;
@@ -275,39 +282,39 @@ FindingBuilder& FindingBuilder::nodes(const std::vector<std::string>& names) {
     return *this;
 }
 
-FindingBuilder& FindingBuilder::since(base::Instant since, bool sinceBefore) {
+FindingBuilder& FindingBuilder::since(base::Instant since, bool sinceIsUpperBound) {
     m_finding.since = since;
-    m_finding.sinceBefore = sinceBefore;
+    m_finding.sinceIsUpperBound = sinceIsUpperBound;
     return *this;
 }
 
-FindingBuilder& FindingBuilder::began(base::Instant since) {
+FindingBuilder& FindingBuilder::sinceEarliest(base::Instant since) {
     if (m_finding.since == base::Instant{} || since < m_finding.since) {
         this->since(since);
     }
     return *this;
 }
 
-FindingBuilder& FindingBuilder::removes() {
-    m_finding.removes = true;
+FindingBuilder& FindingBuilder::markAsRemoval() {
+    m_finding.advisesRemoval = true;
     return *this;
 }
 
 Finding FindingBuilder::build() {
-    if (m_finding.culprits == 0 && !m_finding.nodes.empty()) {
-        m_finding.culprits = 1;
+    if (m_finding.culpritCount == 0 && !m_finding.nodes.empty()) {
+        m_finding.culpritCount = 1;
     }
-    if (!m_closed && m_lines >= kMaxEvidenceLines) {
+    if (!m_evidenceFull && m_lines >= kMaxEvidenceLines) {
         const std::size_t rest = m_lines - m_finding.evidence.size();
-        m_finding.evidence.push_back(base::sentence("and {0} more", rest));
+        m_finding.evidence.push_back(base::phrase("and {0} more", rest));
     }
     return std::move(m_finding);
 }
 
-FindingBuilder udpBlocked(std::string_view name) {
+FindingBuilder makeUdpBlockedFinding(std::string_view name) {
     FindingBuilder finding(CauseCode::UdpBlocked, Severity::Warning, name);
-    finding.text(sentence("{0} answers over TCP, but no ping reaches it: UDP is blocked", name))
-        .advice(sentence(
+    finding.text(phrase("{0} answers over TCP, but no ping reaches it: UDP is blocked", name))
+        .advice(phrase(
             "Open UDP for the gossip port of {0}, both ways; members with blocked UDP flap.", name))
         .culprit(name);
     return finding;

@@ -16,40 +16,40 @@ namespace swimscope::diagnosis {
 /// are over. One that is back within half a minute has never been away; what shows only now and
 /// then, as lost packets do, stands until it was not seen for so long. Where one trouble follows
 /// the other, the last doubt stays for a while as a remark: a lull is no health.
-class FindingLedger {
+class FindingTracker {
 public:
     /// Takes the place of the findings before. Of two with one kind and subject the first counts. A
     /// finding that was there before keeps its `since`; a new one whose `since` is not set begins
     /// now.
-    void replace(base::Instant now, std::vector<Finding> findings);
+    void update(base::Instant now, std::vector<Finding> findings);
     /// The gravest first, causes before what nothing explains, then the oldest.
     const std::vector<Finding>& findings() const { return m_findings; }
     /// Those that are over, the last one first.
-    const std::vector<Finding>& past() const { return m_past; }
+    const std::vector<Finding>& resolved() const { return m_resolved; }
     /// Beginnings and ends since the last call.
     std::vector<Change> takeChanges() { return std::exchange(m_changes, {}); }
 
 private:
     using Key = std::pair<CauseCode, std::string>;
 
-    struct Trace {
+    struct Tracking {
         /// When it was last found.
-        base::Instant seen{};
+        base::Instant lastSeen{};
         /// As it was last found, while only a remark is left of it.
-        std::optional<Finding> resting;
+        std::optional<Finding> dormant;
     };
 
     /// It was not seen this time, and is no less so.
-    bool lingers(base::Instant now, const Trace& trace, const Finding& finding) const;
+    bool shouldLinger(base::Instant now, const Tracking& tracking, const Finding& finding) const;
     /// Its culprit has another cause by now, or who was said to live is in trouble.
-    bool isReplaced(const Finding& finding) const;
-    void end(base::Instant at, Finding finding);
+    bool isSuperseded(const Finding& finding) const;
+    void resolve(base::Instant at, Finding finding);
     /// One that was over a moment ago, which is not past any more.
-    std::optional<Finding> resume(base::Instant now, const Key& key);
+    std::optional<Finding> reopen(base::Instant now, const Key& key);
 
     std::vector<Finding> m_findings;
-    std::map<Key, Trace> m_traces;
-    std::vector<Finding> m_past;
+    std::map<Key, Tracking> m_tracking;
+    std::vector<Finding> m_resolved;
     std::vector<Change> m_changes;
 };
 
@@ -61,30 +61,30 @@ public:
     /// More of one that was built.
     explicit FindingBuilder(Finding finding);
 
-    FindingBuilder& text(base::Sentence text);
-    FindingBuilder& evidence(base::Sentence line);
-    FindingBuilder& advice(base::Sentence advice);
+    FindingBuilder& text(base::Phrase text);
+    FindingBuilder& evidence(base::Phrase line);
+    FindingBuilder& advice(base::Phrase advice);
     /// Who is to blame; before node().
     FindingBuilder& culprit(std::string_view name);
     FindingBuilder& node(std::string_view name);
     FindingBuilder& nodes(const std::vector<std::string>& names);
-    FindingBuilder& since(base::Instant since, bool sinceBefore = false);
+    FindingBuilder& since(base::Instant since, bool sinceIsUpperBound = false);
     /// The earliest of several beginnings.
-    FindingBuilder& began(base::Instant since);
+    FindingBuilder& sinceEarliest(base::Instant since);
     /// The advice removes a member from the cluster: its absence is proven.
-    FindingBuilder& removes();
+    FindingBuilder& markAsRemoval();
     Finding build();
 
 private:
     Finding m_finding;
     std::size_t m_lines = 0;
     /// It was built before and has no room for more lines.
-    bool m_closed = false;
+    bool m_evidenceFull = false;
     /// The nodes, once there are many.
-    std::unordered_set<std::string> m_named;
+    std::unordered_set<std::string> m_nodeSet;
 };
 
 /// Streams pass, and no ping reaches it: one finding, whoever pinged it.
-FindingBuilder udpBlocked(std::string_view name);
+FindingBuilder makeUdpBlockedFinding(std::string_view name);
 
 }  // namespace swimscope::diagnosis

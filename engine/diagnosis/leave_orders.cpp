@@ -9,97 +9,104 @@
 
 namespace swimscope::diagnosis {
 
-void LeaveOrders::answered(const watch::View& view, const dialect::SerfPushPull& state) {
-    if (m_own.size() >= kMaxTracked && m_own.count(view.observer) == 0) {
+void StaleLeaveIntents::handleView(const watch::MemberView& view,
+                                   const dialect::SerfPushPull& state) {
+    if (m_selfTimes.size() >= kMaxTracked && m_selfTimes.count(view.observer) == 0) {
         return;
     }
-    if (const auto own = state.statusLTimes.find(view.observer); own != state.statusLTimes.end()) {
-        m_own[view.observer] = own->second;
-        for (auto& entry : m_held) {
-            const auto order = entry.second.find(view.observer);
-            if (order != entry.second.end() && own->second < order->second.ltime &&
-                view.askedAt > order->second.since) {
-                order->second.unheard = true;
+    if (const auto selfTime = state.statusLTimes.find(view.observer);
+        selfTime != state.statusLTimes.end()) {
+        m_selfTimes[view.observer] = selfTime->second;
+        for (auto& entry : m_intents) {
+            const auto intent = entry.second.find(view.observer);
+            if (intent != entry.second.end() && selfTime->second < intent->second.ltime &&
+                view.requestedAt > intent->second.since) {
+                intent->second.missedByMember = true;
             }
         }
     }
-    std::map<std::string, Held> held;
-    const auto before = m_held.find(view.observer);
+    std::map<std::string, Intent> intents;
+    const auto before = m_intents.find(view.observer);
     for (const auto& [member, ltime] : state.statusLTimes) {
-        const auto own = m_own.find(member);
+        const auto selfTime = m_selfTimes.find(member);
         const auto& left = state.leftMembers;
-        const Held* known = nullptr;
-        if (before != m_held.end()) {
-            const auto order = before->second.find(member);
-            known = order == before->second.end() ? nullptr : &order->second;
+        const Intent* known = nullptr;
+        if (before != m_intents.end()) {
+            const auto intent = before->second.find(member);
+            known = intent == before->second.end() ? nullptr : &intent->second;
         }
         // A table exchange brings the time of the order, and not the order itself.
-        const bool stands = known && known->unheard && known->ltime == ltime;
-        const bool answeredIt =
-            own != m_own.end() && (ltime < own->second || (ltime == own->second && !stands));
-        if (answeredIt || held.size() >= kMaxStateRecords ||
+        const bool isStale = known && known->missedByMember && known->ltime == ltime;
+        const bool isSuperseded =
+            selfTime != m_selfTimes.end() &&
+            (ltime < selfTime->second || (ltime == selfTime->second && !isStale));
+        if (isSuperseded || intents.size() >= kMaxStateRecords ||
             std::find(left.begin(), left.end(), member) != left.end()) {
             continue;
         }
-        if (own == m_own.end()) {
-            claim(member, ltime, view.answeredAt);
+        if (selfTime == m_selfTimes.end()) {
+            recordReportedTime(member, ltime, view.receivedAt);
             continue;
         }
-        const auto claimed = m_claimed.find(member);
-        const bool earlier = claimed != m_claimed.end() && claimed->second.ltime == ltime;
-        base::Instant since = earlier ? claimed->second.since : view.answeredAt;
-        held[member] = {ltime, known ? known->since : since, stands};
+        const auto reported = m_reportedTimes.find(member);
+        const bool earlier = reported != m_reportedTimes.end() && reported->second.ltime == ltime;
+        base::Instant since = earlier ? reported->second.since : view.receivedAt;
+        intents[member] = {ltime, known ? known->since : since, isStale};
     }
-    m_held[view.observer] = std::move(held);
+    m_intents[view.observer] = std::move(intents);
 }
 
-void LeaveOrders::claim(const std::string& member, std::uint64_t ltime, base::Instant at) {
-    if (m_claimed.size() >= kMaxTracked && m_claimed.count(member) == 0) {
+void StaleLeaveIntents::recordReportedTime(const std::string& member, std::uint64_t ltime,
+                                           base::Instant at) {
+    if (m_reportedTimes.size() >= kMaxTracked && m_reportedTimes.count(member) == 0) {
         return;
     }
-    Held& claimed = m_claimed[member];
-    if (ltime > claimed.ltime) {
-        claimed = {ltime, at};
+    Intent& reported = m_reportedTimes[member];
+    if (ltime > reported.ltime) {
+        reported = {ltime, at};
     }
 }
 
-void LeaveOrders::find(const Situation& situation, std::vector<Finding>& out) const {
-    std::map<std::string, std::vector<std::string>> holders;
-    for (const auto& [agent, held] : m_held) {
-        const auto witness = situation.find(agent);
-        for (const auto& [member, order] : held) {
-            const auto own = m_own.find(member);
-            const auto living = situation.find(member);
-            const bool answeredIt =
-                own != m_own.end() &&
-                (order.ltime < own->second || (order.ltime == own->second && !order.unheard));
-            if (!witness || !living || own == m_own.end() || answeredIt) {
+void StaleLeaveIntents::find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const {
+    std::map<std::string, std::vector<std::string>> reporters;
+    for (const auto& [agent, intents] : m_intents) {
+        const auto responder = snapshot.findResponder(agent);
+        for (const auto& [member, intent] : intents) {
+            const auto selfTime = m_selfTimes.find(member);
+            const auto live = snapshot.findResponder(member);
+            const bool isSuperseded =
+                selfTime != m_selfTimes.end() &&
+                (intent.ltime < selfTime->second ||
+                 (intent.ltime == selfTime->second && !intent.missedByMember));
+            if (!responder || !live || selfTime == m_selfTimes.end() || isSuperseded) {
                 continue;
             }
             // The member itself may be about to answer the order.
-            const base::Instant due = order.since + situation.settle();
-            if (situation.view(*living).askedAt < due || situation.view(*witness).askedAt < due) {
-                situation.wait(due);
+            const base::Instant due = intent.since + snapshot.gossipTime();
+            if (snapshot.view(*live).requestedAt < due ||
+                snapshot.view(*responder).requestedAt < due) {
+                snapshot.requestRecheck(due);
                 continue;
             }
-            holders[member].push_back(agent);
+            reporters[member].push_back(agent);
         }
     }
     // Who had been asked before the member itself is asked once more.
-    for (const auto& [member, claimed] : m_claimed) {
-        const auto own = m_own.find(member);
-        const base::Instant due = claimed.since + situation.settle();
-        if (own != m_own.end() && claimed.ltime > own->second && situation.now() < due) {
-            situation.wait(due);
+    for (const auto& [member, reported] : m_reportedTimes) {
+        const auto selfTime = m_selfTimes.find(member);
+        const base::Instant due = reported.since + snapshot.gossipTime();
+        if (selfTime != m_selfTimes.end() && reported.ltime > selfTime->second &&
+            snapshot.now() < due) {
+            snapshot.requestRecheck(due);
         }
     }
-    for (const auto& [member, agents] : holders) {
-        const auto row = situation.opinions().findMember(member);
-        const MemberStatus& status = situation.status(*row);
-        const std::string command =
-            dialect::joinCommand(status.role()->product.empty() ? "Serf" : status.role()->product,
-                                 situation.view(*situation.find(agents.front())).asked.toString());
-        FindingBuilder finding(CauseCode::OldOrder, Severity::Warning, member);
+    for (const auto& [member, agents] : reporters) {
+        const auto row = snapshot.matrix().findMember(member);
+        const MemberStatus& status = snapshot.status(*row);
+        const std::string command = dialect::joinCommand(
+            status.role()->product.empty() ? "Serf" : status.role()->product,
+            snapshot.view(*snapshot.findResponder(agents.front())).address.toString());
+        FindingBuilder finding(CauseCode::StaleLeaveIntent, Severity::Warning, member);
         finding
             .text(
                 plural(agents.size(),
@@ -107,9 +114,9 @@ void LeaveOrders::find(const Situation& situation, std::vector<Finding>& out) co
                        "it lives",
                        "{0} hold an old order that {1} should leave, and call it leaving though it "
                        "lives",
-                       listed(agents), member))
-            .evidence(sentence("their status time of {0} is later than its own", member))
-            .advice(sentence("Let {0} join again: {1}", member, command))
+                       formatList(agents), member))
+            .evidence(phrase("their status time of {0} is later than its own", member))
+            .advice(phrase("Let {0} join again: {1}", member, command))
             .culprit(member)
             .nodes(agents);
         out.push_back(finding.build());

@@ -12,138 +12,160 @@ namespace {
 
 using enum SymptomKind;
 
-struct Learnt {
-    CauseCode cause;
-    /// In how many of kLessons incidents.
-    std::array<std::uint32_t, kSymptomKinds> showed;
+struct LearnedCounts {
+    std::string_view causeName;
+    /// In how many of kTrainingRuns incidents.
+    std::array<std::uint32_t, kSymptomKindCount> occurrences;
 };
-const std::initializer_list<Learnt> kLearnt = {
+const std::initializer_list<LearnedCounts> kLearned = {
 #include "engine/diagnosis/learnt_likelihood.inc"
 };
 
 /// So many incidents of the lessons may be chance.
-constexpr std::uint32_t kChance = 2;
+constexpr std::uint32_t kNoiseThreshold = 2;
 
 struct Entry {
-    std::uint32_t brings = 0;
-    double rarity = 1;
-    const Learnt* learnt = nullptr;
+    std::uint32_t symptomMask = 0;
+    double priorCost = 1;
+    const LearnedCounts* learned = nullptr;
 };
 
-struct Line {
+struct Prior {
     CauseCode cause;
-    double rarity;
-    std::initializer_list<SymptomKind> brings;
+    double priorCost;
+    std::initializer_list<SymptomKind> symptoms;
 };
 
 /// What no simulation tells: how common causes are, and what they bring in real clusters or cannot
 /// be made to bring in simulated ones. What a simulation shows beyond this is brought as well.
 /// Causes without any symptom are proven by evidence of their own.
-const Line kLines[] = {
-    {CauseCode::Dead, 1.0, {HeldDead, HeldSuspect, Missing, Forgotten, Unread, NoAck, Unlinked}},
+const Prior kPriors[] = {
+    {CauseCode::Dead,
+     1.0,
+     {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown}},
     {CauseCode::Restarting,
      0.9,
-     {HeldDead, HeldSuspect, Missing, Forgotten, Unread, NoAck, Unlinked, Restarted, Renamed}},
-    {CauseCode::Split,
+     {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown, Restarted,
+      Renamed}},
+    {CauseCode::Partition,
      1.2,
-     {HeldDead, HeldSuspect, Missing, Forgotten, Unread, NoAck, Unlinked, Refutes}},
-    {CauseCode::CutOff,
+     {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown,
+      RepeatedRefutes}},
+    {CauseCode::Isolated,
      1.1,
-     {HeldDead, HeldSuspect, Missing, Forgotten, Unread, NoAck, Unlinked, Refutes}},
-    {CauseCode::WeAreCutOff, 1.0, {HeldDead, HeldSuspect, Unread, NoAck, LosesPings}},
-    {CauseCode::OwnFirewall, 0.5, {HeldDead, HeldSuspect, Unread, NoAck, LosesPings}},
-    {CauseCode::FalseAccuser, 1.2, {HeldDead, HeldSuspect, Missing, Unlinked, Refutes}},
-    {CauseCode::Lossy, 1.2, {HeldDead, HeldSuspect, Unread, LosesPings, NoAck, Unlinked, Refutes}},
-    {CauseCode::LinkBroken, 1.3, {HeldDead, HeldSuspect, Unlinked, Refutes}},
-    {CauseCode::LinkOneWay, 1.3, {HeldDead, HeldSuspect, Unlinked, Refutes}},
-    {CauseCode::UdpBlocked, 1.1, {HeldSuspect, HeldDead, NoAck, LosesPings, Unlinked, Refutes}},
-    {CauseCode::TcpBlocked, 1.1, {Unread, Missing}},
-    {CauseCode::Hung, 1.0, {HeldDead, HeldSuspect, Missing, Forgotten, Unread, NoAck, Unlinked}},
-    {CauseCode::OutOfHandles, 1.0, {Unread, HeldSuspect}},
-    {CauseCode::StuckCallback,
+     {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown,
+      RepeatedRefutes}},
+    {CauseCode::ConnectionLost, 1.0, {ReportedDead, ReportedSuspect, FetchFailed, NoAck, PingLoss}},
+    {CauseCode::LocalFirewall, 0.5, {ReportedDead, ReportedSuspect, FetchFailed, NoAck, PingLoss}},
+    {CauseCode::FalseSuspicions,
+     1.2,
+     {ReportedDead, ReportedSuspect, Missing, LinkDown, RepeatedRefutes}},
+    {CauseCode::PacketLoss,
+     1.2,
+     {ReportedDead, ReportedSuspect, FetchFailed, PingLoss, NoAck, LinkDown, RepeatedRefutes}},
+    {CauseCode::LinkBroken, 1.3, {ReportedDead, ReportedSuspect, LinkDown, RepeatedRefutes}},
+    {CauseCode::LinkOneWay, 1.3, {ReportedDead, ReportedSuspect, LinkDown, RepeatedRefutes}},
+    {CauseCode::UdpBlocked,
+     1.1,
+     {ReportedSuspect, ReportedDead, NoAck, PingLoss, LinkDown, RepeatedRefutes}},
+    {CauseCode::TcpBlocked, 1.1, {FetchFailed, Missing}},
+    {CauseCode::Hung,
      1.0,
-     {HeldDead, HeldSuspect, Missing, Forgotten, Unread, NoAck, Unlinked}},
+     {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown}},
+    {CauseCode::FdExhaustion, 1.0, {FetchFailed, ReportedSuspect}},
+    {CauseCode::GossipStalled,
+     1.0,
+     {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown}},
     {CauseCode::Flapping,
      1.1,
-     {HeldDead, HeldSuspect, Missing, NoAck, LosesPings, Unlinked, Refutes}},
+     {ReportedDead, ReportedSuspect, Missing, NoAck, PingLoss, LinkDown, RepeatedRefutes}},
     {CauseCode::CrashLoop,
      1.0,
-     {HeldDead, HeldSuspect, Missing, Forgotten, Unread, NoAck, Unlinked, Restarted, Renamed}},
-    {CauseCode::OneAddressTwoHosts,
+     {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown, Restarted,
+      Renamed}},
+    {CauseCode::DuplicateAddress,
      1.0,
-     {HeldDead, HeldSuspect, Missing, Forgotten, Unread, NoAck, Unlinked, Renamed, Refutes}},
-    {CauseCode::BalancedAddress, 1.0, {Unread, NoAck, Renamed}},
-    {CauseCode::CrossedAddresses,
+     {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown, Renamed,
+      RepeatedRefutes}},
+    {CauseCode::LoadBalancer, 1.0, {FetchFailed, NoAck, Renamed}},
+    {CauseCode::SwappedAddresses,
      1.0,
-     {HeldDead, HeldSuspect, Missing, Unread, NoAck, Unlinked, Renamed, Refutes}},
-    {CauseCode::BehindNat, 1.0, {HeldDead, HeldSuspect, Missing, Unread, NoAck, Unlinked, Refutes}},
-    {CauseCode::BadAddress,
+     {ReportedDead, ReportedSuspect, Missing, FetchFailed, NoAck, LinkDown, Renamed,
+      RepeatedRefutes}},
+    {CauseCode::BehindNat,
      1.0,
-     {HeldDead, HeldSuspect, Missing, Unread, NoAck, Unlinked, Refutes}},
-    {CauseCode::SameName, 1.0, {HeldDead, HeldSuspect, Missing, Unread, NoAck, Renamed, Refutes}},
-    {CauseCode::Ghost, 1.0, {HeldDead, HeldSuspect, Missing, Forgotten, Unread, NoAck, Unlinked}},
-    {CauseCode::LeftButRuns, 1.0, {HeldDead, Missing, Forgotten}},
-    {CauseCode::NeverLearnt, 1.0, {HeldDead, HeldSuspect, Missing}},
-    {CauseCode::KeyBehind, 1.0, {HeldDead, HeldSuspect, Unread, NoAck, Unlinked}},
+     {ReportedDead, ReportedSuspect, Missing, FetchFailed, NoAck, LinkDown, RepeatedRefutes}},
+    {CauseCode::BadAdvertiseAddress,
+     1.0,
+     {ReportedDead, ReportedSuspect, Missing, FetchFailed, NoAck, LinkDown, RepeatedRefutes}},
+    {CauseCode::DuplicateName,
+     1.0,
+     {ReportedDead, ReportedSuspect, Missing, FetchFailed, NoAck, Renamed, RepeatedRefutes}},
+    {CauseCode::StaleMember,
+     1.0,
+     {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown}},
+    {CauseCode::LeftButRunning, 1.0, {ReportedDead, Missing, Reaped}},
+    {CauseCode::StaleIncarnation, 1.0, {ReportedDead, ReportedSuspect, Missing}},
+    {CauseCode::KeyMismatch, 1.0, {ReportedDead, ReportedSuspect, FetchFailed, NoAck, LinkDown}},
     {CauseCode::VersionDiffers, 1.0, {Missing}},
-    {CauseCode::NoKey, 1.0, {Unread, NoAck}},
-    {CauseCode::WrongKey, 1.0, {Unread, NoAck}},
-    {CauseCode::NotEncrypted, 1.0, {Unread, NoAck}},
-    {CauseCode::Unread, 3.0, {Unread, NoAck}},
-    {CauseCode::Doubted, 3.0, {HeldDead, HeldSuspect, Missing, LosesPings, Unlinked}},
+    {CauseCode::NoKey, 1.0, {FetchFailed, NoAck}},
+    {CauseCode::WrongKey, 1.0, {FetchFailed, NoAck}},
+    {CauseCode::NotEncrypted, 1.0, {FetchFailed, NoAck}},
+    {CauseCode::Unreachable, 3.0, {FetchFailed, NoAck}},
+    {CauseCode::Suspected, 3.0, {ReportedDead, ReportedSuspect, Missing, PingLoss, LinkDown}},
 };
 
-std::array<Entry, kCauseCodes> entries() {
-    std::array<Entry, kCauseCodes> all{};
-    for (const Line& line : kLines) {
-        Entry& entry = all[static_cast<std::size_t>(line.cause)];
-        entry.rarity = line.rarity;
-        for (const SymptomKind kind : line.brings) {
-            entry.brings |= 1u << static_cast<std::uint32_t>(kind);
+std::array<Entry, kCauseCodeCount> buildEntries() {
+    std::array<Entry, kCauseCodeCount> all{};
+    for (const Prior& prior : kPriors) {
+        Entry& entry = all[static_cast<std::size_t>(prior.cause)];
+        entry.priorCost = prior.priorCost;
+        for (const SymptomKind kind : prior.symptoms) {
+            entry.symptomMask |= 1u << static_cast<std::uint32_t>(kind);
         }
     }
-    for (const Learnt& learnt : kLearnt) {
-        Entry& entry = all[static_cast<std::size_t>(learnt.cause)];
-        entry.learnt = &learnt;
-        for (std::size_t kind = 0; kind < kSymptomKinds; ++kind) {
-            entry.brings |= (learnt.showed[kind] > kChance ? 1u : 0u) << kind;
+    for (const LearnedCounts& learned : kLearned) {
+        Entry& entry = all[static_cast<std::size_t>(parseCauseCode(learned.causeName).value())];
+        entry.learned = &learned;
+        for (std::size_t kind = 0; kind < kSymptomKindCount; ++kind) {
+            entry.symptomMask |= (learned.occurrences[kind] > kNoiseThreshold ? 1u : 0u) << kind;
         }
     }
     return all;
 }
 
-const Entry& entryOf(CauseCode cause) {
-    static const std::array<Entry, kCauseCodes> kEntries = entries();
+const Entry& findEntry(CauseCode cause) {
+    static const std::array<Entry, kCauseCodeCount> kEntries = buildEntries();
     return kEntries[static_cast<std::size_t>(cause)];
 }
 
 }  // namespace
 
 std::optional<double> likelihood(CauseCode cause, SymptomKind symptom) {
-    const Learnt* learnt = entryOf(cause).learnt;
-    if (learnt == nullptr) {
+    const LearnedCounts* learned = findEntry(cause).learned;
+    if (learned == nullptr) {
         return std::nullopt;
     }
-    return learnt->showed[static_cast<std::size_t>(symptom)] / double(kLessons);
+    return learned->occurrences[static_cast<std::size_t>(symptom)] / double(kTrainingRuns);
 }
 
-double surprise(CauseCode cause, SymptomKind symptom) {
+double symptomCost(CauseCode cause, SymptomKind symptom) {
     // What it brings in every other incident is no surprise: the counts are not that exact.
-    constexpr double kUsual = 0.5;
+    constexpr double kCommonShare = 0.5;
     // What never showed may still show in the next one.
-    constexpr double kLeast = 1.0 / (kLessons + 1);
+    constexpr double kMinShare = 1.0 / (kTrainingRuns + 1);
     // At most what lies between two rarities: it decides between causes that are equally common.
     constexpr double kWeight = 0.03;
-    const double share = std::max(likelihood(cause, symptom).value_or(1), kLeast);
-    return share >= kUsual ? 0 : kWeight * std::log(kUsual / share);
+    const double share = std::max(likelihood(cause, symptom).value_or(1), kMinShare);
+    return share >= kCommonShare ? 0 : kWeight * std::log(kCommonShare / share);
 }
 
-bool brings(CauseCode cause, SymptomKind symptom) {
-    return (entryOf(cause).brings >> static_cast<std::uint32_t>(symptom) & 1u) != 0;
+bool canExplain(CauseCode cause, SymptomKind symptom) {
+    return (findEntry(cause).symptomMask >> static_cast<std::uint32_t>(symptom) & 1u) != 0;
 }
 
-double rarity(CauseCode cause) {
-    return entryOf(cause).rarity;
+double priorCost(CauseCode cause) {
+    return findEntry(cause).priorCost;
 }
 
 }  // namespace swimscope::diagnosis

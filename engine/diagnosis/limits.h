@@ -16,17 +16,17 @@ inline constexpr std::size_t kMaxTracked = 16384;
 /// Tables that stand side by side.
 inline constexpr std::size_t kMaxObservers = 65000;
 /// Findings that are over, kept to be read.
-inline constexpr std::size_t kMaxPastFindings = 500;
+inline constexpr std::size_t kMaxResolvedFindings = 500;
 /// Times in which a member was away, and in which it refuted doubts.
 inline constexpr std::size_t kMaxAbsences = 8;
 inline constexpr std::size_t kMaxRefutations = 16;
 /// Names that answered at one address.
-inline constexpr std::size_t kMaxTurns = 16;
+inline constexpr std::size_t kMaxAddressPeriods = 16;
 /// Accusers named with a member.
-inline constexpr std::size_t kMaxNamedAccusers = 64;
+inline constexpr std::size_t kMaxNamedSuspecters = 64;
 /// Members that were accused, and accusations remembered of each.
-inline constexpr std::size_t kMaxCases = 4096;
-inline constexpr std::size_t kMaxAccusations = 64;
+inline constexpr std::size_t kMaxSuspectedNodes = 4096;
+inline constexpr std::size_t kMaxSuspicionsPerNode = 64;
 /// Pairs of members whose link was measured.
 inline constexpr std::size_t kMaxLinks = 65536;
 /// Records of an application's state compared between replicas, each kind.

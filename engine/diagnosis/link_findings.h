@@ -20,10 +20,11 @@ namespace swimscope::diagnosis {
 /// tried alone does not deliver, or when it comes again.
 class LinkFindings {
 public:
-    void probed(base::Instant now, const watch::LinkProbed& probed);
+    void handleLinkProbe(base::Instant now, const watch::LinkProbed& probe);
 
     /// What a split explains is not told again.
-    void find(const Situation& situation, const Islands& islands, std::vector<Finding>& out) const;
+    void find(const ClusterSnapshot& snapshot, const Partitions& partitions,
+              std::vector<Finding>& out) const;
 
 private:
     struct Link {
@@ -32,42 +33,47 @@ private:
         std::uint32_t failures = 0;
         /// Of this direction alone, while the pair fails.
         std::optional<bool> delivers;
-        bool reached = false;
+        bool hasSucceeded = false;
         base::Instant firstFailure{};
         base::Instant last{};
     };
 
-    std::optional<std::uint32_t> idOf(const std::string& name);
+    std::optional<std::uint32_t> findOrAddId(const std::string& name);
     const Link* link(std::uint32_t from, std::uint32_t to) const;
-    bool worthTelling(const Situation& situation, const Islands& islands, const Link& link) const;
-    void findCut(const Situation& situation, const std::vector<const Link*>& bad,
-                 std::vector<Finding>& out) const;
-    std::vector<bool> findCutOff(const Situation& situation, const std::vector<const Link*>& bad,
-                                 std::vector<Finding>& out) const;
+    bool shouldReport(const ClusterSnapshot& snapshot, const Partitions& partitions,
+                      const Link& link) const;
+    void reportBadLinks(const ClusterSnapshot& snapshot, const std::vector<const Link*>& bad,
+                        std::vector<Finding>& out) const;
+    std::vector<bool> findIsolated(const ClusterSnapshot& snapshot,
+                                   const std::vector<const Link*>& bad,
+                                   std::vector<Finding>& out) const;
     using Groups = std::vector<std::vector<std::string>>;
-    Groups parts(const Situation& situation, std::optional<std::uint32_t> aside) const;
-    Groups partsAroundOne(const Situation& situation) const;
+    Groups findGroups(const ClusterSnapshot& snapshot, std::optional<std::uint32_t> excluded) const;
+    Groups findBridgedGroups(const ClusterSnapshot& snapshot) const;
     /// False when the links do not part the members.
-    bool findSplit(const Situation& situation, std::vector<Finding>& out) const;
-    void tellLossy(const std::string& name, std::size_t partners, std::vector<Finding>& out) const;
+    bool findPartition(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
+    void reportPacketLoss(const std::string& name, std::size_t partners,
+                          std::vector<Finding>& out) const;
     /// `others` do not reach it.
-    Finding unreached(const Situation& situation, std::uint32_t id, std::size_t others,
-                      base::Instant since) const;
-    static bool arrives(const Link& link);
+    Finding makeIsolationFinding(const ClusterSnapshot& snapshot, std::uint32_t id,
+                                 std::size_t peerCount, base::Instant since) const;
+    static bool isDelivered(const Link& link);
     static bool isLost(const Link& link);
-    static const Link* cutOneWay(const Link& a, const Link& b);
-    void tellPair(const Situation& situation, const Link& bad, std::vector<Finding>& out) const;
-    void tellDirection(const Link& cut, std::vector<Finding>& out) const;
-    void tellUnanswered(const Link& bad, std::vector<Finding>& out) const;
-    void tellBroken(const Link& bad, const Link* back, std::vector<Finding>& out) const;
-    FindingBuilder builder(CauseCode kind, const Link& link, const std::string& subject) const;
-    base::Sentence askedText(const Link& link) const;
+    static const Link* findOneWayFailure(const Link& a, const Link& b);
+    void reportPair(const ClusterSnapshot& snapshot, const Link& bad,
+                    std::vector<Finding>& out) const;
+    void reportOneWay(const Link& cut, std::vector<Finding>& out) const;
+    void reportAsymmetric(const Link& bad, std::vector<Finding>& out) const;
+    void reportBroken(const Link& bad, const Link* back, std::vector<Finding>& out) const;
+    FindingBuilder makeLinkFinding(CauseCode kind, const Link& link,
+                                   const std::string& subject) const;
+    base::Phrase formatProbeFailure(const Link& link) const;
 
     std::vector<std::string> m_names;
     std::unordered_map<std::string, std::uint32_t> m_ids;
     std::unordered_map<std::uint64_t, Link> m_links;
     /// Who says nothing when asked to ping others: whom these reach is not known.
-    std::unordered_set<std::uint32_t> m_mute;
+    std::unordered_set<std::uint32_t> m_silentHelpers;
 };
 
 }  // namespace swimscope::diagnosis

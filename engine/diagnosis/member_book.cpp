@@ -16,125 +16,127 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Who left, or was dead, and is remembered by nobody is shown for so long.
-constexpr base::Duration kLeftShown = 60s;
+constexpr base::Duration kLeftRetention = 60s;
 /// Until it is known that a link fails.
-constexpr base::Duration kLinkFails = 3s;
+constexpr base::Duration kLinkFailureDelay = 3s;
 /// Where fewer than one in so many are restless, they are found one by one.
-constexpr std::size_t kManyCalm = 16;
+constexpr std::size_t kIncrementalRatio = 16;
 /// So many who come at once are one change.
-constexpr std::size_t kManyNewcomers = 16;
+constexpr std::size_t kJoinBatchSize = 16;
 
 template <typename T>
-void keepLast(std::vector<T>& all, const T& one, std::size_t most) {
-    if (all.size() >= most) {
+void appendBounded(std::vector<T>& all, const T& item, std::size_t limit) {
+    if (all.size() >= limit) {
         all.erase(all.begin());
     }
-    all.push_back(one);
+    all.push_back(item);
 }
 
-std::string shown(const std::string& value) {
-    return value.empty() ? "\"\"" : base::clipped(value, 80);
+std::string formatTagValue(const std::string& value) {
+    return value.empty() ? "\"\"" : base::truncateText(value, 80);
 }
 
 /// "version 1.2 to 1.3, role gone": what changed, from what to what.
-Sentence tagsDifference(base::BytesView before, base::BytesView now) {
+Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
     const dialect::Tags old = dialect::readTags(before);
-    const dialect::Tags fresh = dialect::readTags(now);
-    std::vector<Sentence> parts;
-    for (const auto& [key, value] : fresh) {
+    const dialect::Tags added = dialect::readTags(now);
+    std::vector<Phrase> parts;
+    for (const auto& [key, value] : added) {
         const auto was = old.find(key);
         if (was == old.end()) {
-            parts.push_back(sentence("{0} {1} is new", key, shown(value)));
+            parts.push_back(phrase("{0} {1} is new", key, formatTagValue(value)));
         } else if (was->second != value) {
-            parts.push_back(sentence("{0} from {1} to {2}", key, shown(was->second), shown(value)));
+            parts.push_back(phrase("{0} from {1} to {2}", key, formatTagValue(was->second),
+                                   formatTagValue(value)));
         }
     }
     for (const auto& [key, value] : old) {
-        if (fresh.count(key) == 0) {
-            parts.push_back(sentence("{0} {1} is gone", key, shown(value)));
+        if (added.count(key) == 0) {
+            parts.push_back(phrase("{0} {1} is gone", key, formatTagValue(value)));
         }
     }
     if (parts.empty()) {
-        return sentence("{0} bytes of metadata became {1}", before.size(), now.size());
+        return phrase("{0} bytes of metadata became {1}", before.size(), now.size());
     }
-    return listed(std::move(parts));
+    return formatList(std::move(parts));
 }
 
 /// Others may still hold a later record of an earlier node of ours.
-const watch::Row* recordOf(const MemberBook::Sources& sources, std::size_t row) {
-    const std::string_view name = sources.opinions.members()[row];
-    const bool ours = !name.empty() && name == sources.self;
-    const auto column = ours ? sources.opinions.findObserver(name) : std::nullopt;
-    const watch::Row* own = column ? sources.opinions.row(row, *column) : nullptr;
-    return own ? own : sources.opinions.newest(row);
+const watch::ViewRow* selectRecord(const MemberTracker::Inputs& inputs, std::size_t row) {
+    const std::string_view name = inputs.matrix.members()[row];
+    const bool isLocal = !name.empty() && name == inputs.self;
+    const auto column = isLocal ? inputs.matrix.findObserver(name) : std::nullopt;
+    const watch::ViewRow* selfEntry = column ? inputs.matrix.row(row, *column) : nullptr;
+    return selfEntry ? selfEntry : inputs.matrix.newest(row);
 }
 
 }  // namespace
 
-MemberBook::MemberBook(MemberStatuses judged) : m_members(std::move(judged)) {
+MemberTracker::MemberTracker(MemberStatuses evaluated) : m_members(std::move(evaluated)) {
     for (std::size_t row = 0; row < m_members.size(); ++row) {
         m_notable.push_back(row);
         m_traits.push_back(m_reader.read(m_members[row]));
     }
-    m_census.emplace(m_traits);
+    m_memberIndex.emplace(m_traits);
 }
 
-const MemberStatuses& MemberBook::judge(const Sources& sources) {
-    const bool sees = sources.opinions.presentObservers() > 0;
-    m_voices.clear();
-    for (std::size_t i = 0; i < sources.opinions.observers().size(); ++i) {
-        if (sources.opinions.isPresent(i)) {
-            m_voices.emplace_back(&sources.opinions.observers()[i], sources.opinions.voice(i));
+const MemberStatuses& MemberTracker::evaluate(const Inputs& inputs) {
+    const bool hasResponders = inputs.matrix.responderCount() > 0;
+    m_columnReaders.clear();
+    for (std::size_t i = 0; i < inputs.matrix.observers().size(); ++i) {
+        if (inputs.matrix.isResponding(i)) {
+            m_columnReaders.emplace_back(&inputs.matrix.observers()[i],
+                                         inputs.matrix.columnReader(i));
         }
     }
-    const Frame frame{sources.self, sources.asksAgain, sources.wholeRound, sources.serfKnown,
-                      m_begun};
-    const bool sameFrame = std::exchange(m_frame, frame) == frame;
-    std::vector<std::size_t> rows = spokenOf(sources);
-    m_spokenOf.assign(sources.opinions.members().size(), false);
+    const Mode mode{inputs.self, inputs.isPolling, inputs.hasCompletedRound, inputs.serfKnown,
+                    m_hasBaseline};
+    const bool sameMode = std::exchange(m_mode, mode) == mode;
+    std::vector<std::size_t> rows = rowsWithExtraData(inputs);
+    m_hasExtraData.assign(inputs.matrix.members().size(), false);
     for (const std::size_t row : rows) {
-        m_spokenOf[row] = true;
+        m_hasExtraData[row] = true;
     }
-    rows.insert(rows.end(), m_restless.begin(), m_restless.end());
-    m_restless.clear();
-    const bool sameTables =
-        std::exchange(m_tablesSeen, sources.opinions.changes()) == sources.opinions.changes();
-    if (sameFrame && sameTables && sources.rings.empty() &&
-        kManyCalm * rows.size() <= m_members.size()) {
+    rows.insert(rows.end(), m_unstableRows.begin(), m_unstableRows.end());
+    m_unstableRows.clear();
+    const bool sameViews =
+        std::exchange(m_matrixRevision, inputs.matrix.revision()) == inputs.matrix.revision();
+    if (sameMode && sameViews && inputs.rings.empty() &&
+        kIncrementalRatio * rows.size() <= m_members.size()) {
         std::sort(rows.begin(), rows.end());
         rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
         for (const std::size_t row : rows) {
-            judge(sources, row);
+            evaluate(inputs, row);
         }
-        followNotable(rows);
+        updateNotable(rows);
     } else {
-        judgeAll(sources, sameFrame);
+        evaluateAll(inputs, sameMode);
     }
-    if (!m_census) {
-        m_census.emplace(m_traits);
+    if (!m_memberIndex) {
+        m_memberIndex.emplace(m_traits);
     }
-    m_begun = m_begun || (sees && sources.wholeRound);
+    m_hasBaseline = m_hasBaseline || (hasResponders && inputs.hasCompletedRound);
     return m_members;
 }
 
-void MemberBook::judgeAll(const Sources& sources, bool sameFrame) {
-    follow(sources.opinions.members());
-    placeRestored(sources.opinions);
+void MemberTracker::evaluateAll(const Inputs& inputs, bool sameMode) {
+    syncRows(inputs.matrix.members());
+    insertRestored(inputs.matrix);
     m_notable.clear();
-    std::optional<Precedent> precedent;
+    std::optional<CachedResult> cached;
     for (std::size_t row = 0; row < m_members.size(); ++row) {
-        if (const std::size_t soon = row + wire::IdentityRef::kAhead;
-            soon < m_members.size() && !m_memories[soon]) {
-            sources.opinions.members().source(soon).fetch();
+        if (const std::size_t soon = row + wire::IdentityRef::kPrefetchDistance;
+            soon < m_members.size() && !m_tracking[soon]) {
+            inputs.matrix.members().source(soon).prefetch();
         }
-        const bool wasCalm = m_memories[row] && m_memories[row]->calm;
-        const bool done = (sameFrame && wasCalm && isCalm(sources, row, m_members[row])) ||
-                          (precedent && judgeAs(sources, row, *precedent));
+        const bool wasStable = m_tracking[row] && m_tracking[row]->stable;
+        const bool done = (sameMode && wasStable && isStable(inputs, row, m_members[row])) ||
+                          (cached && reuseEvaluation(inputs, row, *cached));
         if (!done) {
-            Precedent next{row, m_memories[row]};
-            judge(sources, row);
-            if (m_memories[row]->calm && (wasCalm || !next.before)) {
-                precedent = std::move(next);
+            CachedResult next{row, m_tracking[row]};
+            evaluate(inputs, row);
+            if (m_tracking[row]->stable && (wasStable || !next.before)) {
+                cached = std::move(next);
             }
         }
         if (isNotable(row)) {
@@ -143,25 +145,26 @@ void MemberBook::judgeAll(const Sources& sources, bool sameFrame) {
     }
 }
 
-bool MemberBook::isNotable(std::size_t row) const {
-    return !m_memories[row]->calm || m_members[row].past() != base::Shared<MemberPast>();
+bool MemberTracker::isNotable(std::size_t row) const {
+    return !m_tracking[row]->stable || m_members[row].history() != base::Shared<MemberHistory>();
 }
 
-void MemberBook::followNotable(const std::vector<std::size_t>& judged) {
-    std::vector<std::size_t> others;
-    std::set_difference(m_notable.begin(), m_notable.end(), judged.begin(), judged.end(),
-                        std::back_inserter(others));
+void MemberTracker::updateNotable(const std::vector<std::size_t>& evaluated) {
+    std::vector<std::size_t> unchangedRows;
+    std::set_difference(m_notable.begin(), m_notable.end(), evaluated.begin(), evaluated.end(),
+                        std::back_inserter(unchangedRows));
     std::vector<std::size_t> now;
-    std::copy_if(judged.begin(), judged.end(), std::back_inserter(now),
+    std::copy_if(evaluated.begin(), evaluated.end(), std::back_inserter(now),
                  [this](std::size_t row) { return isNotable(row); });
     m_notable.clear();
-    std::merge(others.begin(), others.end(), now.begin(), now.end(), std::back_inserter(m_notable));
+    std::merge(unchangedRows.begin(), unchangedRows.end(), now.begin(), now.end(),
+               std::back_inserter(m_notable));
 }
 
-std::vector<std::size_t> MemberBook::spokenOf(const Sources& sources) {
+std::vector<std::size_t> MemberTracker::rowsWithExtraData(const Inputs& inputs) {
     std::vector<std::size_t> rows;
     const auto add = [&](std::string_view name) {
-        if (const auto row = sources.opinions.findMember(name)) {
+        if (const auto row = inputs.matrix.findMember(name)) {
             rows.push_back(*row);
         }
     };
@@ -170,21 +173,21 @@ std::vector<std::size_t> MemberBook::spokenOf(const Sources& sources) {
             add(entry.first);
         }
     };
-    add(sources.self);
-    for (const std::string_view accused : sources.accusations.concerned()) {
-        add(accused);
+    add(inputs.self);
+    for (const std::string_view suspected : inputs.suspicions.trackedNodes()) {
+        add(suspected);
     }
-    addKeys(sources.contacts.all());
-    addKeys(sources.serf);
-    addKeys(sources.states);
+    addKeys(inputs.reachability.all());
+    addKeys(inputs.serf);
+    addKeys(inputs.states);
     return rows;
 }
 
 /// Makes our rows those of the table, in their order. Those that are new have no memory yet.
-void MemberBook::follow(const MemberNames& names) {
-    const auto isSame = [&](std::size_t ours, std::size_t row) {
-        return m_members[ours].identity() == names.source(row) ||
-               m_members[ours].name() == names[row];
+void MemberTracker::syncRows(const MemberNames& names) {
+    const auto isSame = [&](std::size_t oldRow, std::size_t row) {
+        return m_members[oldRow].identity() == names.source(row) ||
+               m_members[oldRow].name() == names[row];
     };
     bool unchanged = m_members.size() == names.size();
     for (std::size_t row = 0; unchanged && row < names.size(); ++row) {
@@ -195,166 +198,169 @@ void MemberBook::follow(const MemberNames& names) {
     }
     MemberStatuses members;
     members.grow(names.size());
-    std::vector<base::Ref<Memory>> memories(names.size());
+    std::vector<base::Ref<TrackingState>> trackings(names.size());
     std::vector<MemberTraits> traits(names.size());
-    for (std::size_t ours = 0, row = 0; ours < m_members.size() && row < names.size();) {
-        if (isSame(ours, row)) {
-            members.edit(row) = m_members[ours];
-            memories[row] = std::move(m_memories[ours]);
-            traits[row++] = m_traits[ours++];
+    for (std::size_t oldRow = 0, row = 0; oldRow < m_members.size() && row < names.size();) {
+        if (isSame(oldRow, row)) {
+            members.edit(row) = m_members[oldRow];
+            trackings[row] = std::move(m_tracking[oldRow]);
+            traits[row++] = m_traits[oldRow++];
         } else {
-            ++(m_members[ours].name() < names[row] ? ours : row);
+            ++(m_members[oldRow].name() < names[row] ? oldRow : row);
         }
     }
     m_members = std::move(members);
-    m_memories = std::move(memories);
+    m_tracking = std::move(trackings);
     m_traits = std::move(traits);
-    m_census.reset();
+    m_memberIndex.reset();
 }
 
-void MemberBook::placeRestored(const OpinionTable& opinions) {
+void MemberTracker::insertRestored(const ViewMatrix& matrix) {
     for (MemberStatus& status : std::exchange(m_restored, {})) {
-        if (const auto row = opinions.findMember(status.name())) {
-            m_memories[*row] = base::Ref<Memory>::make();
+        if (const auto row = matrix.findMember(status.name())) {
+            m_tracking[*row] = base::Ref<TrackingState>::make();
             setStatus(*row, std::move(status));
         }
     }
 }
 
-void MemberBook::setStatus(std::size_t row, MemberStatus status) {
+void MemberTracker::setStatus(std::size_t row, MemberStatus status) {
     const MemberTraits traits = m_reader.read(status);
     if (std::exchange(m_traits[row], traits) != traits) {
-        m_census.reset();
+        m_memberIndex.reset();
     }
     m_members.edit(row) = std::move(status);
 }
 
-base::Ref<Assessment> MemberBook::shared(Assessment assessment) {
+base::Ref<NodeEvaluation> MemberTracker::intern(NodeEvaluation evaluation) {
     // In these the members of a quiet cluster differ.
     const std::size_t hash =
-        assessment.incarnation + std::hash<std::string>()(assessment.role->role);
-    base::Ref<Assessment>& last = m_lastAssessments[hash % m_lastAssessments.size()];
-    if (!last || *last != assessment) {
-        last = base::Ref<Assessment>::make(std::move(assessment));
+        evaluation.incarnation + std::hash<std::string>()(evaluation.role->role);
+    base::Ref<NodeEvaluation>& last = m_evaluationCache[hash % m_evaluationCache.size()];
+    if (!last || *last != evaluation) {
+        last = base::Ref<NodeEvaluation>::make(std::move(evaluation));
     }
     return last;
 }
 
-MemberBook::Look MemberBook::begin(const Sources& sources, std::size_t row) const {
-    Look look;
-    look.row = row;
-    look.name = sources.opinions.members()[row];
-    look.contact = sources.contacts.find(look.name);
-    if (m_memories[row] && !m_memories[row]->forgotten) {
-        look.memory = *m_memories[row];
-        look.before = &m_members[row];
-        look.known = look.before->verdict() == Verdict::Unknown ? look.memory.known
-                                                                : look.before->assessment();
+MemberTracker::RowUpdate MemberTracker::beginUpdate(const Inputs& inputs, std::size_t row) const {
+    RowUpdate update;
+    update.row = row;
+    update.name = inputs.matrix.members()[row];
+    update.reach = inputs.reachability.find(update.name);
+    if (m_tracking[row] && !m_tracking[row]->removed) {
+        update.tracking = *m_tracking[row];
+        update.before = &m_members[row];
+        update.lastKnown = update.before->verdict() == Verdict::Unknown
+                               ? update.tracking.lastKnown
+                               : update.before->evaluation();
     }
-    return look;
+    return update;
 }
 
-void MemberBook::judge(const Sources& sources, std::size_t row) {
-    Look look = begin(sources, row);
-    assess(sources, look);
-    followEnd(sources, look);
-    const bool isNew = look.before == nullptr;
-    const bool same = !isNew && look.before->identity() == look.identity &&
-                      *look.before->assessment() == look.now;
+void MemberTracker::evaluate(const Inputs& inputs, std::size_t row) {
+    RowUpdate update = beginUpdate(inputs, row);
+    computeEvaluation(inputs, update);
+    checkExpiry(inputs, update);
+    const bool isNew = update.before == nullptr;
+    const bool same = !isNew && update.before->identity() == update.identity &&
+                      *update.before->evaluation() == update.evaluation;
     if (!same) {
-        MemberStatus now(std::move(look.identity), shared(std::move(look.now)));
-        tell(sources.now, look, now);
+        MemberStatus now(std::move(update.identity), intern(std::move(update.evaluation)));
+        emitChanges(inputs.now, update, now);
         setStatus(row, std::move(now));
     }
-    Memory& memory = look.memory;
+    TrackingState& tracking = update.tracking;
     const bool unknown = m_members[row].verdict() == Verdict::Unknown;
-    memory.known = unknown ? look.known : nullptr;
+    tracking.lastKnown = unknown ? update.lastKnown : nullptr;
     // About whom there was nothing to remember a second look finds what the first one did.
-    memory.calm = (same || isNew) && isCalm(sources, row, m_members[row]);
-    if (!memory.calm) {
-        m_restless.push_back(row);
+    tracking.stable = (same || isNew) && isStable(inputs, row, m_members[row]);
+    if (!tracking.stable) {
+        m_unstableRows.push_back(row);
     }
-    if (unknown || !(m_begun || sources.wholeRound)) {
-        memory.watchedFrom.reset();
+    if (unknown || !(m_hasBaseline || inputs.hasCompletedRound)) {
+        tracking.observedSince.reset();
     } else {
-        memory.watchedFrom = memory.watchedFrom.value_or(sources.now);
+        tracking.observedSince = tracking.observedSince.value_or(inputs.now);
     }
-    if (isNew || *m_memories[row] != memory) {
-        if (!m_lastMemory || *m_lastMemory != memory) {
-            m_lastMemory = base::Ref<Memory>::make(std::move(memory));
+    if (isNew || *m_tracking[row] != tracking) {
+        if (!m_lastTracking || *m_lastTracking != tracking) {
+            m_lastTracking = base::Ref<TrackingState>::make(std::move(tracking));
         }
-        m_memories[row] = m_lastMemory;
+        m_tracking[row] = m_lastTracking;
     }
 }
 
-bool MemberBook::judgeAs(const Sources& sources, std::size_t row, const Precedent& precedent) {
-    const MemberStatus& other = m_members[precedent.row];
-    const watch::Row* newest = sources.opinions.newest(row);
-    if (!newest || m_memories[row] != precedent.before) {
+bool MemberTracker::reuseEvaluation(const Inputs& inputs, std::size_t row,
+                                    const CachedResult& cached) {
+    const MemberStatus& other = m_members[cached.row];
+    const watch::ViewRow* newest = inputs.matrix.newest(row);
+    if (!newest || m_tracking[row] != cached.before) {
         return false;
     }
-    if (precedent.before) {
-        if (m_members[row].assessment() != other.assessment() ||
-            !isCalm(sources, row, m_members[row])) {
+    if (cached.before) {
+        if (m_members[row].evaluation() != other.evaluation() ||
+            !isStable(inputs, row, m_members[row])) {
             return false;
         }
     } else {
-        MemberStatus status(newest->identity, other.assessment());
+        MemberStatus status(newest->identity, other.evaluation());
         if (!base::equal(newest->identity->meta(), other.identity()->meta()) ||
-            !isCalm(sources, row, status)) {
+            !isStable(inputs, row, status)) {
             return false;
         }
-        tellArrival(sources.now, status);
+        emitJoin(inputs.now, status);
         setStatus(row, std::move(status));
     }
-    m_memories[row] = m_memories[precedent.row];
+    m_tracking[row] = m_tracking[cached.row];
     return true;
 }
 
 /// Notes whose row nobody needs any more.
-void MemberBook::followEnd(const Sources& sources, Look& look) {
-    const Assessment& now = look.now;
-    const bool unlisted = sources.opinions.presentObservers() > 0 &&
-                          sources.opinions.tally(look.row).listed() == 0 &&
-                          !sources.serf.contains(look.name);
-    const auto column = sources.opinions.ownColumn(look.row);
-    const bool answers = column && sources.opinions.isPresent(*column);
-    const bool left = now.verdict() == Verdict::Left && now.forgottenSince && !answers &&
-                      sources.now > *now.forgottenSince + kLeftShown;
-    const bool unremembered = isUnremembered(sources, unlisted, look);
-    if (unremembered) {
-        add(Change::Kind::Left, Severity::Info, sources.now, look.name,
-            sentence("{0} is gone: it was dead, and no agent remembers it any more", look.name));
+void MemberTracker::checkExpiry(const Inputs& inputs, RowUpdate& update) {
+    const NodeEvaluation& now = update.evaluation;
+    const bool unlisted = inputs.matrix.responderCount() > 0 &&
+                          inputs.matrix.tally(update.row).listed() == 0 &&
+                          !inputs.serf.contains(update.name);
+    const auto column = inputs.matrix.selfColumn(update.row);
+    const bool answers = column && inputs.matrix.isResponding(*column);
+    const bool left = now.verdict() == Verdict::Left && now.reapedSince && !answers &&
+                      inputs.now > *now.reapedSince + kLeftRetention;
+    const bool serfReaped = isReapedBySerf(inputs, unlisted, update);
+    if (serfReaped) {
+        add(Change::Kind::Left, Severity::Info, inputs.now, update.name,
+            phrase("{0} is gone: it was dead, and no agent remembers it any more", update.name));
     }
-    if (unremembered || (unlisted && left)) {
-        m_gone.emplace_back(look.name);
+    if (serfReaped || (unlisted && left)) {
+        m_expired.emplace_back(update.name);
     }
 }
 
 /// Serf keeps who failed for a day: whoever is in no agent's list before that was removed by a
 /// person, or all others have begun anew without it.
-bool MemberBook::isUnremembered(const Sources& sources, bool unlisted, Look& look) {
-    Memory& memory = look.memory;
-    memory.failedForSerf = memory.failedForSerf || look.now.serfStatus == "failed";
-    if (!unlisted || !memory.failedForSerf || look.now.verdict() != Verdict::Dead) {
-        memory.unrememberedSince.reset();
+bool MemberTracker::isReapedBySerf(const Inputs& inputs, bool unlisted, RowUpdate& update) {
+    TrackingState& tracking = update.tracking;
+    tracking.failedForSerf = tracking.failedForSerf || update.evaluation.serfStatus == "failed";
+    if (!unlisted || !tracking.failedForSerf || update.evaluation.verdict() != Verdict::Dead) {
+        tracking.serfReapedSince.reset();
         return false;
     }
-    memory.unrememberedSince = memory.unrememberedSince.value_or(sources.now);
-    return sources.wholeRound && sources.now > *memory.unrememberedSince + kLeftShown;
+    tracking.serfReapedSince = tracking.serfReapedSince.value_or(inputs.now);
+    return inputs.hasCompletedRound && inputs.now > *tracking.serfReapedSince + kLeftRetention;
 }
 
-bool MemberBook::isCalm(const Sources& sources, std::size_t row, const MemberStatus& status) const {
-    const Tally tally = sources.opinions.tally(row);
-    const watch::Row* newest = sources.opinions.newest(row);
+bool MemberTracker::isStable(const Inputs& inputs, std::size_t row,
+                             const MemberStatus& status) const {
+    const Tally tally = inputs.matrix.tally(row);
+    const watch::ViewRow* newest = inputs.matrix.newest(row);
     return newest && sameIdentity(newest->identity, status.identity()) &&
            newest->incarnation == status.incarnation() && tally.alive > 0 &&
-           tally.alive == tally.all() && tally.all() == status.of() && !m_spokenOf[row] &&
-           !sources.opinions.ownColumn(row) && status.ring()->empty() &&
-           (sources.rings.empty() || sources.rings.of(status.name()).empty());
+           tally.alive == tally.all() && tally.all() == status.voters() && !m_hasExtraData[row] &&
+           !inputs.matrix.selfColumn(row) && status.ring()->empty() &&
+           (inputs.rings.empty() || inputs.rings.tagsFor(status.name()).empty());
 }
 
-std::string MemberBook::onlyOneAt(const base::Endpoint& address) const {
+std::string MemberTracker::findSoleMemberAt(const base::Endpoint& address) const {
     std::string found;
     for (const MemberStatus& member : m_members) {
         if (member.address() == address && member.verdict() != Verdict::Left) {
@@ -367,7 +373,7 @@ std::string MemberBook::onlyOneAt(const base::Endpoint& address) const {
     return found;
 }
 
-std::optional<std::size_t> MemberBook::rowOf(std::string_view member) const {
+std::optional<std::size_t> MemberTracker::rowOf(std::string_view member) const {
     std::size_t first = 0;
     for (std::size_t end = m_members.size(); first < end;) {
         const std::size_t middle = first + (end - first) / 2;
@@ -381,399 +387,413 @@ std::optional<std::size_t> MemberBook::rowOf(std::string_view member) const {
                                                                          : std::nullopt;
 }
 
-void MemberBook::forget(const std::string& member) {
+void MemberTracker::remove(const std::string& member) {
     if (const auto row = rowOf(member)) {
-        m_memories[*row] = base::Ref<Memory>::make();
-        m_memories[*row].edit().forgotten = true;
-        m_tablesSeen.reset();
+        m_tracking[*row] = base::Ref<TrackingState>::make();
+        m_tracking[*row].edit().removed = true;
+        m_matrixRevision.reset();
     }
 }
 
-bool MemberBook::acknowledge(std::string_view member, bool acknowledged) {
+bool MemberTracker::acknowledge(std::string_view member, bool acknowledged) {
     const auto row = rowOf(member);
     if (!row || !(acknowledged ? m_members[*row].verdict() == Verdict::Dead
-                               : m_memories[*row]->acknowledged)) {
+                               : m_tracking[*row]->acknowledged)) {
         return false;
     }
-    m_memories[*row].edit().acknowledged = acknowledged;
+    m_tracking[*row].edit().acknowledged = acknowledged;
     return true;
 }
 
-void MemberBook::restore(MemberStatus status) {
+void MemberTracker::restore(MemberStatus status) {
     m_restored.push_back(std::move(status));
-    m_tablesSeen.reset();
+    m_matrixRevision.reset();
 }
 
-std::vector<Change> MemberBook::takeChanges() {
+std::vector<Change> MemberTracker::takeChanges() {
     std::vector<Change> all;
     for (Change& change : std::exchange(m_changes, {})) {
-        if (change.kind != Change::Kind::Came || change.newcomers.size() >= kManyNewcomers) {
+        if (change.kind != Change::Kind::Joined || change.newcomers.size() >= kJoinBatchSize) {
             all.push_back(std::move(change));
             continue;
         }
         for (const wire::IdentityRef& newcomer : change.newcomers) {
-            all.push_back(arrivalOf(*newcomer, change.at));
+            all.push_back(makeJoinChange(*newcomer, change.at));
         }
     }
     return all;
 }
 
 /// It came so lately that not everybody needs to have heard of it.
-bool MemberBook::isNews(const Sources& sources, const MemberStatus* before) const {
+bool MemberTracker::isRecentJoin(const Inputs& inputs, const MemberStatus* before) const {
     if (!before) {
-        return m_begun;
+        return m_hasBaseline;
     }
-    return before->came() &&
-           sources.now < *before->came() + Situation::repairOf(sources.opinions.members().size());
+    return before->joinedAt() &&
+           inputs.now <
+               *before->joinedAt() + ClusterSnapshot::repairTimeFor(inputs.matrix.members().size());
 }
 
-bool MemberBook::foundSo(base::Instant now, const Look& look) const {
-    const bool arrives = m_begun && !look.before && look.now.verdict() == Verdict::Alive;
-    return !arrives && !(look.memory.watchedFrom && *look.memory.watchedFrom < now);
+bool MemberTracker::isOnsetUnknown(base::Instant now, const RowUpdate& update) const {
+    const bool arrives =
+        m_hasBaseline && !update.before && update.evaluation.verdict() == Verdict::Alive;
+    return !arrives && !(update.tracking.observedSince && *update.tracking.observedSince < now);
 }
 
-Testimony MemberBook::hear(const Sources& sources, Look& look) const {
-    const std::size_t row = look.row;
-    const std::string_view name = look.name;
-    const MemberContact* contact = look.contact;
-    Memory& memory = look.memory;
-    Testimony testimony;
-    testimony.tally = sources.opinions.tally(row);
-    if (contact) {
-        const auto last = contact->lastAnswer();
-        testimony.answers = last && *last >= sources.presentFrom && !contact->silent();
+StateVotes MemberTracker::collectVotes(const Inputs& inputs, RowUpdate& update) const {
+    const std::size_t row = update.row;
+    const std::string_view name = update.name;
+    const Reachability* reach = update.reach;
+    TrackingState& tracking = update.tracking;
+    StateVotes votes;
+    votes.tally = inputs.matrix.tally(row);
+    if (reach) {
+        const auto last = reach->lastResponse();
+        votes.responds = last && *last >= inputs.freshnessCutoff && !reach->isSilent();
     }
-    testimony.answers = testimony.answers || (!name.empty() && name == sources.self);
-    testimony.isNews = isNews(sources, look.before) && !(contact && contact->failing());
-    testimony.callsItselfLeft = diagnosis::callsItselfLeft(sources.opinions, row);
-    if (const auto standing = sources.serf.find(name); standing != sources.serf.end()) {
-        testimony.serfFailed = standing->second.failed;
-        testimony.serfLeft = standing->second.left;
+    votes.responds = votes.responds || (!name.empty() && name == inputs.self);
+    votes.isRecentJoin = isRecentJoin(inputs, update.before) && !(reach && reach->isFailing());
+    votes.reportsSelfAsLeft = diagnosis::reportsSelfAsLeft(inputs.matrix, row);
+    if (const auto counts = inputs.serf.find(name); counts != inputs.serf.end()) {
+        votes.serfFailed = counts->second.failed;
+        votes.serfLeft = counts->second.left;
     }
-    if (look.known) {
+    if (update.lastKnown) {
         // What the first of a round said is no verdict before.
-        if (sources.asksAgain && sources.wholeRound) {
-            testimony.before = look.known->verdict();
+        if (inputs.isPolling && inputs.hasCompletedRound) {
+            votes.previous = update.lastKnown->verdict();
         }
-        const watch::Row* newest = sources.opinions.newest(row);
-        testimony.hasLeft = look.known->verdict() == Verdict::Left &&
-                            (!newest || newest->incarnation <= look.known->incarnation);
+        const watch::ViewRow* newest = inputs.matrix.newest(row);
+        votes.hasLeft = update.lastKnown->verdict() == Verdict::Left &&
+                        (!newest || newest->incarnation <= update.lastKnown->incarnation);
     }
-    if (!name.empty() && name == sources.self) {
+    if (!name.empty() && name == inputs.self) {
         // An earlier node of ours may have said goodbye under this name, and this one runs.
-        testimony.hasLeft = false;
-        testimony.callsItselfLeft = false;
+        votes.hasLeft = false;
+        votes.reportsSelfAsLeft = false;
     }
-    if (!contradict(testimony.tally, testimony.answers)) {
-        memory.contradictedSince.reset();
-        memory.denied = false;
-        return testimony;
+    if (!hasConflict(votes.tally, votes.responds)) {
+        tracking.contradictedSince.reset();
+        tracking.reportedGone = false;
+        return votes;
     }
-    memory.contradictedSince = memory.contradictedSince.value_or(sources.now);
-    const std::size_t members = sources.opinions.members().size();
-    memory.denied = memory.denied || testimony.tally.dead + testimony.tally.left > 0;
-    const base::Duration patience =
-        memory.denied ? Situation::settleOf(members) : Situation::repairOf(members);
-    testimony.contradicted =
-        sources.seam != Seam::SeveralClusters &&
-        (sources.seam == Seam::Split || sources.now >= *memory.contradictedSince + patience);
-    return testimony;
+    tracking.contradictedSince = tracking.contradictedSince.value_or(inputs.now);
+    const std::size_t members = inputs.matrix.members().size();
+    tracking.reportedGone = tracking.reportedGone || votes.tally.dead + votes.tally.left > 0;
+    const base::Duration timeout = tracking.reportedGone ? ClusterSnapshot::gossipTimeFor(members)
+                                                         : ClusterSnapshot::repairTimeFor(members);
+    votes.contradicted = inputs.topology != Topology::SeparateClusters &&
+                         (inputs.topology == Topology::Partitioned ||
+                          inputs.now >= *tracking.contradictedSince + timeout);
+    return votes;
 }
 
-void MemberBook::assess(const Sources& sources, Look& look) {
-    const Assessment* before = look.before ? &*look.before->assessment() : nullptr;
-    const Testimony testimony = hear(sources, look);
-    Assessment& now = look.now;
-    Memory& memory = look.memory;
-    identify(recordOf(sources, look.row), look);
-    if (const dialect::Tags& ring = sources.rings.of(look.name); !ring.empty()) {
+void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
+    const NodeEvaluation* before = update.before ? &*update.before->evaluation() : nullptr;
+    const StateVotes votes = collectVotes(inputs, update);
+    NodeEvaluation& now = update.evaluation;
+    TrackingState& tracking = update.tracking;
+    updateIdentity(selectRecord(inputs, update.row), update);
+    if (const dialect::Tags& ring = inputs.rings.tagsFor(update.name); !ring.empty()) {
         now.ring = ring;
-        now.role.change([&ring](dialect::MemberRole& role) { describeRing(ring, role); });
+        now.role.modify([&ring](dialect::MemberRole& role) { applyRingTags(ring, role); });
     }
-    if (const auto state = sources.states.find(look.name); state != sources.states.end()) {
-        now.unreadParts = state->second.unread;
+    if (const auto state = inputs.states.find(update.name); state != inputs.states.end()) {
+        now.undecodedParts = state->second.undecoded;
         if (const std::string& product = state->second.product; !product.empty()) {
-            now.role.change([&product](dialect::MemberRole& role) { role.product = product; });
+            now.role.modify([&product](dialect::MemberRole& role) { role.product = product; });
         }
     }
     // In the first round the others are heard before it was asked itself.
     const bool early =
-        sources.asksAgain && !sources.wholeRound && !testimony.answers && !look.contact;
-    now.judgement = early ? Judgement() : diagnosis::judge(testimony);
+        inputs.isPolling && !inputs.hasCompletedRound && !votes.responds && !update.reach;
+    now.nodeVerdict = early ? NodeVerdict() : diagnosis::computeVerdict(votes);
     // An acknowledgment covers one outage. It survives a lost connection, which hides the verdict.
-    memory.acknowledged = memory.acknowledged &&
-                          (now.verdict() == Verdict::Dead || now.verdict() == Verdict::Unknown);
-    now.acknowledged = memory.acknowledged;
-    const Assessment* known = look.known ? &*look.known : nullptr;
-    const Assessment* last = now.verdict() == Verdict::Unknown ? before : known;
+    tracking.acknowledged = tracking.acknowledged &&
+                            (now.verdict() == Verdict::Dead || now.verdict() == Verdict::Unknown);
+    now.acknowledged = tracking.acknowledged;
+    const NodeEvaluation* known = update.lastKnown ? &*update.lastKnown : nullptr;
+    const NodeEvaluation* last = now.verdict() == Verdict::Unknown ? before : known;
     const bool same = last && last->verdict() == now.verdict() &&
-                      last->judgement.disputed == now.judgement.disputed;
-    now.since = same ? last->since : sources.now;
-    now.sinceBefore = same ? last->sinceBefore : foundSo(sources.now, look);
+                      last->nodeVerdict.disputed == now.nodeVerdict.disputed;
+    now.since = same ? last->since : inputs.now;
+    now.sinceIsUpperBound = same ? last->sinceIsUpperBound : isOnsetUnknown(inputs.now, update);
     now.flaps = before ? before->flaps : 0;
-    now.came = before ? before->came : m_begun ? std::optional(sources.now) : std::nullopt;
+    now.joinedAt = before          ? before->joinedAt
+                   : m_hasBaseline ? std::optional(inputs.now)
+                                   : std::nullopt;
     const bool back = known && now.verdict() == Verdict::Alive &&
                       (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
     now.flaps += back ? 1 : 0;
-    countVoices(sources, testimony, look);
-    if (sources.serfKnown) {
-        now.serfStatus = testimony.serfLeft > testimony.serfFailed ? "left"
-                         : testimony.serfFailed > 0                ? "failed"
-                         : testimony.tally.holding() > 0           ? "alive"
-                                                                   : "";
+    countAgreement(inputs, votes, update);
+    if (inputs.serfKnown) {
+        now.serfStatus = votes.serfLeft > votes.serfFailed ? "left"
+                         : votes.serfFailed > 0            ? "failed"
+                         : votes.tally.liveCount() > 0     ? "alive"
+                                                           : "";
     }
-    const bool forgotten = sources.opinions.presentObservers() > 0 &&
-                           testimony.tally.listed() == 0 && !testimony.answers;
-    if (forgotten) {
-        const bool longer = before && before->forgottenSince;
-        now.forgottenSince = longer ? before->forgottenSince : sources.now;
-        now.forgottenBefore = longer ? before->forgottenBefore : foundSo(sources.now, look);
+    const bool isReaped =
+        inputs.matrix.responderCount() > 0 && votes.tally.listed() == 0 && !votes.responds;
+    if (isReaped) {
+        const bool longer = before && before->reapedSince;
+        now.reapedSince = longer ? before->reapedSince : inputs.now;
+        now.reapedSinceIsUpperBound =
+            longer ? before->reapedSinceIsUpperBound : isOnsetUnknown(inputs.now, update);
     }
-    if (look.contact) {
-        now.lastAnswer = look.contact->lastAnswer();
-        now.loss = look.contact->loss();
+    if (update.reach) {
+        now.lastResponse = update.reach->lastResponse();
+        now.loss = update.reach->loss();
     }
-    now.swimscope = now.swimscope || (!look.name.empty() && look.name == sources.self) ||
-                    (now.verdict() == Verdict::Dead && sources.remains.find(look.name));
-    MemberPast past = before ? *before->past : MemberPast();
-    past.noticedFirst = sources.accusations.noticedFirst(look.name);
-    followAbsence(sources, look, past);
-    followDenial(sources, testimony.tally, look, past);
-    now.past =
-        before && *before->past == past ? before->past : base::Shared<MemberPast>(std::move(past));
-    followLinks(look);
+    now.isSwimscope = now.isSwimscope || (!update.name.empty() && update.name == inputs.self) ||
+                      (now.verdict() == Verdict::Dead && inputs.staleSelfEntries.find(update.name));
+    MemberHistory history = before ? *before->history : MemberHistory();
+    history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
+    updateAbsence(inputs, update, history);
+    updateDispute(inputs, votes.tally, update, history);
+    now.history = before && *before->history == history
+                      ? before->history
+                      : base::Shared<MemberHistory>(std::move(history));
+    updateLinkValidity(update);
 }
 
-void MemberBook::followAbsence(const Sources& sources, const Look& look, MemberPast& past) {
-    const MemberContact* contact = look.contact;
-    const MemberStatus* before = look.before;
-    const Assessment& now = look.now;
+void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
+                                  MemberHistory& history) {
+    const Reachability* reach = update.reach;
+    const MemberStatus* before = update.before;
+    const NodeEvaluation& now = update.evaluation;
     if (now.verdict() == Verdict::Left) {
-        past.away.reset();
+        history.currentAbsence.reset();
         return;
     }
     // It said goodbye and is there anew: it outlives its own goodbye by a higher incarnation only.
     if (before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive &&
         now.incarnation > before->incarnation()) {
-        keepLast(past.absences,
-                 Absence{before->since(), sources.now, /*refused=*/true, /*goodbye=*/true},
-                 kMaxAbsences);
+        appendBounded(history.absences,
+                      Absence{before->since(), inputs.now, /*refused=*/true, /*graceful=*/true},
+                      kMaxAbsences);
         return;
     }
     // Who says that it is somewhere else is asked in vain there, and has not gone.
     const bool silent =
-        contact && contact->lastAnswer() && contact->silent() && !contact->saidElsewhere;
-    const bool blind = now.verdict() == Verdict::Unknown;
-    if (now.verdict() == Verdict::Dead || (silent && !blind)) {
-        past.away = past.away.value_or(
-            Absence{silent ? contact->silentSince() : now.since, base::Instant{}, false});
-        past.away->refused = past.away->refused || (contact && contact->failing() &&
-                                                    contact->how == watch::NoAnswer::Refused);
+        reach && reach->lastResponse() && reach->isSilent() && !reach->unadvertisedAddress;
+    const bool isUnknown = now.verdict() == Verdict::Unknown;
+    if (now.verdict() == Verdict::Dead || (silent && !isUnknown)) {
+        history.currentAbsence = history.currentAbsence.value_or(
+            Absence{silent ? reach->silentSince() : now.since, base::Instant{}, false});
+        history.currentAbsence->refused =
+            history.currentAbsence->refused ||
+            (reach && reach->isFailing() && reach->failureKind == watch::FetchError::Refused);
         return;
     }
-    if (past.away && now.verdict() == Verdict::Alive && !now.judgement.unread) {
-        past.away->until = sources.now;
-        if (!sources.contacts.wereWeAway(past.away->from, sources.now)) {
-            keepLast(past.absences, *past.away, kMaxAbsences);
+    if (history.currentAbsence && now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect) {
+        history.currentAbsence->until = inputs.now;
+        if (!inputs.reachability.wasLocalOutage(history.currentAbsence->from, inputs.now)) {
+            appendBounded(history.absences, *history.currentAbsence, kMaxAbsences);
         }
-        past.away.reset();
+        history.currentAbsence.reset();
         return;
     }
     const bool restarted =
-        contact && contact->restarted &&
-        (past.absences.empty() || *contact->restarted > past.absences.back().until);
+        reach && reach->restartedAt &&
+        (history.absences.empty() || *reach->restartedAt > history.absences.back().until);
     if (restarted) {
-        keepLast(past.absences, Absence{*contact->restarted, *contact->restarted, true},
-                 kMaxAbsences);
+        appendBounded(history.absences, Absence{*reach->restartedAt, *reach->restartedAt, true},
+                      kMaxAbsences);
         return;
     }
-    const bool refuted = before && before->identity() == look.identity &&
+    const bool refuted = before && before->identity() == update.identity &&
                          before->incarnation() > 0 && now.incarnation > before->incarnation() &&
                          now.verdict() == Verdict::Alive;
     if (refuted) {
-        keepLast(past.refutations, sources.now, kMaxRefutations);
+        appendBounded(history.refutations, inputs.now, kMaxRefutations);
     }
 }
 
 /// A node of ours, or of a colleague, comes and goes, each time from another place.
-void MemberBook::followLinks(Look& look) {
-    const MemberContact* contact = look.contact;
-    Assessment& now = look.now;
-    const base::Instant back = now.swimscope ? now.since
-                               : contact     ? contact->returned
-                                             : base::Instant::min();
+void MemberTracker::updateLinkValidity(RowUpdate& update) {
+    const Reachability* reach = update.reach;
+    NodeEvaluation& now = update.evaluation;
+    const base::Instant back = now.isSwimscope ? now.since
+                               : reach         ? reach->returnedAt
+                                               : base::Instant::min();
     if (back != base::Instant::min()) {
-        now.linksFrom = back + kLinkFails;
+        now.linksValidFrom = back + kLinkFailureDelay;
     }
 }
 
-void MemberBook::followDenial(const Sources& sources, const Tally& tally, const Look& look,
-                              MemberPast& past) const {
-    const Assessment& now = look.now;
+void MemberTracker::updateDispute(const Inputs& inputs, const Tally& tally, const RowUpdate& update,
+                                  MemberHistory& history) const {
+    const NodeEvaluation& now = update.evaluation;
     // Whoever has just come, or come back, is news that others have to hear first.
-    const base::Duration news = Situation::repairOf(sources.opinions.members().size());
-    const bool isNew = isNews(sources, look.before) ||
-                       (!past.absences.empty() && sources.now < past.absences.back().until + news);
+    const base::Duration propagationTime =
+        ClusterSnapshot::repairTimeFor(inputs.matrix.members().size());
+    const bool isNew =
+        isRecentJoin(inputs, update.before) ||
+        (!history.absences.empty() && inputs.now < history.absences.back().until + propagationTime);
     const std::uint32_t against = tally.dead + tally.suspect + (isNew ? 0 : tally.absent);
-    const bool answers = now.verdict() == Verdict::Alive && !now.judgement.unread;
+    const bool answers = now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect;
     if (answers && against > 0 && 2 * against >= tally.all()) {
-        past.deniedSince = past.deniedSince.value_or(sources.now);
-    } else if (past.deniedSince) {
-        keepLast(past.denials, Absence{*past.deniedSince, sources.now, false}, kMaxAbsences);
-        past.deniedSince.reset();
+        history.disputedSince = history.disputedSince.value_or(inputs.now);
+    } else if (history.disputedSince) {
+        appendBounded(history.disputes, Absence{*history.disputedSince, inputs.now, false},
+                      kMaxAbsences);
+        history.disputedSince.reset();
     }
 }
 
-void MemberBook::identify(const watch::Row* newest, Look& look) {
-    const MemberStatus* before = look.before;
-    Assessment& now = look.now;
+void MemberTracker::updateIdentity(const watch::ViewRow* newest, RowUpdate& update) {
+    const MemberStatus* before = update.before;
+    NodeEvaluation& now = update.evaluation;
     if (newest) {
         const bool same =
-            before && before->recorded() && sameIdentity(before->identity(), newest->identity);
-        look.identity = same ? before->identity() : newest->identity;
+            before && before->hasRecord() && sameIdentity(before->identity(), newest->identity);
+        update.identity = same ? before->identity() : newest->identity;
         now.incarnation = newest->incarnation;
     } else if (before) {
-        look.identity = before->identity();
+        update.identity = before->identity();
         now.incarnation = before->incarnation();
     }
-    now.recorded = newest || (before && before->recorded());
-    if (!now.recorded) {
-        const base::Endpoint asked = look.contact ? look.contact->address : base::Endpoint{};
-        if (!before || (look.contact && before->address() != asked)) {
-            look.identity = wire::Identity::of(look.name, asked, {}, {});
+    now.hasRecord = newest || (before && before->hasRecord());
+    if (!now.hasRecord) {
+        const base::Endpoint polledAddress =
+            update.reach ? update.reach->address : base::Endpoint{};
+        if (!before || (update.reach && before->address() != polledAddress)) {
+            update.identity = wire::Identity::create(update.name, polledAddress, {}, {});
         }
         return;
     }
     // What a ring said of it is told anew each time, and a name that was ours may be another's.
-    if (before && before->identity() == look.identity && before->ring()->empty() &&
-        !before->swimscope()) {
+    if (before && before->identity() == update.identity && before->ring()->empty() &&
+        !before->isSwimscope()) {
         now.role = before->role();
         return;
     }
-    if (!m_described || !base::equal(m_described->meta(), look.identity->meta())) {
-        m_described = look.identity;
-        m_role = dialect::describeMember(look.identity->meta());
+    if (!m_roleIdentity || !base::equal(m_roleIdentity->meta(), update.identity->meta())) {
+        m_roleIdentity = update.identity;
+        m_role = dialect::describeMember(update.identity->meta());
     }
     now.role = m_role;
-    now.swimscope = dialect::isSwimscope(look.identity->meta());
+    now.isSwimscope = dialect::isSwimscope(update.identity->meta());
 }
 
-void MemberBook::countVoices(const Sources& sources, const Testimony& testimony, Look& look) const {
-    const std::size_t row = look.row;
-    Assessment& now = look.now;
-    const Tally& tally = testimony.tally;
-    const auto column = sources.opinions.ownColumn(row);
-    const std::uint32_t own = column && sources.opinions.isPresent(*column) ? 1 : 0;
-    now.of = tally.all() + own;
+void MemberTracker::countAgreement(const Inputs& inputs, const StateVotes& votes,
+                                   RowUpdate& update) const {
+    const std::size_t row = update.row;
+    NodeEvaluation& now = update.evaluation;
+    const Tally& tally = votes.tally;
+    const auto column = inputs.matrix.selfColumn(row);
+    const std::uint32_t selfVote = column && inputs.matrix.isResponding(*column) ? 1 : 0;
+    now.voters = tally.all() + selfVote;
     switch (now.verdict()) {
         case Verdict::Alive:
-            now.agree = tally.alive + own;
+            now.agreeing = tally.alive + selfVote;
             break;
         case Verdict::Suspect:
-            now.agree = tally.suspect;
+            now.agreeing = tally.suspect;
             break;
         case Verdict::Dead:
-            now.agree = tally.dead + tally.absent;
+            now.agreeing = tally.dead + tally.absent;
             break;
         case Verdict::Left:
-            now.agree = tally.left + tally.absent;
+            now.agreeing = tally.left + tally.absent;
             break;
         case Verdict::Unknown:
             break;
     }
-    now.accusers = sources.accusations.accusers(look.name);
+    now.suspectedBy = inputs.suspicions.suspectedBy(update.name);
     if (tally.suspect + tally.dead == 0) {
         return;
     }
-    const std::size_t heard = now.accusers.size();
-    now.accusers.reserve(
-        std::min<std::size_t>(kMaxNamedAccusers, heard + tally.suspect + tally.dead));
-    for (const auto& [name, voice] : m_voices) {
-        if (now.accusers.size() >= kMaxNamedAccusers) {
+    const std::size_t gossipedCount = now.suspectedBy.size();
+    now.suspectedBy.reserve(
+        std::min<std::size_t>(kMaxNamedSuspecters, gossipedCount + tally.suspect + tally.dead));
+    for (const auto& [name, reader] : m_columnReaders) {
+        if (now.suspectedBy.size() >= kMaxNamedSuspecters) {
             break;
         }
-        const auto held = voice.held(row);
-        const auto known = now.accusers.begin() + static_cast<std::ptrdiff_t>(heard);
-        if ((held == watch::Belief::Suspect || held == watch::Belief::Dead) &&
-            std::find(now.accusers.begin(), known, *name) == known) {
-            now.accusers.push_back(*name);
+        const auto reported = reader.state(row);
+        const auto known = now.suspectedBy.begin() + static_cast<std::ptrdiff_t>(gossipedCount);
+        if ((reported == watch::ReportedState::Suspect || reported == watch::ReportedState::Dead) &&
+            std::find(now.suspectedBy.begin(), known, *name) == known) {
+            now.suspectedBy.push_back(*name);
         }
     }
 }
 
-void MemberBook::tellArrival(base::Instant at, const MemberStatus& now) {
-    if (!m_begun || now.verdict() == Verdict::Left || now.verdict() == Verdict::Unknown) {
+void MemberTracker::emitJoin(base::Instant at, const MemberStatus& now) {
+    if (!m_hasBaseline || now.verdict() == Verdict::Left || now.verdict() == Verdict::Unknown) {
         return;
     }
-    if (m_changes.empty() || m_changes.back().kind != Change::Kind::Came) {
-        add(Change::Kind::Came, Severity::Info, at, {}, {});
+    if (m_changes.empty() || m_changes.back().kind != Change::Kind::Joined) {
+        add(Change::Kind::Joined, Severity::Info, at, {}, {});
     }
     m_changes.back().newcomers.push_back(now.identity());
 }
 
-void MemberBook::tell(base::Instant at, const Look& look, const MemberStatus& now) {
-    const MemberStatus* before = look.before;
+void MemberTracker::emitChanges(base::Instant at, const RowUpdate& update,
+                                const MemberStatus& now) {
+    const MemberStatus* before = update.before;
     if (!before) {
-        return tellArrival(at, now);
+        return emitJoin(at, now);
     }
-    if (look.known && look.known->verdict() != now.verdict()) {
-        tellVerdict(look.known->verdict(), now);
+    if (update.lastKnown && update.lastKnown->verdict() != now.verdict()) {
+        emitVerdictChange(update.lastKnown->verdict(), now);
     }
-    if (now.judgement().disputed && !before->judgement().disputed) {
+    if (now.nodeVerdict().disputed && !before->nodeVerdict().disputed) {
         add(Change::Kind::Disputed, Severity::Warning, at, now.name(),
-            sentence("{0} is {1} for {2} of {3}, and others go on denying it", now.name(),
-                     verdictWord(now.verdict()), now.agree(), now.of()));
-    } else if (before->judgement().disputed && !now.judgement().disputed &&
+            phrase("{0} is {1} for {2} of {3}, and others go on denying it", now.name(),
+                   formatVerdict(now.verdict()), now.agreeing(), now.voters()));
+    } else if (before->nodeVerdict().disputed && !now.nodeVerdict().disputed &&
                before->verdict() == now.verdict()) {
         add(Change::Kind::Returned, Severity::Info, at, now.name(),
-            sentence("{0} is {1} for all again", now.name(), verdictWord(now.verdict())));
+            phrase("{0} is {1} for all again", now.name(), formatVerdict(now.verdict())));
     }
-    if (before->recorded() && before->identity() != now.identity()) {
-        tellIdentity(at, *before->identity(), *now.identity());
+    if (before->hasRecord() && before->identity() != now.identity()) {
+        emitIdentityChange(at, *before->identity(), *now.identity());
     }
 }
 
-void MemberBook::tellVerdict(Verdict before, const MemberStatus& now) {
+void MemberTracker::emitVerdictChange(Verdict before, const MemberStatus& now) {
     switch (now.verdict()) {
         case Verdict::Unknown:
             break;
         case Verdict::Alive:
             add(Change::Kind::Returned, Severity::Info, now.since(), now.name(),
-                sentence("{0} is alive again; it was {1}", now.name(), verdictWord(before)));
+                phrase("{0} is alive again; it was {1}", now.name(), formatVerdict(before)));
             break;
         case Verdict::Suspect:
             add(Change::Kind::Suspected, Severity::Warning, now.since(), now.name(),
-                now.accusers().empty()
-                    ? sentence("{0} is suspected", now.name())
-                    : sentence("{0} is suspected by {1}", now.name(), listed(now.accusers())));
+                now.suspectedBy().empty()
+                    ? phrase("{0} is suspected", now.name())
+                    : phrase("{0} is suspected by {1}", now.name(), formatList(now.suspectedBy())));
             break;
         case Verdict::Dead:
             add(Change::Kind::Died, Severity::Critical, now.since(), now.name(),
-                sentence("{0} is dead for {1} of {2}", now.name(), now.agree(), now.of()));
+                phrase("{0} is dead for {1} of {2}", now.name(), now.agreeing(), now.voters()));
             break;
         case Verdict::Left:
             add(Change::Kind::Left, Severity::Info, now.since(), now.name(),
-                sentence("{0} left", now.name()));
+                phrase("{0} left", now.name()));
             break;
     }
 }
 
-void MemberBook::tellIdentity(base::Instant at, const wire::Identity& before,
-                              const wire::Identity& now) {
+void MemberTracker::emitIdentityChange(base::Instant at, const wire::Identity& before,
+                                       const wire::Identity& now) {
     if (!sameMetadata(before.meta(), now.meta())) {
         add(Change::Kind::TagsChanged, Severity::Info, at, now.name(),
-            sentence("{0} changed its tags: {1}", now.name(),
-                     tagsDifference(before.meta(), now.meta())));
+            phrase("{0} changed its tags: {1}", now.name(),
+                   formatTagChanges(before.meta(), now.meta())));
     }
-    if (!before.address().reaches(now.address())) {
+    if (!before.address().isSameAddress(now.address())) {
         add(Change::Kind::Moved, Severity::Info, at, now.name(),
-            sentence("{0} moved from {1} to {2}", now.name(), before.address().toString(),
-                     now.address().toString()));
+            phrase("{0} moved from {1} to {2}", now.name(), before.address().toString(),
+                   now.address().toString()));
     }
 }
 
-void MemberBook::add(Change::Kind kind, Severity severity, base::Instant at, std::string_view node,
-                     base::Sentence text) {
+void MemberTracker::add(Change::Kind kind, Severity severity, base::Instant at,
+                        std::string_view node, base::Phrase text) {
     m_changes.push_back({kind, at, std::string(node), severity, std::move(text)});
 }
 

@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-swim::State stateOf(Verdict verdict) {
+swim::State toState(Verdict verdict) {
     switch (verdict) {
         case Verdict::Alive:
             return swim::State::Alive;
@@ -21,27 +21,27 @@ swim::State stateOf(Verdict verdict) {
 
 }  // namespace
 
-swim::State stateOf(watch::Belief belief) {
-    switch (belief) {
-        case watch::Belief::Alive:
+swim::State toState(watch::ReportedState state) {
+    switch (state) {
+        case watch::ReportedState::Alive:
             return swim::State::Alive;
-        case watch::Belief::Suspect:
+        case watch::ReportedState::Suspect:
             return swim::State::Suspect;
-        case watch::Belief::Left:
+        case watch::ReportedState::Left:
             return swim::State::Left;
-        case watch::Belief::Dead:
-        case watch::Belief::Unknown:
+        case watch::ReportedState::Dead:
+        case watch::ReportedState::Unknown:
             break;
     }
     return swim::State::Dead;
 }
 
-swim::Member memberOf(const watch::Row& row, watch::Belief belief) {
-    return {row.identity, row.incarnation, stateOf(belief), {}};
+swim::Member toMember(const watch::ViewRow& row, watch::ReportedState state) {
+    return {row.identity, row.incarnation, toState(state), {}};
 }
 
-swim::Member memberOf(const MemberStatus& status) {
-    return {status.identity(), status.incarnation(), stateOf(status.verdict()), status.since()};
+swim::Member toMember(const MemberStatus& status) {
+    return {status.identity(), status.incarnation(), toState(status.verdict()), status.since()};
 }
 
 }  // namespace swimscope::diagnosis

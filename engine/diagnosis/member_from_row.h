@@ -8,9 +8,9 @@ namespace swimscope::diagnosis {
 
 /// What a table holds of a member, in the words of one who is a member: a belief that memberlist
 /// does not know counts as dead, versions of another length than six as none.
-swim::State stateOf(watch::Belief belief);
-swim::Member memberOf(const watch::Row& row, watch::Belief belief);
+swim::State toState(watch::ReportedState state);
+swim::Member toMember(const watch::ViewRow& row, watch::ReportedState state);
 /// A verdict in the same words. Of whom nobody can tell is suspect: neither alive nor dead.
-swim::Member memberOf(const MemberStatus& status);
+swim::Member toMember(const MemberStatus& status);
 
 }  // namespace swimscope::diagnosis

@@ -2,9 +2,9 @@
 
 namespace swimscope::diagnosis {
 
-bool Assessment::operator==(const Assessment&) const = default;
+bool NodeEvaluation::operator==(const NodeEvaluation&) const = default;
 
-MemberStatus::MemberStatus(wire::IdentityRef identity, Assessment assessment)
-    : MemberStatus(std::move(identity), base::Ref<Assessment>::make(std::move(assessment))) {}
+MemberStatus::MemberStatus(wire::IdentityRef identity, NodeEvaluation evaluation)
+    : MemberStatus(std::move(identity), base::Ref<NodeEvaluation>::make(std::move(evaluation))) {}
 
 }  // namespace swimscope::diagnosis

@@ -8,9 +8,9 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-std::uint8_t numberOf(std::vector<std::string>& known, std::string_view value) {
+std::uint8_t internId(std::vector<std::string>& known, std::string_view value) {
     const auto number = std::find(known.begin(), known.end(), value) - known.begin();
-    if (number == std::ssize(known) && number < MemberTraits::kMany) {
+    if (number == std::ssize(known) && number < MemberTraits::kOverflowId) {
         known.emplace_back(value);
     }
     return static_cast<std::uint8_t>(number);
@@ -18,7 +18,7 @@ std::uint8_t numberOf(std::vector<std::string>& known, std::string_view value) {
 
 }  // namespace
 
-bool isPlainName(std::string_view name) {
+bool isNormalizedName(std::string_view name) {
     return !name.empty() && std::all_of(name.begin(), name.end(), [](char letter) {
         return letter > ' ' && letter < 0x7f && !(letter >= 'A' && letter <= 'Z');
     });
@@ -27,17 +27,17 @@ bool isPlainName(std::string_view name) {
 MemberTraits TraitsReader::read(const MemberStatus& status) {
     const base::Endpoint address = status.address();
     MemberTraits traits;
-    traits.place = static_cast<std::uint32_t>(base::EndpointHash()(address));
-    traits.judgement = status.judgement();
-    traits.recorded = status.recorded();
-    traits.swimscope = status.swimscope();
-    traits.came = status.came().has_value();
+    traits.addressHash = static_cast<std::uint32_t>(base::EndpointHash()(address));
+    traits.nodeVerdict = status.nodeVerdict();
+    traits.hasRecord = status.hasRecord();
+    traits.isSwimscope = status.isSwimscope();
+    traits.isNew = status.joinedAt().has_value();
     traits.undialable = address.ip.empty() || address.ip.isUnspecified();
     traits.loopback = address.ip.isLoopback();
-    traits.plainName = isPlainName(status.name());
+    traits.hasNormalizedName = isNormalizedName(status.name());
     traits.hasNodeId = !status.role()->nodeId.empty();
-    traits.versions = numberOf(m_versions, base::asText(status.identity()->versionBytes()));
-    traits.product = numberOf(m_products, status.role()->product);
+    traits.versionId = internId(m_versions, base::asText(status.identity()->versionBytes()));
+    traits.productId = internId(m_products, status.role()->product);
     return traits;
 }
 

@@ -10,7 +10,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-Sentence shown(base::BytesView meta) {
+Phrase formatMetadata(base::BytesView meta) {
     std::string text;
     for (const auto& [key, value] : dialect::readTags(meta)) {
         text += (text.empty() ? "" : " ") + key + "=" + value;
@@ -18,58 +18,60 @@ Sentence shown(base::BytesView meta) {
     if (text.empty()) {
         text = base::isPrintableUtf8(meta) ? std::string(base::asText(meta)) : base::toHex(meta);
     }
-    return text.empty() ? sentence("no metadata") : base::verbatim(base::clipped(text, 120));
+    return text.empty() ? phrase("no metadata") : base::verbatim(base::truncateText(text, 120));
 }
 
 }  // namespace
 
-void findMetadataDifference(const Situation& situation, std::size_t observed,
+void findMetadataDifference(const ClusterSnapshot& snapshot, std::size_t member,
                             std::vector<Finding>& out) {
-    if (!situation.opinions().metadataDiffers(observed)) {
+    if (!snapshot.matrix().metadataDiffers(member)) {
         return;
     }
-    const std::string_view name = situation.opinions().members()[observed];
+    const std::string_view name = snapshot.matrix().members()[member];
     std::uint32_t newest = 0;
-    for (std::size_t witness = 0; witness < situation.witnesses(); ++witness) {
-        const watch::Row* row = situation.row(observed, witness);
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        const watch::ViewRow* row = snapshot.row(member, responder);
         newest = row ? std::max(newest, row->incarnation) : newest;
     }
-    struct Camp {
-        const watch::Row* row;
-        std::vector<std::string> holders;
+    struct Variant {
+        const watch::ViewRow* row;
+        std::vector<std::string> reporters;
     };
-    std::vector<Camp> camps;
-    for (std::size_t witness = 0; witness < situation.witnesses(); ++witness) {
-        const watch::Row* row = situation.row(observed, witness);
-        if (!row || row->incarnation != newest || row->belief != watch::Belief::Alive) {
+    std::vector<Variant> variants;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        const watch::ViewRow* row = snapshot.row(member, responder);
+        if (!row || row->incarnation != newest || row->state != watch::ReportedState::Alive) {
             continue;
         }
-        auto camp = std::find_if(camps.begin(), camps.end(), [row](const Camp& known) {
+        auto variant = std::find_if(variants.begin(), variants.end(), [row](const Variant& known) {
             return sameMetadata(known.row->identity->meta(), row->identity->meta());
         });
-        if (camp == camps.end()) {
-            camp = camps.insert(camps.end(), Camp{row, {}});
+        if (variant == variants.end()) {
+            variant = variants.insert(variants.end(), Variant{row, {}});
         }
-        camp->holders.push_back(situation.name(witness));
+        variant->reporters.push_back(snapshot.responderName(responder));
     }
-    if (camps.size() < 2) {
+    if (variants.size() < 2) {
         return;
     }
-    std::stable_sort(camps.begin(), camps.end(), [](const Camp& a, const Camp& b) {
-        return a.holders.size() < b.holders.size();
+    std::stable_sort(variants.begin(), variants.end(), [](const Variant& a, const Variant& b) {
+        return a.reporters.size() < b.reporters.size();
     });
     FindingBuilder finding(CauseCode::MetadataDiffers, Severity::Warning, name);
-    finding.text(plural(camps[0].holders.size(),
+    finding.text(plural(variants[0].reporters.size(),
                         "{0} holds other metadata of {1} than {2}, both at incarnation {3}",
                         "{0} hold other metadata of {1} than {2}, both at incarnation {3}",
-                        listed(camps[0].holders), name, listed(camps.back().holders, 2), newest));
-    for (const Camp& camp : camps) {
+                        formatList(variants[0].reporters), name,
+                        formatList(variants.back().reporters, 2), newest));
+    for (const Variant& variant : variants) {
         finding
-            .evidence(sentence("{0}: {1}", listed(camp.holders), shown(camp.row->identity->meta())))
-            .nodes(camp.holders);
+            .evidence(phrase("{0}: {1}", formatList(variant.reporters),
+                             formatMetadata(variant.row->identity->meta())))
+            .nodes(variant.reporters);
     }
     finding.advice(
-        sentence("Change a tag of {0} or restart it: its next incarnation replaces both.", name));
+        phrase("Change a tag of {0} or restart it: its next incarnation replaces both.", name));
     out.push_back(finding.node(name).build());
 }
 

@@ -8,7 +8,7 @@
 namespace swimscope::diagnosis {
 
 /// One incarnation, two metadata: one of the two never comes right by itself.
-void findMetadataDifference(const Situation& situation, std::size_t member,
+void findMetadataDifference(const ClusterSnapshot& snapshot, std::size_t member,
                             std::vector<Finding>& out);
 
 }  // namespace swimscope::diagnosis

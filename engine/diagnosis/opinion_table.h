@@ -17,20 +17,20 @@
 namespace swimscope::diagnosis {
 
 /// One observer's word about one member.
-struct Opinion {
-    watch::Belief belief = watch::Belief::Unknown;
+struct ViewCell {
+    watch::ReportedState state = watch::ReportedState::Unknown;
     std::uint32_t incarnation = 0;
     /// False: the observer does not list this member.
     bool listed = false;
     /// The observer said otherwise in its table before.
     bool changed = false;
     /// The metadata is not what most observers hold at the same incarnation.
-    bool otherMeta = false;
+    bool hasMinorityMeta = false;
     /// When the first of the observer's tables in a row that say this was read: now less this is
     /// the age of the opinion, as far as we can know it.
     base::Instant since{};
     /// The first of all its tables said so.
-    bool sinceBefore = false;
+    bool sinceIsUpperBound = false;
 };
 
 /// How the present observers hold a member, its own word aside.
@@ -45,7 +45,7 @@ struct Tally {
     std::uint32_t listed() const { return alive + suspect + dead + left; }
     std::uint32_t all() const { return listed() + absent; }
     /// Who would still probe it.
-    std::uint32_t holding() const { return alive + suspect; }
+    std::uint32_t liveCount() const { return alive + suspect; }
     bool operator==(const Tally&) const = default;
 };
 
@@ -89,19 +89,19 @@ private:
 /// changed, and only that is counted again. Copies share names and columns: one thread may go on
 /// filling a table while another reads its copy. It is one class because names, columns and counts
 /// change together, with each table that comes in.
-class OpinionTable {
+class ViewMatrix {
 private:
     /// Members keep their number while they have a row.
     using Id = std::uint32_t;
     /// A column, or a number of columns.
-    using Small = std::uint16_t;
-    static constexpr Small kNoColumn = 0xffff;
+    using ColumnIndex = std::uint16_t;
+    static constexpr ColumnIndex kNoColumn = 0xffff;
     static constexpr int kRowBits = 19;
     static constexpr int kStampBits = 41;
     struct Slot {
         /// Index in the view's rows and one; 0 is not listed.
         std::uint64_t row : kRowBits = 0;
-        std::uint64_t belief : 3 = 0;
+        std::uint64_t state : 3 = 0;
         std::uint64_t changed : 1 = 0;
         /// Milliseconds since m_epoch. The range is 69 years.
         std::uint64_t since : kStampBits = 0;
@@ -110,16 +110,16 @@ private:
 
 public:
     /// What one observer says, for whoever goes through all members. Valid until the table changes.
-    class Voice {
+    class ColumnReader {
     public:
-        /// As Opinion::belief; nothing when it is not listed.
-        std::optional<watch::Belief> held(std::size_t member) const {
+        /// As ViewCell::state; nothing when it is not listed.
+        std::optional<watch::ReportedState> state(std::size_t member) const {
             const Id id = m_order[member];
-            return id < m_held.size() && m_held[id] != 0
-                       ? std::optional(static_cast<watch::Belief>(m_held[id] - 1))
+            return id < m_states.size() && m_states[id] != 0
+                       ? std::optional(static_cast<watch::ReportedState>(m_states[id] - 1))
                        : std::nullopt;
         }
-        /// As Opinion::since.
+        /// As ViewCell::since.
         base::Instant since(std::size_t member) const {
             const Id id = m_order[member];
             const Slot slot = id < m_slots.size() ? m_slots[id] : Slot{};
@@ -129,69 +129,71 @@ public:
         }
 
     private:
-        friend class OpinionTable;
-        Voice(std::span<const Id> order, std::span<const std::uint8_t> held,
-              std::span<const Slot> slots, base::Instant epoch, base::Instant first)
-            : m_order(order), m_held(held), m_slots(slots), m_epoch(epoch), m_first(first) {}
+        friend class ViewMatrix;
+        ColumnReader(std::span<const Id> order, std::span<const std::uint8_t> reported,
+                     std::span<const Slot> slots, base::Instant epoch, base::Instant first)
+            : m_order(order), m_states(reported), m_slots(slots), m_epoch(epoch), m_first(first) {}
 
         std::span<const Id> m_order;
-        std::span<const std::uint8_t> m_held;
+        std::span<const std::uint8_t> m_states;
         std::span<const Slot> m_slots;
         base::Instant m_epoch;
         base::Instant m_first;
     };
 
-    OpinionTable();
+    ViewMatrix();
 
     /// Takes the place of the observer's table before; members that are new get a row. A partial
     /// table with fewer rows than the one before is left out, and so is an observer beyond
     /// kMaxObservers; false then.
-    bool put(watch::ViewRef view);
+    bool updateView(watch::MemberViewRef view);
     /// Only the present are counted in tallies; whoever answers is.
-    void setPresent(std::size_t observer, bool present);
+    void setResponding(std::size_t observer, bool responding);
     /// A row for a member that no table may list.
-    void add(const std::string& member);
+    void addMember(const std::string& member);
     /// Members whose rows are wanted no more: those that nobody lists are gone then.
-    void drop(const std::vector<std::string>& members);
+    void removeMembers(const std::vector<std::string>& members);
     /// An observer whose table is not wanted any more.
-    void forget(std::string_view observer);
+    void removeObserver(std::string_view observer);
 
     MemberNames members() const { return {m_names->byId.data(), m_names->order}; }
     const std::vector<std::string>& observers() const { return m_observers; }
     std::optional<std::size_t> findMember(std::string_view name) const;
     std::optional<std::size_t> findObserver(std::string_view name) const;
     /// The column of a member that is an observer too: findObserver() of its name.
-    std::optional<std::size_t> ownColumn(std::size_t member) const {
-        const Small column = summary(member).ownColumn;
+    std::optional<std::size_t> selfColumn(std::size_t member) const {
+        const ColumnIndex column = summary(member).selfColumn;
         return column == kNoColumn ? std::nullopt : std::optional<std::size_t>(column);
     }
-    bool isPresent(std::size_t observer) const { return m_columns[observer].present; }
-    std::size_t presentObservers() const { return m_present; }
+    bool isResponding(std::size_t observer) const { return m_columns[observer].responding; }
+    std::size_t responderCount() const { return m_responderCount; }
 
     /// Grows whenever a row, a word about a member, or who is present is another one.
-    std::uint64_t changes() const { return m_changes; }
+    std::uint64_t revision() const { return m_revision; }
 
     /// The table behind a column.
-    const watch::ViewRef& view(std::size_t observer) const { return m_columns[observer].view; }
-    Opinion opinion(std::size_t member, std::size_t observer) const;
-    /// The row behind an opinion; nothing when it is not listed. Cheaper than opinion().
-    const watch::Row* row(std::size_t member, std::size_t observer) const;
-    Voice voice(std::size_t observer) const {
+    const watch::MemberViewRef& view(std::size_t observer) const {
+        return m_columns[observer].view;
+    }
+    ViewCell cell(std::size_t member, std::size_t observer) const;
+    /// The row behind an opinion; nothing when it is not listed. Cheaper than cell().
+    const watch::ViewRow* row(std::size_t member, std::size_t observer) const;
+    ColumnReader columnReader(std::size_t observer) const {
         const Column& column = m_columns[observer];
-        return {m_names->order, *column.held, column.all, m_epoch.value_or(base::Instant{}),
+        return {m_names->order, *column.states, column.slotSpan, m_epoch.value_or(base::Instant{}),
                 column.first};
     }
-    /// As Opinion::changed and Opinion::since.
+    /// As ViewCell::changed and ViewCell::since.
     bool changed(std::size_t member, std::size_t observer) const;
     base::Instant since(std::size_t member, std::size_t observer) const {
-        return voice(observer).since(member);
+        return columnReader(observer).since(member);
     }
 
     Tally tally(std::size_t member) const;
     /// What is said of the member at the highest incarnation that anybody holds; an observer that
     /// holds it alive goes first. Nothing when nobody lists it.
-    const watch::Row* newest(std::size_t member) const {
-        const Small column = summary(member).newestColumn;
+    const watch::ViewRow* newest(std::size_t member) const {
+        const ColumnIndex column = summary(member).newestColumn;
         return column == kNoColumn ? nullptr : row(member, column);
     }
     /// Two observers hold the same incarnation of this member with different metadata.
@@ -199,30 +201,30 @@ public:
     /// Two observers that do not hold this member dead or left give it different addresses.
     bool addressDiffers(std::size_t member) const { return summary(member).addressDiffers; }
     /// The members of whom either is so, in order.
-    std::vector<std::size_t> differing() const;
+    std::vector<std::size_t> differingMembers() const;
     /// Looks at every row that waits to be looked at: afterwards const calls change nothing inside,
     /// so that a copy may be read by several threads.
-    void settle() const;
+    void computeSummaries() const;
 
 private:
     struct Column {
-        watch::ViewRef view;
+        watch::MemberViewRef view;
         /// When the first one was read.
         base::Instant first{};
-        bool present = false;
+        bool responding = false;
         /// Some rows of `view` are not as they were in the one before.
         bool changed = false;
         /// Ids by row, and slots by Id; what lies beyond is not listed. Shared with copies.
         std::shared_ptr<const std::vector<Id>> ids;
         std::shared_ptr<const std::vector<Slot>> slots;
         /// What `slots` holds, without the way there.
-        std::span<const Slot> all;
+        std::span<const Slot> slotSpan;
         /// The beliefs of `slots` and one, 0 is not listed: a thousand tables side by side are a
         /// megabyte, which is read in no time.
-        std::shared_ptr<const std::vector<std::uint8_t>> held;
+        std::shared_ptr<const std::vector<std::uint8_t>> states;
 
-        Slot slot(Id id) const { return id < all.size() ? all[id] : Slot{}; }
-        void take(std::vector<Slot> now);
+        Slot slot(Id id) const { return id < slotSpan.size() ? slotSpan[id] : Slot{}; }
+        void setSlots(std::vector<Slot> now);
     };
     struct Names {
         std::vector<wire::IdentityRef> byId;
@@ -232,17 +234,17 @@ private:
         std::size_t sorted = 0;
     };
     struct Count {
-        Small alive = 0;
-        Small suspect = 0;
-        Small dead = 0;
-        Small left = 0;
+        ColumnIndex alive = 0;
+        ColumnIndex suspect = 0;
+        ColumnIndex dead = 0;
+        ColumnIndex left = 0;
         /// Present observers with whole tables that list it, itself aside.
-        Small whole = 0;
+        ColumnIndex completeViews = 0;
     };
     /// What takes a look at all columns, kept until a word about the member changes.
     struct Summary {
-        Small newestColumn = kNoColumn;
-        Small ownColumn = kNoColumn;
+        ColumnIndex newestColumn = kNoColumn;
+        ColumnIndex selfColumn = kNoColumn;
         bool metadataDiffers : 1 = false;
         bool addressDiffers : 1 = false;
         bool known : 1 = false;
@@ -252,31 +254,32 @@ private:
 
     /// The column of this observer came (`by` 1) or went (-1), and those behind it move.
     void moveColumns(std::string_view observer, std::size_t from, int by);
-    void forgetSummary(Id id);
+    void invalidateSummary(Id id);
     /// `from` is where the names begin that may be it: whoever asks for several asks in order.
-    Id idOf(const wire::IdentityRef& identity, std::size_t& from);
-    Id enter(wire::IdentityRef named);
+    Id findOrAddId(const wire::IdentityRef& identity, std::size_t& from);
+    Id allocateId(wire::IdentityRef named);
     void sortNames();
-    std::size_t columnOf(const std::string& observer, base::Instant first);
-    void fill(Column& column, const std::string& observer, const watch::View& view);
+    std::size_t findOrAddColumn(const std::string& observer, base::Instant first);
+    void fillColumn(Column& column, const std::string& observer, const watch::MemberView& view);
     /// `whole`: the table that lists it is no partial one; `by` is 1 or -1.
-    void count(const std::string& observer, Id id, const watch::Row& row, bool whole, int by);
+    void adjustCounts(const std::string& observer, Id id, const watch::ViewRow& row,
+                      bool isComplete, int by);
     std::uint64_t toStamp(base::Instant instant) const;
-    const watch::Row* rowById(Id id, const Column& column) const;
+    const watch::ViewRow* rowById(Id id, const Column& column) const;
     const Summary& summary(std::size_t member) const {
         const Id id = m_names->order[member];
-        return m_summaries[id].known ? m_summaries[id] : summarise(id);
+        return m_summaries[id].known ? m_summaries[id] : computeSummary(id);
     }
-    const Summary& summarise(Id id) const;
+    const Summary& computeSummary(Id id) const;
     CommonMeta commonMeta(Id id) const;
 
     std::optional<base::Instant> m_epoch;
     base::Ref<Names> m_names;
-    std::uint64_t m_changes = 0;
+    std::uint64_t m_revision = 0;
     std::vector<std::string> m_observers;
     std::vector<Column> m_columns;
-    std::size_t m_present = 0;
-    std::size_t m_presentWhole = 0;
+    std::size_t m_responderCount = 0;
+    std::size_t m_completeViewCount = 0;
     // By Id.
     base::CowArray<Count> m_counts;
     mutable base::CowArray<Summary> m_summaries;
@@ -285,16 +288,16 @@ private:
     /// Whose known summary says that metadata or addresses differ.
     mutable std::set<Id> m_differing;
     /// All summaries are known.
-    mutable bool m_settled = false;
+    mutable bool m_summariesComplete = false;
 };
 
 /// The same metadata, or the same tags in another order: Go writes maps in any order.
 bool sameMetadata(base::BytesView a, base::BytesView b);
 /// Under which name an answer stands: its observer's, or the address that was asked.
-std::string observerOf(const watch::View& view);
+std::string observerKey(const watch::MemberView& view);
 
 /// By its own table, the last one that was read. Half a minute after a goodbye, a node that goes on
 /// running forgets itself too (protocol.md 5.7).
-bool callsItselfLeft(const OpinionTable& opinions, std::size_t member);
+bool reportsSelfAsLeft(const ViewMatrix& matrix, std::size_t member);
 
 }  // namespace swimscope::diagnosis

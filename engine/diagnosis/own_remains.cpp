@@ -9,39 +9,39 @@ namespace swimscope::diagnosis {
 namespace {
 
 /// Where only an application's list names it, its address is not known.
-bool isThere(const UnheardNode& node, const OpinionTable& opinions) {
-    const auto row = opinions.findMember(node.node.name);
-    const watch::Row* held = row ? opinions.newest(*row) : nullptr;
-    if (!held) {
-        return row && isAtHome(node, opinions);
+bool isListed(const UnconfirmedLeave& node, const ViewMatrix& matrix) {
+    const auto row = matrix.findMember(node.node.name);
+    const watch::ViewRow* reported = row ? matrix.newest(*row) : nullptr;
+    if (!reported) {
+        return row && isSameCluster(node, matrix);
     }
     // Another program may have its name and its place by now.
-    return held->identity->address() == node.node.address &&
-           (held->identity->meta().empty() || dialect::isSwimscope(held->identity->meta()));
+    return reported->identity->address() == node.node.address &&
+           (reported->identity->meta().empty() || dialect::isSwimscope(reported->identity->meta()));
 }
 
 }  // namespace
 
-bool isAtHome(const UnheardNode& node, const OpinionTable& opinions) {
-    return std::any_of(node.company.begin(), node.company.end(), [&](const SavedMember& other) {
-        const auto row = opinions.findMember(other.name);
-        const watch::Row* held = row ? opinions.newest(*row) : nullptr;
-        return held && held->identity->address() == other.address;
+bool isSameCluster(const UnconfirmedLeave& node, const ViewMatrix& matrix) {
+    return std::any_of(node.peers.begin(), node.peers.end(), [&](const SavedMember& other) {
+        const auto row = matrix.findMember(other.name);
+        const watch::ViewRow* reported = row ? matrix.newest(*row) : nullptr;
+        return reported && reported->identity->address() == other.address;
     });
 }
 
-void OwnRemains::look(const OpinionTable& opinions) {
-    m_here.clear();
-    for (const Remains& one : m_all) {
-        if (isThere(one.unheard, opinions)) {
-            m_here.emplace(one.unheard.node.name, &one);
+void StaleSelfEntries::update(const ViewMatrix& matrix) {
+    m_listed.clear();
+    for (const Entry& entry : m_all) {
+        if (isListed(entry.leave, matrix)) {
+            m_listed.emplace(entry.leave.node.name, &entry);
         }
     }
 }
 
-const OwnRemains::Remains* OwnRemains::find(std::string_view member) const {
-    const auto found = m_here.find(member);
-    return found == m_here.end() ? nullptr : found->second;
+const StaleSelfEntries::Entry* StaleSelfEntries::find(std::string_view member) const {
+    const auto found = m_listed.find(member);
+    return found == m_listed.end() ? nullptr : found->second;
 }
 
 }  // namespace swimscope::diagnosis

@@ -11,30 +11,30 @@
 namespace swimscope::diagnosis {
 
 /// This is the cluster in which the node was: somebody who was with it is listed.
-bool isAtHome(const UnheardNode& node, const OpinionTable& opinions);
+bool isSameCluster(const UnconfirmedLeave& node, const ViewMatrix& matrix);
 
 /// Nodes of this computer's that ended unheard, as far as the cluster that is looked at may still
 /// remember them.
-class OwnRemains {
+class StaleSelfEntries {
 public:
-    struct Remains {
-        UnheardNode unheard;
+    struct Entry {
+        UnconfirmedLeave leave;
         /// It may lie before the clock of this run began.
-        base::Instant ended{};
+        base::Instant exitedAt{};
     };
 
-    void know(std::vector<Remains> all) {
-        m_here.clear();
+    void setEntries(std::vector<Entry> all) {
+        m_listed.clear();
         m_all = std::move(all);
     }
     /// When the tables have changed.
-    void look(const OpinionTable& opinions);
+    void update(const ViewMatrix& matrix);
     /// Nothing when `member` is none of them.
-    const Remains* find(std::string_view member) const;
+    const Entry* find(std::string_view member) const;
 
 private:
-    std::vector<Remains> m_all;
-    std::map<std::string_view, const Remains*> m_here;
+    std::vector<Entry> m_all;
+    std::map<std::string_view, const Entry*> m_listed;
 };
 
 }  // namespace swimscope::diagnosis

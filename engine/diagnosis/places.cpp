@@ -7,121 +7,128 @@ namespace swimscope::diagnosis {
 namespace {
 
 /// Where it answered us; nothing when its table was never read.
-const base::Endpoint* whereItAnswers(const Situation& situation, std::string_view name) {
-    const MemberContact* contact = situation.contacts().find(name);
-    return contact && contact->home ? &*contact->home : nullptr;
+const base::Endpoint* respondingAddress(const ClusterSnapshot& snapshot, std::string_view name) {
+    const Reachability* reach = snapshot.reachability().find(name);
+    return reach && reach->stableAddress ? &*reach->stableAddress : nullptr;
 }
 
 }  // namespace
 
-std::vector<Place> placesOf(const Situation& situation, std::size_t member) {
-    std::vector<Place> all;
-    for (std::size_t witness = 0; witness < situation.witnesses(); ++witness) {
-        const watch::Row* row = situation.row(member, witness);
+std::vector<ReportedAddress> reportedAddresses(const ClusterSnapshot& snapshot,
+                                               std::size_t member) {
+    std::vector<ReportedAddress> all;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        const watch::ViewRow* row = snapshot.row(member, responder);
         // Whoever could not be named may be the member itself.
-        if (!row || row->belief == watch::Belief::Dead || row->belief == watch::Belief::Left ||
-            situation.view(witness).observer.empty()) {
+        if (!row || row->state == watch::ReportedState::Dead ||
+            row->state == watch::ReportedState::Left || snapshot.view(responder).observer.empty()) {
             continue;
         }
-        auto place = std::find_if(all.begin(), all.end(), [row](const Place& known) {
-            return known.address.reaches(row->identity->address());
+        auto entry = std::find_if(all.begin(), all.end(), [row](const ReportedAddress& known) {
+            return known.address.isSameAddress(row->identity->address());
         });
-        if (place == all.end()) {
-            place = all.insert(all.end(), Place{row->identity->address(), {}, {}});
+        if (entry == all.end()) {
+            entry = all.insert(all.end(), ReportedAddress{row->identity->address(), {}, {}});
         }
-        place->holders.push_back(situation.name(witness));
+        entry->reporters.push_back(snapshot.responderName(responder));
     }
-    std::stable_sort(all.begin(), all.end(), [](const Place& a, const Place& b) {
-        return a.holders.size() > b.holders.size();
-    });
+    std::stable_sort(all.begin(), all.end(),
+                     [](const ReportedAddress& a, const ReportedAddress& b) {
+                         return a.reporters.size() > b.reporters.size();
+                     });
     return all;
 }
 
-std::optional<base::Endpoint> ownWord(const Situation& situation, std::size_t member) {
-    const OpinionTable& opinions = situation.opinions();
-    const auto column = opinions.ownColumn(member);
-    const watch::Row* own = column ? opinions.row(member, *column) : nullptr;
-    return own ? std::optional(own->identity->address()) : std::nullopt;
+std::optional<base::Endpoint> advertisedAddress(const ClusterSnapshot& snapshot,
+                                                std::size_t member) {
+    const ViewMatrix& matrix = snapshot.matrix();
+    const auto column = matrix.selfColumn(member);
+    const watch::ViewRow* selfRow = column ? matrix.row(member, *column) : nullptr;
+    return selfRow ? std::optional(selfRow->identity->address()) : std::nullopt;
 }
 
-bool sharesPlace(const Situation& situation, const AnsweringNames& names, std::size_t member) {
-    if (names.isShared(situation.status(member).address())) {
+bool hasSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory& names,
+                      std::size_t member) {
+    if (names.isShared(snapshot.status(member).address())) {
         return true;
     }
-    const auto placeOf = [&situation](std::size_t one) {
-        return ownWord(situation, one).value_or(situation.status(one).address());
+    const auto addressOf = [&snapshot](std::size_t row) {
+        return advertisedAddress(snapshot, row).value_or(snapshot.status(row).address());
     };
-    const base::Endpoint place = placeOf(member);
-    for (std::size_t other = 0; other < situation.members(); ++other) {
-        const Verdict verdict = situation.verdict(other);
+    const base::Endpoint address = addressOf(member);
+    for (std::size_t other = 0; other < snapshot.memberCount(); ++other) {
+        const Verdict verdict = snapshot.verdict(other);
         if (other != member && verdict != Verdict::Dead && verdict != Verdict::Left &&
-            placeOf(other).reaches(place)) {
+            addressOf(other).isSameAddress(address)) {
             return true;
         }
     }
     return false;
 }
 
-bool findTakenPlace(const Situation& situation, std::size_t member, std::vector<Finding>& out) {
-    const std::string_view name = situation.member(member);
-    const std::optional<base::Endpoint> said = ownWord(situation, member);
-    const base::Endpoint* place = said ? whereItAnswers(situation, name) : nullptr;
-    if (!place || said->reaches(*place)) {
+bool findAddressClash(const ClusterSnapshot& snapshot, std::size_t member,
+                      std::vector<Finding>& out) {
+    const std::string_view name = snapshot.memberName(member);
+    const std::optional<base::Endpoint> advertised = advertisedAddress(snapshot, member);
+    const base::Endpoint* address = advertised ? respondingAddress(snapshot, name) : nullptr;
+    if (!address || advertised->isSameAddress(*address)) {
         return false;
     }
-    for (const std::size_t other : situation.notable()) {
-        const std::string_view there = situation.member(other);
-        const base::Endpoint* its = whereItAnswers(situation, there);
-        if (other == member || !its || !said->reaches(*its)) {
+    for (const std::size_t other : snapshot.notable()) {
+        const std::string_view otherName = snapshot.memberName(other);
+        const base::Endpoint* otherAddress = respondingAddress(snapshot, otherName);
+        if (other == member || !otherAddress || !advertised->isSameAddress(*otherAddress)) {
             continue;
         }
-        const auto saidByOther = ownWord(situation, other);
-        if (saidByOther && saidByOther->reaches(*place)) {
-            const bool first = name < there;
-            out.push_back(tellCrossed(first ? name : there, first ? there : name,
-                                      first ? *said : *saidByOther, first ? *saidByOther : *said));
+        const auto otherAdvertised = advertisedAddress(snapshot, other);
+        if (otherAdvertised && otherAdvertised->isSameAddress(*address)) {
+            const bool first = name < otherName;
+            out.push_back(makeSwappedAddressFinding(
+                first ? name : otherName, first ? otherName : name,
+                first ? *advertised : *otherAdvertised, first ? *otherAdvertised : *advertised));
             return true;
         }
         // Perhaps it says another thing by now.
-        const OpinionTable& opinions = situation.opinions();
-        const auto column = opinions.findObserver(there);
-        if (!situation.once() && column &&
-            opinions.view(*column)->askedAt <
-                opinions.since(member, *opinions.findObserver(name))) {
+        const ViewMatrix& matrix = snapshot.matrix();
+        const auto column = matrix.findObserver(otherName);
+        if (!snapshot.isOneShot() && column &&
+            matrix.view(*column)->requestedAt < matrix.since(member, *matrix.findObserver(name))) {
             return true;
         }
-        out.push_back(tellSharedAddress(*said, {std::string(name), std::string(there)})
-                          .evidence(sentence("{0} says that it is at {1}, and answers at {2}", name,
-                                             said->toString(), place->toString()))
-                          .build());
+        out.push_back(
+            makeDuplicateAddressFinding(*advertised, {std::string(name), std::string(otherName)})
+                .evidence(phrase("{0} says that it is at {1}, and answers at {2}", name,
+                                 advertised->toString(), address->toString()))
+                .build());
         return true;
     }
     return false;
 }
 
-Finding tellCrossed(std::string_view a, std::string_view b, const base::Endpoint& placeOfB,
-                    const base::Endpoint& placeOfA) {
-    FindingBuilder finding(CauseCode::CrossedAddresses, Severity::Critical,
+Finding makeSwappedAddressFinding(std::string_view a, std::string_view b,
+                                  const base::Endpoint& addressOfB,
+                                  const base::Endpoint& addressOfA) {
+    FindingBuilder finding(CauseCode::SwappedAddresses, Severity::Critical,
                            std::string(a) + "|" + std::string(b));
-    return finding.text(sentence("{0} and {1} advertise each other's address: swap them", a, b))
+    return finding.text(phrase("{0} and {1} advertise each other's address: swap them", a, b))
         .evidence(
-            sentence("{0} answers at {1}, where {2} says that it is", b, placeOfB.toString(), a))
+            phrase("{0} answers at {1}, where {2} says that it is", b, addressOfB.toString(), a))
         .evidence(
-            sentence("{0} answers at {1}, where {2} says that it is", a, placeOfA.toString(), b))
-        .advice(sentence("Set the advertise address of each to its own."))
+            phrase("{0} answers at {1}, where {2} says that it is", a, addressOfA.toString(), b))
+        .advice(phrase("Set the advertise address of each to its own."))
         .culprit(a)
         .culprit(b)
         .build();
 }
 
-FindingBuilder tellSharedAddress(const base::Endpoint& address,
-                                 const std::vector<std::string>& names) {
-    FindingBuilder finding(CauseCode::OneAddressTwoHosts, Severity::Critical, address.toString());
+FindingBuilder makeDuplicateAddressFinding(const base::Endpoint& address,
+                                           const std::vector<std::string>& names) {
+    FindingBuilder finding(CauseCode::DuplicateAddress, Severity::Critical, address.toString());
     finding
-        .text(sentence("one address is given to {0} hosts: {1} are both at {2}", names.size(),
-                       listed(names), address.toString()))
-        .advice(sentence("Give each host an address of its own; both of them run, so remove "
-                         "neither."));
+        .text(phrase("one address is given to {0} hosts: {1} are both at {2}", names.size(),
+                     formatList(names), address.toString()))
+        .advice(phrase("Give each host an address of its own; both of them run, so remove "
+                       "neither."));
     for (const std::string& name : names) {
         finding.culprit(name);
     }

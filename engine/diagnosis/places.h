@@ -13,35 +13,39 @@
 namespace swimscope::diagnosis {
 
 /// One place that is given for a living member, and who gives it.
-struct Place {
+struct ReportedAddress {
     base::Endpoint address;
-    std::vector<std::string> holders;
+    std::vector<std::string> reporters;
     /// Where it was heard, when that is no member's table.
-    Sentence elsewhere{};
+    Phrase source{};
 
-    Sentence givers(std::size_t most) const {
-        return elsewhere.empty() ? listed(holders, most) : elsewhere;
+    Phrase formatSources(std::size_t limit) const {
+        return source.empty() ? formatList(reporters, limit) : source;
     }
 };
 
 /// The places of a member that is alive for somebody, the one that most hold first.
-std::vector<Place> placesOf(const Situation& situation, std::size_t member);
+std::vector<ReportedAddress> reportedAddresses(const ClusterSnapshot& snapshot, std::size_t member);
 
 /// Where a member says itself that it is, when it was last read; nothing when it never was.
-std::optional<base::Endpoint> ownWord(const Situation& situation, std::size_t member);
+std::optional<base::Endpoint> advertisedAddress(const ClusterSnapshot& snapshot,
+                                                std::size_t member);
 
 /// Another one has answered at its address, or says that it is there: what happens at that address
 /// may be either's.
-bool sharesPlace(const Situation& situation, const AnsweringNames& names, std::size_t member);
+bool hasSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory& names,
+                      std::size_t member);
 
 /// It says that it is where another member answers: they advertise each other's address, or one
 /// address is given to two. False when nobody else is there.
-bool findTakenPlace(const Situation& situation, std::size_t member, std::vector<Finding>& out);
+bool findAddressClash(const ClusterSnapshot& snapshot, std::size_t member,
+                      std::vector<Finding>& out);
 
 /// `a` says that it is at `placeOfB`, and the other way round.
-Finding tellCrossed(std::string_view a, std::string_view b, const base::Endpoint& placeOfB,
-                    const base::Endpoint& placeOfA);
-FindingBuilder tellSharedAddress(const base::Endpoint& address,
-                                 const std::vector<std::string>& names);
+Finding makeSwappedAddressFinding(std::string_view a, std::string_view b,
+                                  const base::Endpoint& addressOfB,
+                                  const base::Endpoint& addressOfA);
+FindingBuilder makeDuplicateAddressFinding(const base::Endpoint& address,
+                                           const std::vector<std::string>& names);
 
 }  // namespace swimscope::diagnosis

@@ -8,6 +8,6 @@
 namespace swimscope::diagnosis {
 
 /// Members of two applications in one cluster: somebody's address was reused.
-void findMergedProducts(const Situation& situation, std::vector<Finding>& out);
+void findMergedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
 
 }  // namespace swimscope::diagnosis

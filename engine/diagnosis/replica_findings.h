@@ -24,11 +24,11 @@ namespace swimscope::diagnosis {
 /// newest form of a record was seen, and held the same both times.
 class ReplicaFindings {
 public:
-    void answered(const watch::View& view, const dialect::AlertmanagerState& state);
+    void handleView(const watch::MemberView& view, const dialect::AlertmanagerState& state);
     /// What the wall shows at an instant; without it nothing is taken for expired.
-    void wall(base::Instant instant, std::chrono::system_clock::time_point time);
+    void syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time);
 
-    void find(const Situation& situation, std::vector<Finding>& out) const;
+    void find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
 
 private:
     using WallTime = std::chrono::system_clock::time_point;
@@ -36,10 +36,10 @@ private:
     /// A silence or a notification, as far as replicas must agree on it.
     struct Record {
         /// For a person.
-        base::Sentence what;
+        base::Phrase description;
         /// Equal for equal records.
         std::string content;
-        std::string organisation;
+        std::string organization;
         std::optional<WallTime> endsAt;
         std::optional<WallTime> expiresAt;
         /// The replica's first view that had it in this form.
@@ -48,25 +48,25 @@ private:
     using Records = std::map<std::string, Record>;
     /// One kind of records of a replica, in its last view and the one before.
     struct Store {
-        Records now;
-        Records before;
+        Records current;
+        Records previous;
         void replace(Records records, base::Instant answeredAt);
         /// The form in both views, "" for a record that it lacks; nothing while the two differ.
-        std::optional<std::string> form(const std::string& id) const;
+        std::optional<std::string> stableContent(const std::string& id) const;
     };
     struct Replica {
         std::size_t views = 0;
         /// Whose records it holds; "" are those of Alertmanager, which has no organisations.
-        std::set<std::string> organisations;
-        base::Instant askedAt{};
-        base::Instant askedBefore{};
+        std::set<std::string> organizations;
+        base::Instant polledAt{};
+        base::Instant previousPollAt{};
         Store silences;
         Store notifications;
     };
     /// How the replicas hold one record: in forms, "" for those that lack it.
-    struct Forms {
+    struct RecordVariants {
         std::string id;
-        std::map<std::string, std::vector<std::string>> holders;
+        std::map<std::string, std::vector<std::string>> reporters;
         /// A form that is not "".
         const Record* record = nullptr;
     };
@@ -78,17 +78,19 @@ private:
         base::Template<0> advice;
     };
 
-    void findStrangers(const Situation& situation, std::vector<Finding>& out) const;
-    void findRecords(const Situation& situation, const Kind& kind, std::vector<Finding>& out) const;
-    std::string organisationOf(const Kind& kind, const std::string& id) const;
-    bool differs(const Situation& situation, const Kind& kind, const std::string& id) const;
-    std::optional<Forms> formsOf(const Situation& situation, const Kind& kind,
-                                 const std::string& id) const;
-    void tellRecord(const Situation& situation, const Kind& kind, const Forms& forms,
-                    std::vector<Finding>& out) const;
-    base::Sentence formInWords(const Situation& situation, const Kind& kind, const Forms& forms,
-                               const std::vector<std::string>& holders) const;
-    std::optional<WallTime> wallAt(base::Instant instant) const;
+    void findDisjointReplicas(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
+    void findRecords(const ClusterSnapshot& snapshot, const Kind& kind,
+                     std::vector<Finding>& out) const;
+    std::string findOrganization(const Kind& kind, const std::string& id) const;
+    bool differs(const ClusterSnapshot& snapshot, const Kind& kind, const std::string& id) const;
+    std::optional<RecordVariants> collectVariants(const ClusterSnapshot& snapshot, const Kind& kind,
+                                                  const std::string& id) const;
+    void reportRecord(const ClusterSnapshot& snapshot, const Kind& kind,
+                      const RecordVariants& variants, std::vector<Finding>& out) const;
+    base::Phrase formatVariant(const ClusterSnapshot& snapshot, const Kind& kind,
+                               const RecordVariants& variants,
+                               const std::vector<std::string>& reporters) const;
+    std::optional<WallTime> toWallTime(base::Instant instant) const;
 
     std::map<std::string, Replica, std::less<>> m_replicas;
     std::optional<std::pair<base::Instant, WallTime>> m_wall;

@@ -6,7 +6,7 @@ namespace {
 
 constexpr const char* kZone = "zone";
 
-std::string_view withoutRandomDigits(std::string_view name) {
+std::string_view stripRandomSuffix(std::string_view name) {
     constexpr std::size_t kDigits = 8;
     const std::size_t dash = name.rfind('-');
     const bool random = dash != std::string_view::npos && name.size() == dash + 1 + kDigits &&
@@ -15,12 +15,12 @@ std::string_view withoutRandomDigits(std::string_view name) {
 }
 
 /// Who is who in one view.
-class Listing {
+class MemberLookup {
 public:
-    explicit Listing(const watch::View& view) {
-        for (const watch::Row& row : view.rows) {
+    explicit MemberLookup(const watch::MemberView& view) {
+        for (const watch::ViewRow& row : view.rows) {
             m_byName.emplace(row.name(), row.name());
-            m_byName.emplace(withoutRandomDigits(row.name()), row.name());
+            m_byName.emplace(stripRandomSuffix(row.name()), row.name());
             m_byAddress.emplace(row.identity->address().ip, row.name());
         }
     }
@@ -41,35 +41,35 @@ private:
 
 }  // namespace
 
-RingPlaces::RingPlaces(const watch::View& view, const dialect::PeekState& state) {
-    const auto* held = std::get_if<dialect::RingState>(&state);
-    if (held == nullptr) {
+RingMembership::RingMembership(const watch::MemberView& view, const dialect::UserState& state) {
+    const auto* ringState = std::get_if<dialect::RingState>(&state);
+    if (ringState == nullptr) {
         return;
     }
-    const Listing listing(view);
-    for (const dialect::RingState::Ring& ring : held->rings) {
+    const MemberLookup lookup(view);
+    for (const dialect::RingState::Ring& ring : ringState->rings) {
         for (const proto::RingInstance& instance : ring.instances) {
-            const std::string_view member = listing.find(instance);
+            const std::string_view member = lookup.find(instance);
             if (member.empty()) {
                 continue;
             }
-            dialect::Tags& places = m_places[std::string(member)];
-            places[ring.key] = instance.state + (instance.readOnly ? ", read only" : "");
+            dialect::Tags& tags = m_tags[std::string(member)];
+            tags[ring.key] = instance.state + (instance.readOnly ? ", read only" : "");
             if (!instance.zone.empty()) {
-                places[kZone] = instance.zone;
+                tags[kZone] = instance.zone;
             }
         }
     }
 }
 
-const dialect::Tags& RingPlaces::of(std::string_view member) const {
+const dialect::Tags& RingMembership::tagsFor(std::string_view member) const {
     static const dialect::Tags kNone;
-    const auto found = m_places.find(member);
-    return found == m_places.end() ? kNone : found->second;
+    const auto found = m_tags.find(member);
+    return found == m_tags.end() ? kNone : found->second;
 }
 
-void describeRing(const dialect::Tags& places, dialect::MemberRole& role) {
-    for (const auto& [key, value] : places) {
+void applyRingTags(const dialect::Tags& tags, dialect::MemberRole& role) {
+    for (const auto& [key, value] : tags) {
         if (key == kZone) {
             role.datacenter = value;
         } else {

@@ -13,22 +13,22 @@ namespace swimscope::diagnosis {
 
 /// Where the members of Loki, Mimir, Tempo and Cortex stand in the rings by which they share work:
 /// by name, and in the words of tags. "collectors/ring" is "ACTIVE", and "zone" its zone.
-class RingPlaces {
+class RingMembership {
 public:
-    RingPlaces() = default;
+    RingMembership() = default;
     /// An instance is the member of its name, to which dskit may have added eight random digits, or
     /// else the first one at its address. `state` came with the view; none but dskit's has rings.
-    RingPlaces(const watch::View& view, const dialect::PeekState& state);
+    RingMembership(const watch::MemberView& view, const dialect::UserState& state);
 
-    bool empty() const { return m_places.empty(); }
+    bool empty() const { return m_tags.empty(); }
     /// Empty for whoever stands in no ring.
-    const dialect::Tags& of(std::string_view member) const;
+    const dialect::Tags& tagsFor(std::string_view member) const;
 
 private:
-    std::map<std::string, dialect::Tags, std::less<>> m_places;
+    std::map<std::string, dialect::Tags, std::less<>> m_tags;
 };
 
 /// Enters a member's places where other products say what a member is.
-void describeRing(const dialect::Tags& places, dialect::MemberRole& role);
+void applyRingTags(const dialect::Tags& tags, dialect::MemberRole& role);
 
 }  // namespace swimscope::diagnosis

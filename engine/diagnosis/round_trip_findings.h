@@ -21,47 +21,48 @@ namespace swimscope::diagnosis {
 /// none either.
 class RoundTripFindings {
 public:
-    void probed(const watch::LinkProbed& probed);
-    void pinged(const watch::Pinged& pinged);
+    void handleLinkProbe(const watch::LinkProbed& probe);
+    void handlePing(const watch::PingCompleted& ping);
 
     void find(std::vector<Finding>& out) const;
 
     /// The round trip that Serf's coordinates promise; nothing when one of the two is not known.
-    std::optional<base::Duration> estimated(const std::string& a, const std::string& b) const;
+    std::optional<base::Duration> estimateRtt(const std::string& a, const std::string& b) const;
 
 private:
     /// The quickest of the last few measurements: of this block of them and the block before.
-    struct Quickest {
-        base::Duration now = base::Duration::max();
-        base::Duration before = base::Duration::max();
+    struct WindowedMin {
+        base::Duration current = base::Duration::max();
+        base::Duration previous = base::Duration::max();
         std::uint32_t samples = 0;
 
         void add(base::Duration rtt);
-        bool known() const;
-        base::Duration value() const { return now < before ? now : before; }
+        bool hasEnoughSamples() const;
+        base::Duration value() const { return current < previous ? current : previous; }
     };
     struct Link {
         const std::string* from = nullptr;
         const std::string* to = nullptr;
-        const Quickest* rtt = nullptr;
+        const WindowedMin* rtt = nullptr;
     };
     /// The median round trip of each member that has links enough.
-    using Usual = std::map<std::string, base::Duration>;
+    using MedianRtts = std::map<std::string, base::Duration>;
 
-    static base::Duration medianOf(const Usual& usual);
-    static base::Duration slowMember(const Usual& usual);
-    std::vector<Link> measured() const;
-    Usual usualRoundTrips(const std::vector<Link>& links) const;
-    void findSlowPairs(const std::vector<Link>& links, const Usual& usual,
-                       const std::set<std::string>& slowFromHere, std::vector<Finding>& out) const;
-    void findSlowMembers(const Usual& usual, std::vector<Finding>& out) const;
+    static base::Duration clusterMedian(const MedianRtts& typical);
+    static base::Duration slowThreshold(const MedianRtts& typical);
+    std::vector<Link> measuredLinks() const;
+    MedianRtts computeMedianRtts(const std::vector<Link>& links) const;
+    void findSlowPairs(const std::vector<Link>& links, const MedianRtts& typical,
+                       const std::set<std::string>& slowByPing, std::vector<Finding>& out) const;
+    void findSlowMembers(const MedianRtts& typical, std::vector<Finding>& out) const;
     /// Returns whom it tells.
-    std::set<std::string> findSlowFromHere(std::vector<Finding>& out) const;
-    void tellSlow(const Link& link, base::Duration usual, std::vector<Finding>& out) const;
-    void tellEstimate(const Link& link, base::Duration estimate, std::vector<Finding>& out) const;
+    std::set<std::string> findSlowPings(std::vector<Finding>& out) const;
+    void reportSlowLink(const Link& link, base::Duration typical, std::vector<Finding>& out) const;
+    void reportEstimateMismatch(const Link& link, base::Duration estimate,
+                                std::vector<Finding>& out) const;
 
-    std::map<std::pair<std::string, std::string>, Quickest> m_links;
-    std::map<std::string, Quickest> m_pings;
+    std::map<std::pair<std::string, std::string>, WindowedMin> m_links;
+    std::map<std::string, WindowedMin> m_pings;
     std::map<std::string, dialect::Coordinate, std::less<>> m_coordinates;
 };
 

@@ -12,13 +12,13 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-using Wall = std::chrono::system_clock::time_point;
+using WallTime = std::chrono::system_clock::time_point;
 
-constexpr std::string_view kFirstLine = "swimscope record 1";
+constexpr std::string_view kHeader = "swimscope record 1";
 constexpr std::string_view kDigits = "0123456789abcdef";
 
 /// Names are a peer's bytes: what could end a line is written as \xNN.
-std::string written(std::string_view name) {
+std::string formatField(std::string_view name) {
     std::string text;
     for (const char c : name) {
         const auto byte = static_cast<unsigned char>(c);
@@ -31,7 +31,7 @@ std::string written(std::string_view name) {
     return text;
 }
 
-std::string readName(std::string_view text) {
+std::string unescapeName(std::string_view text) {
     std::string name;
     for (std::size_t i = 0; i < text.size(); ++i) {
         unsigned byte = 0;
@@ -48,84 +48,85 @@ std::string readName(std::string_view text) {
 }
 
 /// Of a member that only an application's list names, the address is not known.
-constexpr std::string_view kNowhere = "-";
+constexpr std::string_view kNoAddress = "-";
 
-std::string written(const base::Endpoint& address) {
-    return address.ip.empty() ? std::string(kNowhere) : address.toString();
+std::string formatField(const base::Endpoint& address) {
+    return address.ip.empty() ? std::string(kNoAddress) : address.toString();
 }
 
-std::optional<base::Endpoint> readAddress(std::string_view word) {
-    return word == kNowhere ? base::Endpoint{} : base::Endpoint::parse(word);
+std::optional<base::Endpoint> parseAddress(std::string_view field) {
+    return field == kNoAddress ? base::Endpoint{} : base::Endpoint::parse(field);
 }
 
-std::int64_t toMilliseconds(Wall time) {
+std::int64_t toMilliseconds(WallTime time) {
     return std::chrono::duration_cast<std::chrono::milliseconds>(time.time_since_epoch()).count();
 }
 
 /// Up to the next `mark`, which is taken away too.
-std::string_view takeUntil(std::string_view& text, char mark) {
-    const std::size_t at = text.find(mark);
-    const std::string_view word = text.substr(0, at);
+std::string_view takeUntil(std::string_view& text, char delimiter) {
+    const std::size_t at = text.find(delimiter);
+    const std::string_view field = text.substr(0, at);
     text.remove_prefix(at == std::string_view::npos ? text.size() : at + 1);
-    return word;
+    return field;
 }
 
-std::optional<Verdict> readVerdict(std::string_view word) {
+std::optional<Verdict> parseVerdict(std::string_view field) {
     for (const Verdict verdict :
          {Verdict::Unknown, Verdict::Alive, Verdict::Suspect, Verdict::Dead, Verdict::Left}) {
-        if (word == verdictName(verdict)) {
+        if (field == verdictName(verdict)) {
             return verdict;
         }
     }
     return std::nullopt;
 }
 
-std::optional<Wall> readTime(std::string_view word) {
+std::optional<WallTime> parseTime(std::string_view field) {
     /// Far enough for every clock, and nowhere near the end of what a time can hold.
     constexpr std::int64_t kLatest = 4'102'444'800'000;
     std::int64_t number = 0;
-    const auto read = std::from_chars(word.data(), word.data() + word.size(), number);
-    if (read.ec != std::errc() || read.ptr != word.data() + word.size() || number < 0 ||
+    const auto read = std::from_chars(field.data(), field.data() + field.size(), number);
+    if (read.ec != std::errc() || read.ptr != field.data() + field.size() || number < 0 ||
         number > kLatest) {
         return std::nullopt;
     }
-    return Wall(std::chrono::milliseconds(number));
+    return WallTime(std::chrono::milliseconds(number));
 }
 
-std::optional<SavedMember> readMember(std::string_view line) {
-    const auto verdict = readVerdict(takeUntil(line, ' '));
-    const auto address = readAddress(takeUntil(line, ' '));
+std::optional<SavedMember> parseMember(std::string_view line) {
+    const auto verdict = parseVerdict(takeUntil(line, ' '));
+    const auto address = parseAddress(takeUntil(line, ' '));
     std::string_view time = takeUntil(line, ' ');
     const bool before = time.starts_with('<');
     time.remove_prefix(before ? 1 : 0);
-    const auto since = readTime(time);
-    const auto confirmed = readTime(takeUntil(line, ' '));
+    const auto since = parseTime(time);
+    const auto confirmed = parseTime(takeUntil(line, ' '));
     if (!verdict || !address || !since || !confirmed || line.empty()) {
         return std::nullopt;
     }
-    return SavedMember{readName(line), *address, *verdict, *since, *confirmed, before};
+    return SavedMember{unescapeName(line), *address, *verdict, *since, *confirmed, before};
 }
 
 }  // namespace
 
-std::string savedRecordText(const std::vector<SavedMember>& members) {
-    std::string text = std::string(kFirstLine) + "\n";
+std::string serializeStateFile(const std::vector<SavedMember>& members) {
+    std::string text = std::string(kHeader) + "\n";
     for (const SavedMember& member : members) {
-        text += std::string(verdictName(member.verdict)) + " " + written(member.address) + " " +
-                (member.sinceBefore ? "<" : "") + std::to_string(toMilliseconds(member.since)) +
-                " " + std::to_string(toMilliseconds(member.confirmed)) + " " +
-                written(member.name) + "\n";
+        text += std::string(verdictName(member.verdict)) + " " + formatField(member.address) + " " +
+                (member.sinceIsUpperBound ? "<" : "") +
+                std::to_string(toMilliseconds(member.since)) + " " +
+                std::to_string(toMilliseconds(member.confirmed)) + " " + formatField(member.name) +
+                "\n";
     }
     return text;
 }
 
-base::Result<std::vector<SavedMember>> readSavedRecord(std::string_view text) {
-    if (takeUntil(text, '\n') != kFirstLine) {
-        return base::Error{base::sentence("it is no record of members that this program can read")};
+base::Result<std::vector<SavedMember>> parseStateFile(std::string_view text) {
+    if (takeUntil(text, '\n') != kHeader) {
+        return base::Error{base::phrase("it is no record of members that this program can read")};
     }
     std::vector<SavedMember> members;
     while (!text.empty() && members.size() < kMaxTracked) {
-        if (auto member = readMember(takeUntil(text, '\n'))) {
+        if (auto member = parseMember(takeUntil(text, '\n'))) {
             members.push_back(*std::move(member));
         }
     }

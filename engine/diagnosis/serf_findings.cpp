@@ -21,32 +21,33 @@ constexpr std::uint64_t kClockLag = 16;
 
 }  // namespace
 
-void SerfFindings::answered(const watch::View& view, const dialect::SerfPushPull& state) {
+void SerfFindings::handleView(const watch::MemberView& view, const dialect::SerfPushPull& state) {
     if (m_agents.size() >= kMaxTracked && m_agents.count(view.observer) == 0) {
         return;
     }
     Agent& agent = m_agents[view.observer];
     ++agent.views;
-    ++m_answers;
-    agent.askedAt = view.askedAt;
-    agent.lagsBefore = std::move(agent.lags);
-    agent.lags = {readClock(0, state.ltime, view), readClock(1, state.eventLTime, view),
-                  readClock(2, state.queryLTime, view)};
-    const auto keep = [&view](const Since& before, Since& after, const std::string& name) {
+    ++m_responseCount;
+    agent.polledAt = view.requestedAt;
+    agent.previousLags = std::move(agent.lags);
+    agent.lags = {measureLag(0, state.ltime, view), measureLag(1, state.eventLTime, view),
+                  measureLag(2, state.queryLTime, view)};
+    const auto keep = [&view](const FirstSeenMap& before, FirstSeenMap& after,
+                              const std::string& name) {
         const auto known = before.find(name);
         if (after.size() < kMaxStateRecords) {
-            after.emplace(name, known == before.end() ? view.answeredAt : known->second);
+            after.emplace(name, known == before.end() ? view.receivedAt : known->second);
         }
     };
-    Since left;
+    FirstSeenMap left;
     for (const std::string& name : state.leftMembers) {
         keep(agent.left, left, name);
     }
-    Since failed;
+    FirstSeenMap failed;
     for (const auto& [name, ltime] : state.statusLTimes) {
-        const watch::Row* row = view.find(name);
-        const bool present =
-            row && (row->belief == watch::Belief::Alive || row->belief == watch::Belief::Suspect);
+        const watch::ViewRow* row = view.find(name);
+        const bool present = row && (row->state == watch::ReportedState::Alive ||
+                                     row->state == watch::ReportedState::Suspect);
         if (!present && left.count(name) == 0) {
             keep(agent.failed, failed, name);
         }
@@ -55,51 +56,54 @@ void SerfFindings::answered(const watch::View& view, const dialect::SerfPushPull
     agent.failed = std::move(failed);
 }
 
-void SerfFindings::find(const Situation& situation, std::vector<Finding>& out) const {
-    findClocks(situation, out);
-    findGhosts(situation, out);
+void SerfFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const {
+    findLaggingClocks(snapshot, out);
+    findStaleMembers(snapshot, out);
 }
 
 /// Behind what others had shown before it was asked, and long enough for news to travel.
-SerfFindings::Lag SerfFindings::readClock(std::size_t which, std::uint64_t clock,
-                                          const watch::View& view) {
-    std::deque<Furthest>& furthest = m_furthest[which];
-    const base::Instant told = view.askedAt - Situation::settleOf(view.rows.size());
-    const auto known = std::find_if(furthest.rbegin(), furthest.rend(),
-                                    [told](const Furthest& one) { return one.since <= told; });
+SerfFindings::Lag SerfFindings::measureLag(std::size_t clockIndex, std::uint64_t clock,
+                                           const watch::MemberView& view) {
+    std::deque<ClockPeak>& peaks = m_peaks[clockIndex];
+    const base::Instant reportedAt =
+        view.requestedAt - ClusterSnapshot::gossipTimeFor(view.rows.size());
+    const auto known =
+        std::find_if(peaks.rbegin(), peaks.rend(),
+                     [reportedAt](const ClockPeak& entry) { return entry.since <= reportedAt; });
     Lag lag{0, clock, {}};
-    if (known != furthest.rend() && known->clock > clock) {
+    if (known != peaks.rend() && known->clock > clock) {
         lag.ticks = known->clock - clock;
-        lag.ahead = known->who;
+        lag.leader = known->agent;
     }
     // A cluster that began anew has other clocks.
-    while (!furthest.empty() && furthest.back().seen + kClockRounds * m_agents.size() < m_answers) {
-        furthest.pop_back();
+    while (!peaks.empty() && peaks.back().seen + kClockRounds * m_agents.size() < m_responseCount) {
+        peaks.pop_back();
     }
-    if (furthest.size() > 1 && furthest.back().clock < clock &&
-        view.answeredAt < furthest.back().since + kClockStep) {
-        furthest.back() = {furthest.back().since, m_answers, clock, view.observer};
-    } else if (furthest.empty() || furthest.back().clock < clock) {
-        furthest.push_back({view.answeredAt, m_answers, clock, view.observer});
-    } else if (const auto shown =
-                   std::find_if(furthest.rbegin(), furthest.rend(),
-                                [clock](const Furthest& one) { return one.clock <= clock; });
-               shown != furthest.rend()) {
-        shown->seen = m_answers;
+    if (peaks.size() > 1 && peaks.back().clock < clock &&
+        view.receivedAt < peaks.back().since + kClockStep) {
+        peaks.back() = {peaks.back().since, m_responseCount, clock, view.observer};
+    } else if (peaks.empty() || peaks.back().clock < clock) {
+        peaks.push_back({view.receivedAt, m_responseCount, clock, view.observer});
+    } else if (const auto confirmed =
+                   std::find_if(peaks.rbegin(), peaks.rend(),
+                                [clock](const ClockPeak& entry) { return entry.clock <= clock; });
+               confirmed != peaks.rend()) {
+        confirmed->seen = m_responseCount;
     }
-    if (furthest.size() > kClockSteps) {
-        furthest.pop_front();
+    if (peaks.size() > kClockSteps) {
+        peaks.pop_front();
     }
     return lag;
 }
 
-void SerfFindings::findClocks(const Situation& situation, std::vector<Finding>& out) const {
+void SerfFindings::findLaggingClocks(const ClusterSnapshot& snapshot,
+                                     std::vector<Finding>& out) const {
     struct Kind {
         const char* name;
         /// Of the member, by so many, of whom.
         base::Template<3> lags;
     };
-    constexpr Kind kKindsOfClock[kClocks] = {
+    constexpr Kind kClockKinds[kClocks] = {
         {"member",
          base::Template<3>(
              "{0}'s member clock is {1} behind what {2} had before: it misses joins and leaves")},
@@ -111,132 +115,139 @@ void SerfFindings::findClocks(const Situation& situation, std::vector<Finding>& 
     // A clock that nobody has any more was that of a cluster that began anew.
     std::array<std::uint64_t, kClocks> newest{};
     for (const auto& [name, agent] : m_agents) {
-        for (std::size_t which = 0; situation.find(name) && which < kClocks; ++which) {
-            newest[which] = std::max(newest[which], agent.lags[which].own);
+        for (std::size_t clockIndex = 0; snapshot.findResponder(name) && clockIndex < kClocks;
+             ++clockIndex) {
+            newest[clockIndex] = std::max(newest[clockIndex], agent.lags[clockIndex].clock);
         }
     }
     for (const auto& [name, agent] : m_agents) {
-        if (agent.views < 2 || !situation.find(name)) {
+        if (agent.views < 2 || !snapshot.findResponder(name)) {
             continue;
         }
-        for (std::size_t which = 0; which < kClocks; ++which) {
-            const Kind& kind = kKindsOfClock[which];
-            const Lag& lag = agent.lags[which].ticks <= agent.lagsBefore[which].ticks
-                                 ? agent.lags[which]
-                                 : agent.lagsBefore[which];
-            if (lag.ticks < kClockLag || newest[which] < agent.lags[which].own + kClockLag) {
+        for (std::size_t clockIndex = 0; clockIndex < kClocks; ++clockIndex) {
+            const Kind& kind = kClockKinds[clockIndex];
+            const Lag& lag = agent.lags[clockIndex].ticks <= agent.previousLags[clockIndex].ticks
+                                 ? agent.lags[clockIndex]
+                                 : agent.previousLags[clockIndex];
+            if (lag.ticks < kClockLag ||
+                newest[clockIndex] < agent.lags[clockIndex].clock + kClockLag) {
                 continue;
             }
-            FindingBuilder finding(CauseCode::StateBehind, Severity::Warning,
+            FindingBuilder finding(CauseCode::StateDiverged, Severity::Warning,
                                    name + "|" + kind.name);
-            finding.text(sentence(kind.lags, name, lag.ticks, lag.ahead))
+            finding.text(phrase(kind.lags, name, lag.ticks, lag.leader))
                 .evidence(
-                    sentence("its clock is at {0}, and it was as far behind in the answer before",
-                             agent.lags[which].own))
-                .advice(sentence("Look whether gossip reaches {0}; table exchanges alone bring it "
-                                 "up to date only now and then.",
-                                 name))
+                    phrase("its clock is at {0}, and it was as far behind in the answer before",
+                           agent.lags[clockIndex].clock))
+                .advice(phrase("Look whether gossip reaches {0}; table exchanges alone bring it "
+                               "up to date only now and then.",
+                               name))
                 .node(name);
             out.push_back(finding.build());
         }
     }
 }
 
-void SerfFindings::findGhosts(const Situation& situation, std::vector<Finding>& out) const {
-    Since names;
+void SerfFindings::findStaleMembers(const ClusterSnapshot& snapshot,
+                                    std::vector<Finding>& out) const {
+    FirstSeenMap names;
     for (const auto& entry : m_agents) {
         names.insert(entry.second.failed.begin(), entry.second.failed.end());
     }
     for (const auto& entry : names) {
-        findGhost(situation, entry.first, out);
+        findStaleFailed(snapshot, entry.first, out);
     }
-    for (const std::size_t observed : situation.notable()) {
-        const std::string_view node = situation.opinions().members()[observed];
-        if (names.count(node) == 0 && madeToLeave(node)) {
-            findRemains(situation, observed, out);
+    for (const std::size_t member : snapshot.notable()) {
+        const std::string_view node = snapshot.matrix().members()[member];
+        if (names.count(node) == 0 && wasForcedToLeave(node)) {
+            findUnreaped(snapshot, member, out);
         }
     }
 }
 
-bool SerfFindings::madeToLeave(std::string_view node) const {
+bool SerfFindings::wasForcedToLeave(std::string_view node) const {
     return std::any_of(m_agents.begin(), m_agents.end(), [&](const auto& entry) {
         return entry.second.left.find(node) != entry.second.left.end();
     });
 }
 
-std::vector<std::string> SerfFindings::released(const Situation& situation,
-                                                const std::string& node) const {
+std::vector<std::string> SerfFindings::agentsListingLeft(const ClusterSnapshot& snapshot,
+                                                         const std::string& node) const {
     std::vector<std::string> names;
     for (const auto& [name, agent] : m_agents) {
-        if (agent.left.count(node) != 0 && situation.find(name)) {
+        if (agent.left.count(node) != 0 && snapshot.findResponder(name)) {
             names.push_back(name);
         }
     }
     return names;
 }
 
-void SerfFindings::findRemains(const Situation& situation, std::size_t observed,
-                               std::vector<Finding>& out) const {
-    const std::string_view node = situation.opinions().members()[observed];
-    const Sides sides = situation.sides(observed);
-    if (sides.dead.empty() || sides.holding() > 0 || sides.own) {
+void SerfFindings::findUnreaped(const ClusterSnapshot& snapshot, std::size_t member,
+                                std::vector<Finding>& out) const {
+    const std::string_view node = snapshot.matrix().members()[member];
+    const ObserversByState sides = snapshot.observersByState(member);
+    if (sides.dead.empty() || sides.liveCount() > 0 || sides.selfRow) {
         return;
     }
-    const std::vector<std::string> holders = situation.names(sides.dead);
-    FindingBuilder finding(CauseCode::Ghost, Severity::Info, node);
-    finding.text(plural(
-        holders.size(), "{0} was made to leave; {1} still has it in the table as dead",
-        "{0} was made to leave; {1} still have it in the table as dead", node, listed(holders)));
-    for (const std::size_t holder : sides.dead) {
-        finding.evidence(heldAt(situation.name(holder), *situation.row(observed, holder)));
+    const std::vector<std::string> reporters = snapshot.responderNames(sides.dead);
+    FindingBuilder finding(CauseCode::StaleMember, Severity::Info, node);
+    finding.text(plural(reporters.size(),
+                        "{0} was made to leave; {1} still has it in the table as dead",
+                        "{0} was made to leave; {1} still have it in the table as dead", node,
+                        formatList(reporters)));
+    for (const std::size_t reporter : sides.dead) {
+        finding.evidence(
+            formatReport(snapshot.responderName(reporter), *snapshot.row(member, reporter)));
     }
-    finding.evidence(ofWhom(sentence("left"), released(situation, std::string(node))))
-        .evidence(sentence("nobody holds it alive, so nobody brings it back"))
-        .advice(sentence(
+    finding
+        .evidence(
+            formatLabeledNames(phrase("left"), agentsListingLeft(snapshot, std::string(node))))
+        .evidence(phrase("nobody holds it alive, so nobody brings it back"))
+        .advice(phrase(
             "Nothing needs to be done: the dead are forgotten after half a minute to a minute."))
         .node(node)
-        .nodes(holders);
+        .nodes(reporters);
     out.push_back(finding.build());
 }
 
-void SerfFindings::findGhost(const Situation& situation, const std::string& node,
-                             std::vector<Finding>& out) const {
-    std::vector<std::string> holders;
-    const std::vector<std::string> gone = released(situation, node);
-    base::Instant told = base::Instant::max();
-    for (const std::string& name : gone) {
-        told = std::min(told, m_agents.find(name)->second.left.find(node)->second);
+void SerfFindings::findStaleFailed(const ClusterSnapshot& snapshot, const std::string& node,
+                                   std::vector<Finding>& out) const {
+    std::vector<std::string> reporters;
+    const std::vector<std::string> departed = agentsListingLeft(snapshot, node);
+    base::Instant reportedAt = base::Instant::max();
+    for (const std::string& name : departed) {
+        reportedAt = std::min(reportedAt, m_agents.find(name)->second.left.find(node)->second);
     }
     for (const auto& [name, agent] : m_agents) {
         const auto failed = agent.failed.find(node);
-        if (failed == agent.failed.end() || !situation.find(name) || gone.empty()) {
+        if (failed == agent.failed.end() || !snapshot.findResponder(name) || departed.empty()) {
             continue;
         }
-        const base::Instant due = std::max(told, failed->second) + situation.settle();
-        if (agent.views > 1 && agent.askedAt >= due) {
-            holders.push_back(name);
+        const base::Instant due = std::max(reportedAt, failed->second) + snapshot.gossipTime();
+        if (agent.views > 1 && agent.polledAt >= due) {
+            reporters.push_back(name);
         } else {
-            situation.wait(due);
+            snapshot.requestRecheck(due);
         }
     }
-    if (holders.empty() || gone.size() < holders.size()) {
+    if (reporters.empty() || departed.size() < reporters.size()) {
         return;
     }
-    FindingBuilder finding(CauseCode::Ghost, Severity::Warning, node);
+    FindingBuilder finding(CauseCode::StaleMember, Severity::Warning, node);
     finding
-        .text(plural(holders.size(), "{0} has left for {1}; {2} still lists it as failed",
+        .text(plural(reporters.size(), "{0} has left for {1}; {2} still lists it as failed",
                      "{0} has left for {1}; {2} still list it as failed", node,
-                     counted(gone.size(), "{0} agent", "{0} agents"), listed(holders)))
-        .evidence(ofWhom(sentence("left"), gone))
-        .evidence(plural(holders.size(),
+                     counted(departed.size(), "{0} agent", "{0} agents"), formatList(reporters)))
+        .evidence(formatLabeledNames(phrase("left"), departed))
+        .evidence(plural(reporters.size(),
                          "failed: {0}, which goes on trying to reach it and would take it back",
                          "failed: {0}, which go on trying to reach it and would take it back",
-                         listed(holders, 16)))
+                         formatList(reporters, 16)))
         .advice(
-            sentence("Check that {0} is permanently gone. If it is, run force-leave for it on {1}.",
-                     node, holders[0]))
+            phrase("Check that {0} is permanently gone. If it is, run force-leave for it on {1}.",
+                   node, reporters[0]))
         .node(node)
-        .nodes(holders);
+        .nodes(reporters);
     out.push_back(finding.build());
 }
 

@@ -22,57 +22,58 @@ namespace swimscope::diagnosis {
 /// the agent was asked, and the agent lacked it twice in a row.
 class SerfFindings {
 public:
-    void answered(const watch::View& view, const dialect::SerfPushPull& state);
+    void handleView(const watch::MemberView& view, const dialect::SerfPushPull& state);
 
-    void find(const Situation& situation, std::vector<Finding>& out) const;
+    void find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
     /// Some agent lists it as left: its death in the tables is an operator's will.
-    bool madeToLeave(std::string_view node) const;
+    bool wasForcedToLeave(std::string_view node) const;
 
 private:
     /// Serf's Lamport clocks: of members, user events and queries.
     static constexpr std::size_t kClocks = 3;
     /// The furthest that a clock was anywhere, since when, in which answer it was last seen, and
     /// who showed it first.
-    struct Furthest {
+    struct ClockPeak {
         base::Instant since{};
         std::uint64_t seen = 0;
         std::uint64_t clock = 0;
-        std::string who;
+        std::string agent;
     };
     /// How far behind the furthest clock an agent was when it was asked, and where its own was.
     struct Lag {
         std::uint64_t ticks = 0;
-        std::uint64_t own = 0;
-        std::string ahead;
+        std::uint64_t clock = 0;
+        std::string leader;
     };
-    using Since = std::map<std::string, base::Instant, std::less<>>;
+    using FirstSeenMap = std::map<std::string, base::Instant, std::less<>>;
     struct Agent {
-        base::Instant askedAt{};
+        base::Instant polledAt{};
         std::size_t views = 0;
         /// In its last answer and in the one before.
         std::array<Lag, kClocks> lags;
-        std::array<Lag, kClocks> lagsBefore;
+        std::array<Lag, kClocks> previousLags;
         /// Members by when they were first seen so: left; and known to Serf, not left, and not
         /// alive in the same answer's table.
-        Since left;
-        Since failed;
+        FirstSeenMap left;
+        FirstSeenMap failed;
     };
 
-    Lag readClock(std::size_t which, std::uint64_t clock, const watch::View& view);
-    void findClocks(const Situation& situation, std::vector<Finding>& out) const;
-    void findGhosts(const Situation& situation, std::vector<Finding>& out) const;
-    void findGhost(const Situation& situation, const std::string& node,
-                   std::vector<Finding>& out) const;
+    Lag measureLag(std::size_t clockIndex, std::uint64_t clock, const watch::MemberView& view);
+    void findLaggingClocks(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
+    void findStaleMembers(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
+    void findStaleFailed(const ClusterSnapshot& snapshot, const std::string& node,
+                         std::vector<Finding>& out) const;
     /// Made to leave, and not yet forgotten by memberlist below Serf.
-    void findRemains(const Situation& situation, std::size_t observed,
-                     std::vector<Finding>& out) const;
-    std::vector<std::string> released(const Situation& situation, const std::string& node) const;
+    void findUnreaped(const ClusterSnapshot& snapshot, std::size_t member,
+                      std::vector<Finding>& out) const;
+    std::vector<std::string> agentsListingLeft(const ClusterSnapshot& snapshot,
+                                               const std::string& node) const;
 
     std::map<std::string, Agent, std::less<>> m_agents;
     /// Answers so far, of all agents.
-    std::uint64_t m_answers = 0;
+    std::uint64_t m_responseCount = 0;
     /// In order of time and of clocks.
-    std::array<std::deque<Furthest>, kClocks> m_furthest;
+    std::array<std::deque<ClockPeak>, kClocks> m_peaks;
 };
 
 }  // namespace swimscope::diagnosis

@@ -4,31 +4,31 @@
 
 namespace swimscope::diagnosis {
 
-void SerfLists::answered(const watch::View& view, const dialect::SerfPushPull& state) {
+void SerfLists::handleView(const watch::MemberView& view, const dialect::SerfPushPull& state) {
     if (view.partial || view.observer.empty() ||
         (m_agents.size() >= kMaxTracked && m_agents.count(view.observer) == 0)) {
         return;
     }
-    const auto lives = [&view](std::string_view name) {
-        const watch::Row* row = view.find(name);
-        return row &&
-               (row->belief == watch::Belief::Alive || row->belief == watch::Belief::Suspect);
+    const auto isLive = [&view](std::string_view name) {
+        const watch::ViewRow* row = view.find(name);
+        return row && (row->state == watch::ReportedState::Alive ||
+                       row->state == watch::ReportedState::Suspect);
     };
-    Gone gone;
-    for (dialect::SerfListed& member : dialect::serfList(state, lives)) {
-        const bool counts = member.status == dialect::SerfStatus::Failed ||
-                            member.status == dialect::SerfStatus::Left;
-        if (counts && gone.size() < kMaxStateRecords) {
-            gone.emplace_back(std::move(member.name), member.status);
+    DepartedList departed;
+    for (dialect::SerfListEntry& member : dialect::buildSerfMemberList(state, isLive)) {
+        const bool isDeparted = member.status == dialect::SerfStatus::Failed ||
+                                member.status == dialect::SerfStatus::Left;
+        if (isDeparted && departed.size() < kMaxStateRecords) {
+            departed.emplace_back(std::move(member.name), member.status);
         }
     }
-    forget(view.observer);
-    const auto list = m_lists.emplace(std::move(gone), 0).first;
+    remove(view.observer);
+    const auto list = m_lists.emplace(std::move(departed), 0).first;
     ++list->second;
     m_agents.emplace(view.observer, &list->first);
 }
 
-void SerfLists::forget(std::string_view agent) {
+void SerfLists::remove(std::string_view agent) {
     if (const auto known = m_agents.find(agent); known != m_agents.end()) {
         const auto list = m_lists.find(*known->second);
         m_agents.erase(known);
@@ -38,22 +38,22 @@ void SerfLists::forget(std::string_view agent) {
     }
 }
 
-SerfLists::Standings SerfLists::standings(
-    const std::function<bool(const std::string& agent)>& present) const {
-    std::map<const Gone*, std::uint32_t> holders;
+SerfLists::StatusCounts SerfLists::statusCounts(
+    const std::function<bool(const std::string& agent)>& isResponding) const {
+    std::map<const DepartedList*, std::uint32_t> reporters;
     for (const auto& [agent, list] : m_agents) {
-        if (present(agent)) {
-            ++holders[list];
+        if (isResponding(agent)) {
+            ++reporters[list];
         }
     }
-    Standings standings;
-    for (const auto& [list, agents] : holders) {
+    StatusCounts counts;
+    for (const auto& [list, agents] : reporters) {
         for (const auto& [name, status] : *list) {
-            Standing& standing = standings[name];
-            (status == dialect::SerfStatus::Left ? standing.left : standing.failed) += agents;
+            StatusCount& count = counts[name];
+            (status == dialect::SerfStatus::Left ? count.left : count.failed) += agents;
         }
     }
-    return standings;
+    return counts;
 }
 
 }  // namespace swimscope::diagnosis

@@ -19,27 +19,28 @@ namespace swimscope::diagnosis {
 class SerfLists {
 public:
     /// Agents that call a member so.
-    struct Standing {
+    struct StatusCount {
         std::uint32_t failed = 0;
         std::uint32_t left = 0;
     };
-    using Standings = std::map<std::string, Standing, std::less<>>;
+    using StatusCounts = std::map<std::string, StatusCount, std::less<>>;
 
     /// `state` came with the view.
-    void answered(const watch::View& view, const dialect::SerfPushPull& state);
-    void forget(std::string_view agent);
+    void handleView(const watch::MemberView& view, const dialect::SerfPushPull& state);
+    void remove(std::string_view agent);
     /// Some agent has told its list.
-    bool known() const { return !m_agents.empty(); }
+    bool hasData() const { return !m_agents.empty(); }
 
     /// Everybody who has failed or left by the word of agents that are `present`.
-    Standings standings(const std::function<bool(const std::string& agent)>& present) const;
+    StatusCounts statusCounts(
+        const std::function<bool(const std::string& agent)>& isResponding) const;
 
 private:
     /// Names with what they are, those that live aside.
-    using Gone = std::vector<std::pair<std::string, dialect::SerfStatus>>;
+    using DepartedList = std::vector<std::pair<std::string, dialect::SerfStatus>>;
 
-    std::map<Gone, std::size_t> m_lists;
-    std::map<std::string, const Gone*, std::less<>> m_agents;
+    std::map<DepartedList, std::size_t> m_lists;
+    std::map<std::string, const DepartedList*, std::less<>> m_agents;
 };
 
 }  // namespace swimscope::diagnosis

@@ -16,39 +16,40 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Below three members nobody differs from the others.
-constexpr std::size_t kGroup = 3;
+constexpr std::size_t kMinGroupSize = 3;
 /// A member probes seldom when its rate is below this part of the others' median, and then until it
 /// is above that one.
-constexpr double kSeldom = 0.6;
-constexpr double kSeldomNoMore = 0.75;
+constexpr double kSlowRateEnter = 0.6;
+constexpr double kSlowRateExit = 0.75;
 /// Pulses before its rate is compared, and those that it is read from: where probes are rarer than
 /// pulses, and some are for others (protocol.md 5.3), fewer tell nothing.
-constexpr std::size_t kEnoughPulses = 5;
-constexpr std::size_t kPulses = 24;
+constexpr std::size_t kMinRateSamples = 5;
+constexpr std::size_t kMaxRateSamples = 24;
 /// So many probes of whoever probes as the others do belong to a comparison.
-constexpr double kEnoughProbes = 12;
+constexpr double kMinExpectedProbes = 12;
 
 /// Probes of a second in the profiles that probe most often, and a little for chance: whoever pings
 /// more often does it for others.
-constexpr double kMostProbes = 1.15;
+constexpr double kMaxProbeRate = 1.15;
 
 /// One of so many may be ill while rates are compared.
-constexpr std::size_t kTroubled = 8;
+constexpr std::size_t kUnhealthyRatio = 8;
 
 /// Members by what they have, where nearly all (two thirds) have the same.
-struct Split {
-    std::string usual;
-    std::size_t with = 0;
+struct Majority {
+    std::string value;
+    std::size_t size = 0;
     /// What the others have instead, and who they are.
-    std::map<std::string, std::vector<std::string>> others;
+    std::map<std::string, std::vector<std::string>> outliers;
 };
 
 /// Enough are compared, and so many of them are alike that the others are odd.
-bool isUsual(std::size_t alike, std::size_t all) {
-    return all >= kGroup && 3 * alike >= 2 * all;
+bool isMajority(std::size_t alike, std::size_t all) {
+    return all >= kMinGroupSize && 3 * alike >= 2 * all;
 }
 
-std::optional<Split> splitBy(const std::map<std::string, std::vector<std::string>>& groups) {
+std::optional<Majority> findMajority(
+    const std::map<std::string, std::vector<std::string>>& groups) {
     if (groups.size() < 2) {
         return std::nullopt;
     }
@@ -58,128 +59,128 @@ std::optional<Split> splitBy(const std::map<std::string, std::vector<std::string
         all += group.second.size();
         largest = group.second.size() > largest->second.size() ? &group : largest;
     }
-    if (!isUsual(largest->second.size(), all)) {
+    if (!isMajority(largest->second.size(), all)) {
         return std::nullopt;
     }
-    Split split{largest->first, largest->second.size(), groups};
-    split.others.erase(split.usual);
-    return split;
+    Majority majority{largest->first, largest->second.size(), groups};
+    majority.outliers.erase(majority.value);
+    return majority;
 }
 
-Sentence versionsInWords(base::BytesView vsn) {
+Phrase formatVersions(base::BytesView vsn) {
     if (vsn.size() < 6) {
-        return sentence("no versions");
+        return phrase("no versions");
     }
-    return sentence("protocol {0} (takes {1} to {2}), delegate {3} (takes {4} to {5})", vsn[2],
-                    vsn[0], vsn[1], vsn[5], vsn[3], vsn[4]);
+    return phrase("protocol {0} (takes {1} to {2}), delegate {3} (takes {4} to {5})", vsn[2],
+                  vsn[0], vsn[1], vsn[5], vsn[3], vsn[4]);
 }
 
-Sentence others(std::size_t count) {
+Phrase formatPeerCount(std::size_t count) {
     return counted(count, "{0} other member", "{0} other members");
 }
 
 /// Speaks the same and takes at least as much: no difference that anybody could notice.
-bool takesMore(base::BytesView other, base::BytesView usual) {
-    return other.size() >= 6 && usual.size() >= 6 && other[2] == usual[2] && other[5] == usual[5] &&
-           other[0] <= usual[0] && other[1] >= usual[1] && other[3] <= usual[3] &&
-           other[4] >= usual[4];
+bool isCompatibleSuperset(base::BytesView other, base::BytesView typical) {
+    return other.size() >= 6 && typical.size() >= 6 && other[2] == typical[2] &&
+           other[5] == typical[5] && other[0] <= typical[0] && other[1] >= typical[1] &&
+           other[3] <= typical[3] && other[4] >= typical[4];
 }
 
 /// What our own nodes do is no fault of the cluster's.
-bool isOurs(const Situation& situation, const std::string& name) {
-    const auto member = situation.opinions().findMember(name);
-    return member && situation.status(*member).swimscope();
+bool isSwimscopeNode(const ClusterSnapshot& snapshot, const std::string& name) {
+    const auto member = snapshot.matrix().findMember(name);
+    return member && snapshot.status(*member).isSwimscope();
 }
 
 /// It does not hold most others alive.
-bool losesMost(const Situation& situation, std::size_t witness) {
-    const auto& rows = situation.view(witness).rows;
-    const auto alive = std::count_if(rows.begin(), rows.end(), [](const watch::Row& row) {
-        return row.belief == watch::Belief::Alive;
+bool hasLostMostPeers(const ClusterSnapshot& snapshot, std::size_t responder) {
+    const auto& rows = snapshot.view(responder).rows;
+    const auto alive = std::count_if(rows.begin(), rows.end(), [](const watch::ViewRow& row) {
+        return row.state == watch::ReportedState::Alive;
     });
     return 2 * static_cast<std::size_t>(alive) <= rows.size();
 }
 
 /// Whoever fails to reach somebody probes more seldom for a while (protocol.md 5.2) and has others
 /// ping for it, and somebody fails to reach this one, or the other way round.
-bool ill(const Situation& situation, std::size_t member) {
-    const MemberStatus& status = situation.status(member);
-    const MemberContact* contact = situation.contacts().find(status.name());
-    return !status.swimscope() && status.verdict() != Verdict::Left &&
-           (status.verdict() == Verdict::Suspect || status.past()->deniedSince ||
-            status.past()->away || situation.returns(member) > 0 ||
-            (contact && (contact->saidElsewhere || contact->losesPings() || contact->silent() ||
-                         contact->takesStreamsOnly())));
+bool isUnhealthy(const ClusterSnapshot& snapshot, std::size_t member) {
+    const MemberStatus& status = snapshot.status(member);
+    const Reachability* reach = snapshot.reachability().find(status.name());
+    return !status.isSwimscope() && status.verdict() != Verdict::Left &&
+           (status.verdict() == Verdict::Suspect || status.history()->disputedSince ||
+            status.history()->currentAbsence || snapshot.recoveryCount(member) > 0 ||
+            (reach && (reach->unadvertisedAddress || reach->hasPacketLoss() || reach->isSilent() ||
+                       reach->isTcpOnly())));
 }
 
 }  // namespace
 
-Profile profileOf(base::Duration probeTimeout) {
+TimingProfile classifyProfile(base::Duration probeTimeout) {
     // Between the profiles' 200 ms, 500 ms and 3 s, with room for the way of the nack.
     if (probeTimeout < 400ms) {
-        return Profile::Local;
+        return TimingProfile::Local;
     }
-    return probeTimeout < 1800ms ? Profile::Lan : Profile::Wan;
+    return probeTimeout < 1800ms ? TimingProfile::Lan : TimingProfile::Wan;
 }
 
-const char* profileName(Profile profile) {
+const char* profileName(TimingProfile profile) {
     switch (profile) {
-        case Profile::Local:
+        case TimingProfile::Local:
             return "local";
-        case Profile::Lan:
+        case TimingProfile::Lan:
             return "LAN";
-        case Profile::Wan:
+        case TimingProfile::Wan:
             break;
     }
     return "WAN";
 }
 
-void SettingFindings::probed(const watch::LinkProbed& probed) {
-    const std::pair pair(probed.from, probed.to);
-    if (probed.verdict == watch::LinkProbed::Verdict::Reaches) {
-        m_lost.erase(pair);
-    } else if (m_lost.size() < kMaxLinks) {
-        ++m_lost[pair];
+void SettingFindings::handleLinkProbe(const watch::LinkProbed& probe) {
+    const std::pair pair(probe.from, probe.to);
+    if (probe.verdict == watch::LinkProbed::Verdict::Reachable) {
+        m_linkFailures.erase(pair);
+    } else if (m_linkFailures.size() < kMaxLinks) {
+        ++m_linkFailures[pair];
     }
-    if (!probed.probeTimeout ||
-        (m_timings.size() >= kMaxTracked && m_timings.count(probed.from) == 0)) {
+    if (!probe.probeTimeout ||
+        (m_timings.size() >= kMaxTracked && m_timings.count(probe.from) == 0)) {
         return;
     }
-    Timing& timing = m_timings[probed.from];
-    timing.probeTimeout = std::min(timing.probeTimeout, *probed.probeTimeout);
+    Timing& timing = m_timings[probe.from];
+    timing.probeTimeout = std::min(timing.probeTimeout, *probe.probeTimeout);
     ++timing.nacks;
 }
 
-void SettingFindings::pulse(const watch::PulseTaken& pulse) {
-    if (pulse.restarted) {
-        m_timings.erase(pulse.node);
+void SettingFindings::handleReverseProbe(const watch::ReverseProbeReceived& probe) {
+    if (probe.restarted) {
+        m_timings.erase(probe.node);
     }
-    if ((!pulse.probed && !pulse.probeTimeout) ||
-        (m_timings.size() >= kMaxTracked && m_timings.count(pulse.node) == 0)) {
+    if ((!probe.probeCount && !probe.probeTimeout) ||
+        (m_timings.size() >= kMaxTracked && m_timings.count(probe.node) == 0)) {
         return;
     }
-    Timing& timing = m_timings[pulse.node];
-    if (pulse.probeTimeout) {
-        timing.probeTimeout = std::min(timing.probeTimeout, *pulse.probeTimeout);
+    Timing& timing = m_timings[probe.node];
+    if (probe.probeTimeout) {
+        timing.probeTimeout = std::min(timing.probeTimeout, *probe.probeTimeout);
         ++timing.nacks;
     }
-    if (!pulse.probed) {
+    if (!probe.probeCount) {
         return;
     }
-    timing.probed.push_back(*pulse.probed);
-    if (timing.probed.size() > kPulses) {
-        timing.probed.pop_front();
+    timing.probeCounts.push_back(*probe.probeCount);
+    if (timing.probeCounts.size() > kMaxRateSamples) {
+        timing.probeCounts.pop_front();
     }
 }
 
-std::optional<watch::ProbeCount> SettingFindings::Timing::all() const {
-    if (probed.size() < kEnoughPulses) {
+std::optional<watch::ProbeCount> SettingFindings::Timing::total() const {
+    if (probeCounts.size() < kMinRateSamples) {
         return std::nullopt;
     }
     watch::ProbeCount all;
-    for (const watch::ProbeCount& one : probed) {
-        all.probes += one.probes;
-        all.over += one.over;
+    for (const watch::ProbeCount& entry : probeCounts) {
+        all.probes += entry.probes;
+        all.period += entry.period;
     }
     return all;
 }
@@ -192,99 +193,103 @@ std::optional<base::Duration> SettingFindings::probeTimeout(std::string_view nod
     return known->second.probeTimeout;
 }
 
-void SettingFindings::find(const Situation& situation, std::vector<Finding>& out) {
-    findTiming(situation, out);
-    findRate(situation, out);
-    findEncryption(situation, out);
-    findKeys(situation, out);
-    findVersions(situation, out);
+void SettingFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
+    checkTiming(snapshot, out);
+    checkProbeRate(snapshot, out);
+    checkEncryption(snapshot, out);
+    checkKeys(snapshot, out);
+    checkVersions(snapshot, out);
 }
 
-void SettingFindings::findTiming(const Situation& situation, std::vector<Finding>& out) const {
+void SettingFindings::checkTiming(const ClusterSnapshot& snapshot,
+                                  std::vector<Finding>& out) const {
     std::map<std::string, std::vector<std::string>> groups;
     for (const auto& [name, timing] : m_timings) {
-        if (const auto timeout = probeTimeout(name); timeout && !isOurs(situation, name)) {
-            groups[profileName(profileOf(*timeout))].push_back(name);
+        if (const auto timeout = probeTimeout(name); timeout && !isSwimscopeNode(snapshot, name)) {
+            groups[profileName(classifyProfile(*timeout))].push_back(name);
         }
     }
-    const std::optional<Split> split = splitBy(groups);
-    if (!split) {
+    const std::optional<Majority> majority = findMajority(groups);
+    if (!majority) {
         return;
     }
-    for (const auto& [profile, names] : split->others) {
+    for (const auto& [profile, names] : majority->outliers) {
         for (const std::string& name : names) {
             FindingBuilder finding(CauseCode::SettingDiffers, Severity::Warning, "timing|" + name);
             finding
-                .text(sentence(
-                    "{0} waits {1} for an answer to its probes, which is {2} timing; {3} "
-                    "have {4} timing",
-                    name, inWords(*probeTimeout(name)), profile, others(split->with), split->usual))
+                .text(phrase("{0} waits {1} for an answer to its probes, which is {2} timing; {3} "
+                             "have {4} timing",
+                             name, formatDuration(*probeTimeout(name)), profile,
+                             formatPeerCount(majority->size), majority->value))
                 .evidence(counted(m_timings.find(name)->second.nacks,
                                   "read off the nacks of borrowed pings, {0} time",
                                   "read off the nacks of borrowed pings, {0} times"))
-                .advice(sentence("Give all members one profile: mixed timing makes members flap."))
+                .advice(phrase("Give all members one profile: mixed timing makes members flap."))
                 .node(name);
             out.push_back(finding.build());
         }
     }
 }
 
-void SettingFindings::findRate(const Situation& situation, std::vector<Finding>& out) {
+void SettingFindings::checkProbeRate(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
     std::vector<double> rates;
     for (const auto& [name, timing] : m_timings) {
-        if (const auto all = timing.all()) {
+        if (const auto all = timing.total()) {
             rates.push_back(all->perSecond());
         }
     }
-    const bool linksFail =
-        std::any_of(m_lost.begin(), m_lost.end(), [](const auto& link) { return link.second > 1; });
-    if (rates.size() < kGroup) {
+    const bool linksFail = std::any_of(m_linkFailures.begin(), m_linkFailures.end(),
+                                       [](const auto& link) { return link.second > 1; });
+    if (rates.size() < kMinGroupSize) {
         return;
     }
-    std::set<std::string_view> troubled;
-    for (const std::size_t member : situation.notable()) {
-        if (ill(situation, member)) {
-            troubled.insert(situation.member(member));
+    std::set<std::string_view> unhealthy;
+    for (const std::size_t member : snapshot.notable()) {
+        if (isUnhealthy(snapshot, member)) {
+            unhealthy.insert(snapshot.memberName(member));
         }
     }
     const auto middle = rates.begin() + static_cast<std::ptrdiff_t>(rates.size() / 2);
     std::nth_element(rates.begin(), middle, rates.end());
     // Where many are ill, all probe more seldom and ping for each other, and a rate tells nothing
     // of a setting.
-    const bool tells =
-        !linksFail && kTroubled * troubled.size() <= situation.members() && *middle <= kMostProbes;
+    const bool ratesAreReliable = !linksFail &&
+                                  kUnhealthyRatio * unhealthy.size() <= snapshot.memberCount() &&
+                                  *middle <= kMaxProbeRate;
     for (auto& [name, timing] : m_timings) {
-        const std::optional<watch::ProbeCount> all = timing.all();
-        const double limit = (timing.seldom ? kSeldomNoMore : kSeldom) * *middle;
+        const std::optional<watch::ProbeCount> all = timing.total();
+        const double limit = (timing.probesSlowly ? kSlowRateExit : kSlowRateEnter) * *middle;
         const bool slow = all && all->perSecond() < limit &&
-                          *middle * base::toSeconds(all->over) >= kEnoughProbes;
+                          *middle * base::toSeconds(all->period) >= kMinExpectedProbes;
         // What was told before holds while nothing new can be told.
-        timing.seldom = slow && (timing.seldom || (tells && !troubled.contains(name)));
-        if (!timing.seldom || isOurs(situation, name)) {
+        timing.probesSlowly =
+            slow && (timing.probesSlowly || (ratesAreReliable && !unhealthy.contains(name)));
+        if (!timing.probesSlowly || isSwimscopeNode(snapshot, name)) {
             continue;
         }
         FindingBuilder finding(CauseCode::SettingDiffers, Severity::Warning, "rate|" + name);
         finding
-            .text(sentence("{0} probes every {1}, the others about every {2}", name,
-                           inWords(base::Duration(
-                               static_cast<std::int64_t>(1e9 / std::max(all->perSecond(), 0.001)))),
-                           inWords(base::Duration(static_cast<std::int64_t>(1e9 / *middle)))))
-            .evidence(sentence("read off the numbers of its pings"))
+            .text(phrase("{0} probes every {1}, the others about every {2}", name,
+                         formatDuration(base::Duration(
+                             static_cast<std::int64_t>(1e9 / std::max(all->perSecond(), 0.001)))),
+                         formatDuration(base::Duration(static_cast<std::int64_t>(1e9 / *middle)))))
+            .evidence(phrase("read off the numbers of its pings"))
             .advice(
-                sentence("Either its probe interval is another, or its health is poor and it slows "
-                         "down: look at its load and its timing."))
+                phrase("Either its probe interval is another, or its health is poor and it slows "
+                       "down: look at its load and its timing."))
             .node(name);
         out.push_back(finding.build());
     }
 }
 
-void SettingFindings::findEncryption(const Situation& situation, std::vector<Finding>& out) const {
+void SettingFindings::checkEncryption(const ClusterSnapshot& snapshot,
+                                      std::vector<Finding>& out) const {
     std::vector<std::string> names;
     std::vector<std::string> encrypting;
-    for (std::size_t witness = 0; witness < situation.witnesses(); ++witness) {
-        if (!isOurs(situation, situation.name(witness))) {
-            (situation.view(witness).encrypted ? encrypting : names)
-                .push_back(situation.name(witness));
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        if (!isSwimscopeNode(snapshot, snapshot.responderName(responder))) {
+            (snapshot.view(responder).encrypted ? encrypting : names)
+                .push_back(snapshot.responderName(responder));
         }
     }
     if (names.empty() || encrypting.empty()) {
@@ -293,134 +298,136 @@ void SettingFindings::findEncryption(const Situation& situation, std::vector<Fin
     FindingBuilder finding(CauseCode::PartlyEncrypted, Severity::Warning, "encryption");
     finding
         .text(plural(names.size(), "{0} answers in the clear, {1}", "{0} answer in the clear, {1}",
-                     listed(names),
+                     formatList(names),
                      counted(encrypting.size(), "{0} other member answers encrypted",
                              "{0} other members answer encrypted")))
-        .evidence(ofWhom(sentence("in the clear"), names))
-        .evidence(ofWhom(sentence("encrypted"), encrypting))
-        .advice(sentence("Give all members the key, and switch verification on when all have it."))
+        .evidence(formatLabeledNames(phrase("in the clear"), names))
+        .evidence(formatLabeledNames(phrase("encrypted"), encrypting))
+        .advice(phrase("Give all members the key, and switch verification on when all have it."))
         .nodes(names);
     out.push_back(finding.build());
 }
 
-void SettingFindings::findKeys(const Situation& situation, std::vector<Finding>& out) const {
+void SettingFindings::checkKeys(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const {
     std::map<std::size_t, std::vector<std::size_t>> byKey;
     std::vector<std::string> withFirst;
-    for (std::size_t witness = 0; witness < situation.witnesses(); ++witness) {
-        const watch::View& view = situation.view(witness);
-        if (view.encrypted && !isOurs(situation, situation.name(witness))) {
-            byKey[view.key].push_back(witness);
-        } else if (view.encrypted && view.key == 0) {
-            withFirst.push_back(situation.name(witness));
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        const watch::MemberView& view = snapshot.view(responder);
+        if (view.encrypted && !isSwimscopeNode(snapshot, snapshot.responderName(responder))) {
+            byKey[view.keyIndex].push_back(responder);
+        } else if (view.encrypted && view.keyIndex == 0) {
+            withFirst.push_back(snapshot.responderName(responder));
         }
     }
     if (byKey.size() == 1 && byKey.begin()->first > 0 && !withFirst.empty()) {
-        const auto& [key, witnesses] = *byKey.begin();
+        const auto& [key, responders] = *byKey.begin();
         out.push_back(
             FindingBuilder(CauseCode::KeyOrder, Severity::Info, "key")
                 .text(plural(withFirst.size(),
                              "{0} encrypts with the first of our keys, and {1} with number {2}",
                              "{0} encrypt with the first of our keys, and {1} with number {2}",
-                             listed(withFirst), others(witnesses.size()), key + 1))
-                .advice(sentence("Put that key first, before the others drop the first one."))
+                             formatList(withFirst), formatPeerCount(responders.size()), key + 1))
+                .advice(phrase("Put that key first, before the others drop the first one."))
                 .nodes(withFirst)
                 .build());
     }
     if (byKey.size() < 2) {
         return;
     }
-    const std::size_t usual =
-        std::max_element(byKey.begin(), byKey.end(), [](const auto& one, const auto& other) {
-            return one.second.size() < other.second.size();
+    const std::size_t typical =
+        std::max_element(byKey.begin(), byKey.end(), [](const auto& entry, const auto& other) {
+            return entry.second.size() < other.second.size();
         })->first;
     std::vector<std::string> behind;
-    std::vector<std::string> apart;
-    for (const auto& [key, witnesses] : byKey) {
-        for (const std::size_t witness : witnesses) {
-            const auto member = situation.opinions().findMember(situation.name(witness));
-            if (key == usual) {
+    std::vector<std::string> isolated;
+    for (const auto& [key, responders] : byKey) {
+        for (const std::size_t responder : responders) {
+            const auto member = snapshot.matrix().findMember(snapshot.responderName(responder));
+            if (key == typical) {
                 continue;
             }
-            behind.push_back(situation.name(witness));
-            if (losesMost(situation, witness) ||
-                (member && situation.status(*member).past()->deniedSince)) {
-                apart.push_back(situation.name(witness));
+            behind.push_back(snapshot.responderName(responder));
+            if (hasLostMostPeers(snapshot, responder) ||
+                (member && snapshot.status(*member).history()->disputedSince)) {
+                isolated.push_back(snapshot.responderName(responder));
             }
         }
     }
-    FindingBuilder finding(CauseCode::KeyBehind,
-                           apart.empty() ? Severity::Info : Severity::Critical, "key");
-    if (apart.empty()) {
+    FindingBuilder finding(CauseCode::KeyMismatch,
+                           isolated.empty() ? Severity::Info : Severity::Critical, "key");
+    if (isolated.empty()) {
         // Who keeps a key ring puts the newest key first, and most have followed by then.
-        const Sentence most = others(byKey[usual].size());
+        const Phrase majorityText = formatPeerCount(byKey[typical].size());
         finding
-            .text(usual == 0 && byKey[usual].size() > behind.size()
+            .text(typical == 0 && byKey[typical].size() > behind.size()
                       ? plural(behind.size(),
                                "{0} still encrypts with the old key, {1} with the new one",
                                "{0} still encrypt with the old key, {1} with the new one",
-                               listed(behind), most)
+                               formatList(behind), majorityText)
                       : plural(behind.size(), "{0} writes with another key than {1}",
-                               "{0} write with another key than {1}", listed(behind), most))
-            .advice(sentence("Finish the change of keys, if one is under way."));
+                               "{0} write with another key than {1}", formatList(behind),
+                               majorityText))
+            .advice(phrase("Finish the change of keys, if one is under way."));
     } else {
         finding
-            .text(plural(apart.size(),
+            .text(plural(isolated.size(),
                          "{0} has not learnt the key with which the others write, and reads nobody",
                          "{0} have not learnt the key with which the others write, and read nobody",
-                         listed(apart)))
-            .advice(sentence("Install the key of the others on {0}; the process runs, so do not "
-                             "remove it.",
-                             listed(apart)));
+                         formatList(isolated)))
+            .advice(phrase("Install the key of the others on {0}; the process runs, so do not "
+                           "remove it.",
+                           formatList(isolated)));
     }
-    for (const auto& [key, witnesses] : byKey) {
-        finding.evidence(sentence("our key number {0} opens what {1} sent", key + 1,
-                                  listed(situation.names(witnesses), 12)));
+    for (const auto& [key, responders] : byKey) {
+        finding.evidence(phrase("our key number {0} opens what {1} sent", key + 1,
+                                formatList(snapshot.responderNames(responders), 12)));
     }
-    for (const std::string& name : apart.empty() ? behind : apart) {
+    for (const std::string& name : isolated.empty() ? behind : isolated) {
         finding.culprit(name);
     }
     out.push_back(finding.build());
 }
 
-void SettingFindings::findVersions(const Situation& situation, std::vector<Finding>& out) const {
-    if (situation.census().oneOfEachVersion.size() < 2) {
+void SettingFindings::checkVersions(const ClusterSnapshot& snapshot,
+                                    std::vector<Finding>& out) const {
+    if (snapshot.memberIndex().versionSamples.size() < 2) {
         return;
     }
-    VersionGroups groups = groupByVersions(situation);
+    VersionGroups groups = groupByVersions(snapshot);
     std::size_t all = 0;
     for (auto& group : groups) {
         std::erase_if(
-            group, [&](std::size_t member) { return situation.verdict(member) != Verdict::Alive; });
+            group, [&](std::size_t member) { return snapshot.verdict(member) != Verdict::Alive; });
         all += group.size();
     }
-    const auto usual =
+    const auto typical =
         std::max_element(groups.begin(), groups.end(),
                          [](const auto& a, const auto& b) { return a.size() < b.size(); });
-    if (usual == groups.end() || usual->size() == all || !isUsual(usual->size(), all)) {
+    if (typical == groups.end() || typical->size() == all || !isMajority(typical->size(), all)) {
         return;
     }
-    const base::BytesView ordinary = situation.status(usual->front()).identity()->versionBytes();
+    const base::BytesView ordinary = snapshot.status(typical->front()).identity()->versionBytes();
     for (const auto& group : groups) {
-        if (&group == &*usual || group.empty()) {
+        if (&group == &*typical || group.empty()) {
             continue;
         }
-        const base::BytesView versions = situation.status(group.front()).identity()->versionBytes();
-        if (takesMore(versions, ordinary)) {
+        const base::BytesView versions = snapshot.status(group.front()).identity()->versionBytes();
+        if (isCompatibleSuperset(versions, ordinary)) {
             continue;
         }
         std::vector<std::string> names;
         for (const std::size_t member : group) {
-            names.emplace_back(situation.member(member));
+            names.emplace_back(snapshot.memberName(member));
         }
-        const Sentence words = versionsInWords(versions);
+        const Phrase message = formatVersions(versions);
         FindingBuilder finding(CauseCode::VersionDiffers, Severity::Info,
-                               "versions|" + words.english());
+                               "versions|" + message.english());
         finding
             .text(plural(names.size(), "{0} speaks {1}; {2} speak {3}",
-                         "{0} speak {1}; {2} speak {3}", listed(names), words,
-                         others(usual->size()), versionsInWords(ordinary)))
-            .evidence(ofWhom(words, names))
-            .advice(sentence("Finish the upgrade, if one is under way."))
+                         "{0} speak {1}; {2} speak {3}", formatList(names), message,
+                         formatPeerCount(typical->size()), formatVersions(ordinary)))
+            .evidence(formatLabeledNames(message, names))
+            .advice(phrase("Finish the upgrade, if one is under way."))
             .nodes(names);
         out.push_back(finding.build());
     }

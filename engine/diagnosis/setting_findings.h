@@ -13,19 +13,19 @@
 namespace swimscope::diagnosis {
 
 /// memberlist's profiles, told apart by the probe timeout (protocol.md 5.1).
-enum class Profile : std::uint8_t { Local, Lan, Wan };
-Profile profileOf(base::Duration probeTimeout);
+enum class TimingProfile : std::uint8_t { Local, Lan, Wan };
+TimingProfile classifyProfile(base::Duration probeTimeout);
 /// "local", "LAN", "WAN".
-const char* profileName(Profile profile);
+const char* profileName(TimingProfile profile);
 
 /// Settings read off what members do: timing from nacks and pulses, encryption from answers,
 /// versions from tables. A member that differs from nearly all others is a finding.
 class SettingFindings {
 public:
-    void probed(const watch::LinkProbed& probed);
-    void pulse(const watch::PulseTaken& pulse);
+    void handleLinkProbe(const watch::LinkProbed& probe);
+    void handleReverseProbe(const watch::ReverseProbeReceived& probe);
 
-    void find(const Situation& situation, std::vector<Finding>& out);
+    void find(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
 
     /// The shortest that its nacks took; nothing before two of them.
     std::optional<base::Duration> probeTimeout(std::string_view node) const;
@@ -35,24 +35,24 @@ private:
         base::Duration probeTimeout = base::Duration::max();
         std::size_t nacks = 0;
         /// Between its last pulses, the oldest first.
-        std::deque<watch::ProbeCount> probed;
+        std::deque<watch::ProbeCount> probeCounts;
         /// It probes more seldom than the others; it takes more to cease than to begin.
-        bool seldom = false;
+        bool probesSlowly = false;
 
         /// All of them; nothing before there are enough.
-        std::optional<watch::ProbeCount> all() const;
+        std::optional<watch::ProbeCount> total() const;
     };
 
-    void findTiming(const Situation& situation, std::vector<Finding>& out) const;
-    void findRate(const Situation& situation, std::vector<Finding>& out);
-    void findEncryption(const Situation& situation, std::vector<Finding>& out) const;
+    void checkTiming(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
+    void checkProbeRate(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
+    void checkEncryption(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
     /// During a change of keys one that did not learn the new one reads nobody any more.
-    void findKeys(const Situation& situation, std::vector<Finding>& out) const;
-    void findVersions(const Situation& situation, std::vector<Finding>& out) const;
+    void checkKeys(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
+    void checkVersions(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
 
     std::map<std::string, Timing, std::less<>> m_timings;
     /// Pairs that did not reach each other when they were last asked, and how often in a row.
-    std::map<std::pair<std::string, std::string>, std::uint32_t> m_lost;
+    std::map<std::pair<std::string, std::string>, std::uint32_t> m_linkFailures;
 };
 
 }  // namespace swimscope::diagnosis

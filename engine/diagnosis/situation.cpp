@@ -13,91 +13,94 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Nobody who looks once waits longer for a second look.
-constexpr base::Duration kSoon = 10s;
+constexpr base::Duration kMaxRecheckDelay = 10s;
 /// The LAN profile's multiplier and push/pull interval, and the WAN profile's gossip interval.
 constexpr std::uint32_t kRetransmitMult = 4;
 constexpr base::Duration kGossipInterval = 500ms;
 constexpr base::Duration kPushPullInterval = 30s;
 /// So many returns within so long are no chance.
-constexpr std::int64_t kReturns = 3;
+constexpr std::int64_t kFlapThreshold = 3;
 constexpr base::Duration kFlapWindow = 10min;
-constexpr base::Duration kOneReturn = 8s;
+constexpr base::Duration kRecoveryMergeWindow = 8s;
 /// Whoever did not return for so long does not flap any more.
-constexpr base::Duration kFlapsStill = 2min;
+constexpr base::Duration kFlapExpiry = 2min;
 
-std::vector<std::size_t>& sideOf(watch::Belief belief, Sides& sides) {
-    switch (belief) {
-        case watch::Belief::Suspect:
-            return sides.suspect;
-        case watch::Belief::Dead:
-            return sides.dead;
-        case watch::Belief::Left:
-            return sides.left;
-        case watch::Belief::Alive:
-        case watch::Belief::Unknown:
+std::vector<std::size_t>& listForState(watch::ReportedState state, ObserversByState& byState) {
+    switch (state) {
+        case watch::ReportedState::Suspect:
+            return byState.suspect;
+        case watch::ReportedState::Dead:
+            return byState.dead;
+        case watch::ReportedState::Left:
+            return byState.left;
+        case watch::ReportedState::Alive:
+        case watch::ReportedState::Unknown:
             break;
     }
-    return sides.alive;
+    return byState.alive;
 }
 
 }  // namespace
 
-base::Duration Situation::settleOf(std::size_t members) {
-    return swim::retransmitLimit(kRetransmitMult, members) * kGossipInterval;
+base::Duration ClusterSnapshot::gossipTimeFor(std::size_t clusterSize) {
+    return swim::retransmitLimit(kRetransmitMult, clusterSize) * kGossipInterval;
 }
 
-base::Duration Situation::repairOf(std::size_t members) {
-    return 2 * swim::pushPullScale(kPushPullInterval, members);
+base::Duration ClusterSnapshot::repairTimeFor(std::size_t clusterSize) {
+    return 2 * swim::pushPullScale(kPushPullInterval, clusterSize);
 }
 
-Situation::Situation(base::Instant now, const OpinionTable& opinions, const MemberBook& book,
-                     const MemberContacts& contacts, const Rhythm& rhythm)
+ClusterSnapshot::ClusterSnapshot(base::Instant now, const ViewMatrix& matrix,
+                                 const MemberTracker& tracker,
+                                 const ReachabilityTracker& reachability,
+                                 const PollCadence& cadence)
     : m_now(now),
-      m_opinions(opinions),
-      m_members(book.members()),
-      m_notable(book.notable()),
-      m_traits(book.traits()),
-      m_census(book.census()),
-      m_contacts(contacts),
-      m_rhythm(rhythm),
-      m_settle(settleOf(m_members.size())),
-      m_repair(repairOf(m_members.size())) {
-    for (std::size_t i = 0; i < opinions.observers().size(); ++i) {
-        if (opinions.isPresent(i)) {
-            m_witnesses.push_back(i);
-            m_partial.push_back(opinions.view(i)->partial ? 1 : 0);
+      m_matrix(matrix),
+      m_members(tracker.members()),
+      m_notable(tracker.notable()),
+      m_traits(tracker.traits()),
+      m_memberIndex(tracker.memberIndex()),
+      m_reachability(reachability),
+      m_cadence(cadence),
+      m_gossipTime(gossipTimeFor(m_members.size())),
+      m_repairTime(repairTimeFor(m_members.size())) {
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        if (matrix.isResponding(i)) {
+            m_responders.push_back(i);
+            m_partial.push_back(matrix.view(i)->partial ? 1 : 0);
         }
     }
-    m_someLosePings = std::any_of(
-        contacts.all().begin(), contacts.all().end(),
-        [](const auto& entry) { return entry.second.losesPings() && !entry.second.misplaced(); });
+    m_hasAnyPacketLoss =
+        std::any_of(reachability.all().begin(), reachability.all().end(), [](const auto& entry) {
+            return entry.second.hasPacketLoss() && !entry.second.hasAmbiguousAddress();
+        });
     std::map<std::size_t, std::size_t> keys;
-    for (const std::size_t witness : m_witnesses) {
-        const watch::View& view = *opinions.view(witness);
-        if (view.encrypted && ++keys[view.key] > (m_usualKey ? keys[*m_usualKey] : 0)) {
-            m_usualKey = view.key;
+    for (const std::size_t responder : m_responders) {
+        const watch::MemberView& view = *matrix.view(responder);
+        if (view.encrypted && ++keys[view.keyIndex] > (m_majorityKey ? keys[*m_majorityKey] : 0)) {
+            m_majorityKey = view.keyIndex;
         }
     }
 }
 
-bool Situation::writesWithOtherKey(std::string_view name) const {
-    const auto witness = find(name);
-    return witness && view(*witness).encrypted && view(*witness).key != m_usualKey;
+bool ClusterSnapshot::usesMinorityKey(std::string_view name) const {
+    const auto responder = findResponder(name);
+    return responder && view(*responder).encrypted && view(*responder).keyIndex != m_majorityKey;
 }
 
-bool Situation::answers(std::size_t member) const {
+bool ClusterSnapshot::isResponding(std::size_t member) const {
     const MemberStatus& status = m_members[member];
-    return status.verdict() == Verdict::Alive && !status.judgement().unread;
+    return status.verdict() == Verdict::Alive && !status.nodeVerdict().indirect;
 }
 
-std::int64_t Situation::returns(std::size_t member) const {
+std::int64_t ClusterSnapshot::recoveryCount(std::size_t member) const {
     const MemberStatus& status = m_members[member];
-    std::vector<base::Instant> times = status.past()->refutations;
-    for (const Absence& denial : status.past()->denials) {
-        times.push_back(denial.until);
+    std::vector<base::Instant> times = status.history()->refutations;
+    for (const Absence& dispute : status.history()->disputes) {
+        times.push_back(dispute.until);
     }
     // What happened to an earlier process says nothing of this one.
-    const auto& absences = status.past()->absences;
+    const auto& absences = status.history()->absences;
     const auto ended = std::find_if(absences.rbegin(), absences.rend(),
                                     [](const Absence& absence) { return absence.refused; });
     std::erase_if(times, [&](base::Instant time) {
@@ -108,7 +111,7 @@ std::int64_t Situation::returns(std::size_t member) const {
     std::int64_t count = 0;
     base::Instant last{};
     for (const base::Instant time : times) {
-        if (m_now < time + kFlapWindow && (count == 0 || time > last + kOneReturn)) {
+        if (m_now < time + kFlapWindow && (count == 0 || time > last + kRecoveryMergeWindow)) {
             ++count;
             last = time;
         }
@@ -116,89 +119,93 @@ std::int64_t Situation::returns(std::size_t member) const {
     return count;
 }
 
-bool Situation::flaps(std::size_t member) const {
+bool ClusterSnapshot::isFlapping(std::size_t member) const {
     const MemberStatus& status = m_members[member];
     base::Instant last{};
-    if (!status.past()->refutations.empty()) {
-        last = status.past()->refutations.back();
+    if (!status.history()->refutations.empty()) {
+        last = status.history()->refutations.back();
     }
-    if (!status.past()->denials.empty()) {
-        last = std::max(last, status.past()->denials.back().until);
+    if (!status.history()->disputes.empty()) {
+        last = std::max(last, status.history()->disputes.back().until);
     }
     // Who is gone flaps no more, and of whom nothing is known no more is told.
-    return !status.swimscope() && !status.past()->away && status.verdict() != Verdict::Unknown &&
-           m_now < last + kFlapsStill && returns(member) >= kReturns;
+    return !status.isSwimscope() && !status.history()->currentAbsence &&
+           status.verdict() != Verdict::Unknown && m_now < last + kFlapExpiry &&
+           recoveryCount(member) >= kFlapThreshold;
 }
 
-const std::string& Situation::name(std::size_t witness) const {
-    return m_opinions.observers()[m_witnesses[witness]];
+const std::string& ClusterSnapshot::responderName(std::size_t responder) const {
+    return m_matrix.observers()[m_responders[responder]];
 }
 
-const watch::View& Situation::view(std::size_t witness) const {
-    return *m_opinions.view(m_witnesses[witness]);
+const watch::MemberView& ClusterSnapshot::view(std::size_t responder) const {
+    return *m_matrix.view(m_responders[responder]);
 }
 
-std::optional<std::size_t> Situation::find(std::string_view name) const {
-    const std::optional<std::size_t> column = m_opinions.findObserver(name);
-    const auto at = std::lower_bound(m_witnesses.begin(), m_witnesses.end(), column.value_or(0));
-    if (!column || at == m_witnesses.end() || *at != *column) {
+std::optional<std::size_t> ClusterSnapshot::findResponder(std::string_view name) const {
+    const std::optional<std::size_t> column = m_matrix.findObserver(name);
+    const auto at = std::lower_bound(m_responders.begin(), m_responders.end(), column.value_or(0));
+    if (!column || at == m_responders.end() || *at != *column) {
         return std::nullopt;
     }
-    return static_cast<std::size_t>(at - m_witnesses.begin());
+    return static_cast<std::size_t>(at - m_responders.begin());
 }
 
-const watch::Row* Situation::row(std::size_t member, std::size_t witness) const {
-    return m_opinions.row(member, m_witnesses[witness]);
+const watch::ViewRow* ClusterSnapshot::row(std::size_t member, std::size_t responder) const {
+    return m_matrix.row(member, m_responders[responder]);
 }
 
-base::Instant Situation::since(std::size_t member, std::size_t witness) const {
-    return m_opinions.since(member, m_witnesses[witness]);
+base::Instant ClusterSnapshot::since(std::size_t member, std::size_t responder) const {
+    return m_matrix.since(member, m_responders[responder]);
 }
 
-Sides Situation::sides(std::size_t member) const {
-    Sides sides;
-    const std::size_t own = find(this->member(member)).value_or(m_witnesses.size());
-    for (std::size_t witness = 0; witness < m_witnesses.size(); ++witness) {
-        const std::optional<watch::Belief> held = this->held(member, witness);
-        if (witness == own) {
-            sides.own = row(member, witness);
-        } else if (held) {
-            sideOf(*held, sides).push_back(witness);
-        } else if (m_partial[witness] == 0) {
-            sides.absent.push_back(witness);
+ObserversByState ClusterSnapshot::observersByState(std::size_t member) const {
+    ObserversByState observersByState;
+    const std::size_t selfIndex =
+        findResponder(this->memberName(member)).value_or(m_responders.size());
+    for (std::size_t responder = 0; responder < m_responders.size(); ++responder) {
+        const std::optional<watch::ReportedState> reported = this->reportedState(member, responder);
+        if (responder == selfIndex) {
+            observersByState.selfRow = row(member, responder);
+        } else if (reported) {
+            listForState(*reported, observersByState).push_back(responder);
+        } else if (m_partial[responder] == 0) {
+            observersByState.absent.push_back(responder);
         }
     }
-    return sides;
+    return observersByState;
 }
 
-std::vector<std::string> Situation::names(const std::vector<std::size_t>& witnesses) const {
+std::vector<std::string> ClusterSnapshot::responderNames(
+    const std::vector<std::size_t>& responderCount) const {
     std::vector<std::string> names;
-    names.reserve(witnesses.size());
-    for (const std::size_t witness : witnesses) {
-        names.push_back(name(witness));
+    names.reserve(responderCount.size());
+    for (const std::size_t responder : responderCount) {
+        names.push_back(responderName(responder));
     }
     return names;
 }
 
-bool Situation::settled(std::size_t member, std::size_t witness,
-                        const std::vector<std::size_t>& others, base::Duration patience) const {
-    base::Instant told = base::Instant::max();
-    for (const std::size_t other : others) {
-        told = std::min(told, since(member, other));
+bool ClusterSnapshot::isPersistentConflict(std::size_t member, std::size_t responder,
+                                           const std::vector<std::size_t>& peers,
+                                           base::Duration timeout) const {
+    base::Instant reportedAt = base::Instant::max();
+    for (const std::size_t other : peers) {
+        reportedAt = std::min(reportedAt, since(member, other));
     }
-    const base::Instant due = std::max(told, since(member, witness)) + patience;
-    const auto askedAfter = [&](std::size_t other) { return view(other).askedAt >= due; };
-    const auto again = std::count_if(others.begin(), others.end(), askedAfter);
-    const bool both = !others.empty() && askedAfter(witness) &&
-                      2 * static_cast<std::size_t>(again) >= others.size();
-    if (!both && !others.empty() && patience <= kSoon) {
-        wait(due);
+    const base::Instant due = std::max(reportedAt, since(member, responder)) + timeout;
+    const auto wasPolledAfter = [&](std::size_t other) { return view(other).requestedAt >= due; };
+    const auto again = std::count_if(peers.begin(), peers.end(), wasPolledAfter);
+    const bool both = !peers.empty() && wasPolledAfter(responder) &&
+                      2 * static_cast<std::size_t>(again) >= peers.size();
+    if (!both && !peers.empty() && timeout <= kMaxRecheckDelay) {
+        requestRecheck(due);
     }
     return both;
 }
 
-void Situation::wait(base::Instant due) const {
-    m_waiting = std::max(m_waiting.value_or(due), due);
+void ClusterSnapshot::requestRecheck(base::Instant due) const {
+    m_recheckAt = std::max(m_recheckAt.value_or(due), due);
 }
 
 }  // namespace swimscope::diagnosis

@@ -13,19 +13,19 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-class Cover {
+class SetCover {
 public:
-    Cover(const std::vector<Symptom>& symptoms, const std::vector<Hypothesis>& hypotheses)
+    SetCover(const std::vector<Symptom>& symptoms, const std::vector<Hypothesis>& hypotheses)
         : m_symptoms(symptoms), m_hypotheses(hypotheses), m_explainedBy(symptoms.size(), 0) {
-        std::unordered_map<std::string_view, std::vector<std::size_t>> of;
+        std::unordered_map<std::string_view, std::vector<std::size_t>> bySubject;
         // Doubts, by whom they began with: who is to blame for something doubts others too.
-        std::unordered_map<std::string_view, std::vector<std::size_t>> by;
+        std::unordered_map<std::string_view, std::vector<std::size_t>> bySuspecter;
         for (std::size_t i = 0; i < symptoms.size(); ++i) {
-            of[symptoms[i].about].push_back(i);
-            if (symptoms[i].kind == SymptomKind::Unlinked) {
-                of[symptoms[i].other].push_back(i);
+            bySubject[symptoms[i].node].push_back(i);
+            if (symptoms[i].kind == SymptomKind::LinkDown) {
+                bySubject[symptoms[i].other].push_back(i);
             } else if (!symptoms[i].other.empty()) {
-                by[symptoms[i].other].push_back(i);
+                bySuspecter[symptoms[i].other].push_back(i);
             }
         }
         for (const Hypothesis& hypothesis : hypotheses) {
@@ -36,25 +36,25 @@ public:
                     return;
                 }
                 for (const std::size_t symptom : known->second) {
-                    if (brings(hypothesis.finding.cause, symptoms[symptom].kind)) {
+                    if (canExplain(hypothesis.finding.cause, symptoms[symptom].kind)) {
                         explains.push_back(symptom);
                     }
                 }
             };
             for (const std::string& member : hypothesis.members) {
-                add(of, member);
+                add(bySubject, member);
             }
             const Finding& finding = hypothesis.finding;
             const std::size_t blamed = hypothesis.members.empty() ? 0
-                                       : finding.culprits > 0     ? finding.culprits
+                                       : finding.culpritCount > 0 ? finding.culpritCount
                                                                   : finding.nodes.size();
             for (std::size_t i = 0; i < std::min(blamed, finding.nodes.size()); ++i) {
-                add(by, finding.nodes[i]);
+                add(bySuspecter, finding.nodes[i]);
             }
             std::sort(explains.begin(), explains.end());
             explains.erase(std::unique(explains.begin(), explains.end()), explains.end());
             m_explains.push_back(std::move(explains));
-            m_costs.push_back(rarity(hypothesis.finding.cause) + hypothesis.doubt);
+            m_costs.push_back(priorCost(hypothesis.finding.cause) + hypothesis.penalty);
         }
     }
 
@@ -67,10 +67,10 @@ public:
             }
         };
         chooseProven(/*explaining=*/true);
-        while (const auto best = bestNext()) {
+        while (const auto best = findCheapest()) {
             choose(*best);
         }
-        dropNeedless();
+        dropRedundant();
         // Of two with one cause and subject the first is told.
         chooseProven(/*explaining=*/false);
         return m_chosen;
@@ -90,24 +90,25 @@ private:
     }
 
     /// For each symptom that nothing explains yet; nothing when it explains none of them.
-    std::optional<double> price(std::size_t hypothesis) const {
-        std::size_t anew = 0;
+    std::optional<double> costPerSymptom(std::size_t hypothesis) const {
+        std::size_t newlyExplained = 0;
         double cost = m_costs[hypothesis];
         for (const std::size_t symptom : m_explains[hypothesis]) {
             if (m_explainedBy[symptom] == 0) {
-                ++anew;
-                cost += surprise(m_hypotheses[hypothesis].finding.cause, m_symptoms[symptom].kind);
+                ++newlyExplained;
+                cost +=
+                    symptomCost(m_hypotheses[hypothesis].finding.cause, m_symptoms[symptom].kind);
             }
         }
-        return anew == 0 ? std::nullopt : std::optional(cost / double(anew));
+        return newlyExplained == 0 ? std::nullopt : std::optional(cost / double(newlyExplained));
     }
 
     /// What costs least for each symptom that nothing explains yet.
-    std::optional<std::size_t> bestNext() const {
+    std::optional<std::size_t> findCheapest() const {
         std::optional<std::size_t> best;
         double least = 0;
         for (std::size_t i = 0; i < m_hypotheses.size(); ++i) {
-            const auto cost = price(i);
+            const auto cost = costPerSymptom(i);
             if (!cost) {
                 continue;
             }
@@ -123,7 +124,7 @@ private:
         return best;
     }
 
-    void dropNeedless() {
+    void dropRedundant() {
         for (std::size_t i = m_chosen.size(); i-- > 0;) {
             const std::size_t hypothesis = m_chosen[i];
             const auto& all = m_explains[hypothesis];
@@ -154,8 +155,8 @@ Finding withEvidence(const Hypothesis& hypothesis, const std::vector<std::size_t
     FindingBuilder finding(hypothesis.finding);
     for (const std::size_t symptom : explains) {
         finding.evidence(symptoms[symptom].text);
-        finding.node(symptoms[symptom].about);
-        finding.began(symptoms[symptom].since);
+        finding.node(symptoms[symptom].node);
+        finding.sinceEarliest(symptoms[symptom].since);
     }
     return finding.build();
 }
@@ -168,24 +169,24 @@ void Hypotheses::prove(Finding finding) {
 }
 
 void Hypotheses::prove(Finding finding, std::vector<std::string> members) {
-    m_all.push_back({std::move(finding), std::move(members), /*proven=*/true, 0});
+    m_hypotheses.push_back({std::move(finding), std::move(members), /*proven=*/true, 0});
 }
 
 void Hypotheses::note(Finding finding) {
-    m_all.push_back({std::move(finding), {}, /*proven=*/true, 0});
+    m_hypotheses.push_back({std::move(finding), {}, /*proven=*/true, 0});
 }
 
-void Hypotheses::propose(Finding finding, double doubt) {
+void Hypotheses::propose(Finding finding, double penalty) {
     std::vector<std::string> members = finding.nodes;
-    propose(std::move(finding), std::move(members), doubt);
+    propose(std::move(finding), std::move(members), penalty);
 }
 
-void Hypotheses::propose(Finding finding, std::vector<std::string> members, double doubt) {
-    m_all.push_back({std::move(finding), std::move(members), /*proven=*/false, doubt});
+void Hypotheses::propose(Finding finding, std::vector<std::string> members, double penalty) {
+    m_hypotheses.push_back({std::move(finding), std::move(members), /*proven=*/false, penalty});
 }
 
 Solution explain(const std::vector<Symptom>& symptoms, std::vector<Hypothesis> hypotheses) {
-    Cover cover(symptoms, hypotheses);
+    SetCover cover(symptoms, hypotheses);
     Solution explanation;
     for (const std::size_t chosen : cover.solve()) {
         explanation.findings.push_back(

@@ -20,7 +20,7 @@ struct Hypothesis {
     bool proven = false;
     /// How much speaks against it beside its cause's own rarity; 0 is nothing. Ranks, and never
     /// excludes.
-    double doubt = 0;
+    double penalty = 0;
 };
 
 /// Collects what the causes propose.
@@ -32,13 +32,13 @@ public:
     /// It is so and explains nothing. Told unless an explanation has its cause and subject.
     void note(Finding finding);
     /// It may be so.
-    void propose(Finding finding, double doubt = 0);
-    void propose(Finding finding, std::vector<std::string> members, double doubt = 0);
+    void propose(Finding finding, double penalty = 0);
+    void propose(Finding finding, std::vector<std::string> members, double penalty = 0);
 
-    std::vector<Hypothesis> take() { return std::move(m_all); }
+    std::vector<Hypothesis> take() { return std::move(m_hypotheses); }
 
 private:
-    std::vector<Hypothesis> m_all;
+    std::vector<Hypothesis> m_hypotheses;
 };
 
 struct Solution {

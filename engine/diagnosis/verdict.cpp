@@ -6,32 +6,32 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-constexpr std::uint32_t kManyVoices = 3;
+constexpr std::uint32_t kMinMajority = 3;
 
 /// One voice against three or more that all say the same is no vote.
-Tally withoutLoneVoice(Tally tally) {
-    std::uint32_t* const sides[] = {&tally.alive, &tally.suspect, &tally.dead, &tally.left,
-                                    &tally.absent};
-    const auto most = std::max_element(std::begin(sides), std::end(sides),
-                                       [](const auto* a, const auto* b) { return *a < *b; });
-    if (**most >= kManyVoices && tally.all() - **most == 1) {
-        for (std::uint32_t* side : sides) {
-            *side = side == *most ? *side : 0;
+Tally dropLoneOutlier(Tally tally) {
+    std::uint32_t* const counts[] = {&tally.alive, &tally.suspect, &tally.dead, &tally.left,
+                                     &tally.absent};
+    const auto majority = std::max_element(std::begin(counts), std::end(counts),
+                                           [](const auto* a, const auto* b) { return *a < *b; });
+    if (**majority >= kMinMajority && tally.all() - **majority == 1) {
+        for (std::uint32_t* count : counts) {
+            *count = count == *majority ? *count : 0;
         }
     }
     return tally;
 }
 
-Judgement byOthers(const Testimony& testimony) {
-    Tally heard = testimony.tally;
-    if (testimony.isNews && heard.listed() > 0) {
-        heard.absent = 0;
+NodeVerdict verdictFromPeers(const StateVotes& votes) {
+    Tally counted = votes.tally;
+    if (votes.isRecentJoin && counted.listed() > 0) {
+        counted.absent = 0;
     }
-    const Tally tally = withoutLoneVoice(heard);
-    const bool gone = tally.holding() == 0;
+    const Tally tally = dropLoneOutlier(counted);
+    const bool isDown = tally.liveCount() == 0;
     // Whoever heard its goodbye knows more than who only misses it, or has not heard it yet.
-    const bool saidGoodbye = tally.left > 0 && (gone || 2 * tally.left > tally.all());
-    if (testimony.hasLeft || saidGoodbye || (gone && testimony.serfLeft > testimony.serfFailed)) {
+    const bool leftGracefully = tally.left > 0 && (isDown || 2 * tally.left > tally.all());
+    if (votes.hasLeft || leftGracefully || (isDown && votes.serfLeft > votes.serfFailed)) {
         return {Verdict::Left, false, false};
     }
     if (tally.alive > 0 && tally.alive == tally.all()) {
@@ -40,13 +40,14 @@ Judgement byOthers(const Testimony& testimony) {
     if (tally.alive == 0 && tally.suspect > 0) {
         return {Verdict::Suspect, false, false};
     }
-    if (gone) {
+    if (isDown) {
         return {Verdict::Dead, false, false};
     }
-    const Verdict most = tally.alive >= tally.all() - tally.alive ? Verdict::Alive : Verdict::Dead;
-    const bool known = testimony.before && *testimony.before != Verdict::Unknown;
-    const Verdict verdict = known ? *testimony.before : most;
-    return {verdict, testimony.contradicted, /*unread=*/verdict == Verdict::Alive};
+    const Verdict majority =
+        tally.alive >= tally.all() - tally.alive ? Verdict::Alive : Verdict::Dead;
+    const bool known = votes.previous && *votes.previous != Verdict::Unknown;
+    const Verdict verdict = known ? *votes.previous : majority;
+    return {verdict, votes.contradicted, /*unread=*/verdict == Verdict::Alive};
 }
 
 }  // namespace
@@ -67,23 +68,23 @@ const char* verdictName(Verdict verdict) {
     return "left";
 }
 
-bool contradict(const Tally& all, bool answers) {
-    const Tally tally = withoutLoneVoice(all);
-    const bool holds = answers || tally.alive > 0;
-    return holds && tally.dead + tally.left + tally.absent > 0;
+bool hasConflict(const Tally& all, bool responds) {
+    const Tally tally = dropLoneOutlier(all);
+    const bool isAlive = responds || tally.alive > 0;
+    return isAlive && tally.dead + tally.left + tally.absent > 0;
 }
 
-Judgement judge(const Testimony& testimony) {
-    if (testimony.answers) {
-        if (testimony.callsItselfLeft && testimony.tally.holding() == 0) {
+NodeVerdict computeVerdict(const StateVotes& votes) {
+    if (votes.responds) {
+        if (votes.reportsSelfAsLeft && votes.tally.liveCount() == 0) {
             return {Verdict::Left, false, false};
         }
-        return {Verdict::Alive, testimony.contradicted, false};
+        return {Verdict::Alive, votes.contradicted, false};
     }
-    if (testimony.tally.all() == 0 && testimony.serfFailed + testimony.serfLeft == 0) {
-        return {testimony.hasLeft ? Verdict::Left : Verdict::Unknown, false, false};
+    if (votes.tally.all() == 0 && votes.serfFailed + votes.serfLeft == 0) {
+        return {votes.hasLeft ? Verdict::Left : Verdict::Unknown, false, false};
     }
-    return byOthers(testimony);
+    return verdictFromPeers(votes);
 }
 
 }  // namespace swimscope::diagnosis

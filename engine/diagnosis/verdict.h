@@ -20,33 +20,33 @@ const char* verdictName(Verdict verdict);
 
 /// All that counts for a verdict. Only the present are heard: what somebody said before it fell
 /// silent is history.
-struct Testimony {
+struct StateVotes {
     Tally tally;
     /// The member has answered us in this round, in whatever way.
-    bool answers = false;
+    bool responds = false;
     /// It answers and calls itself left.
-    bool callsItselfLeft = false;
+    bool reportsSelfAsLeft = false;
     /// It came a moment ago: who does not list it has not heard of it yet.
-    bool isNews = false;
+    bool isRecentJoin = false;
     /// It left, and is at no higher incarnation since: whoever holds it otherwise is behind.
     bool hasLeft = false;
     /// Serf's own list, which outlives memberlist's table: present agents that say so.
     std::uint32_t serfFailed = 0;
     std::uint32_t serfLeft = 0;
     /// The verdict before, when there was one.
-    std::optional<Verdict> before = {};
+    std::optional<Verdict> previous = {};
     /// Its witnesses have contradicted each other for longer than news travels.
     bool contradicted = false;
 };
 
-struct Judgement {
+struct NodeVerdict {
     Verdict verdict = Verdict::Unknown;
     /// Witnesses go on seeing it differently.
     bool disputed = false;
     /// Alive by the word of others alone: it did not answer us.
-    bool unread = false;
+    bool indirect = false;
 
-    bool operator==(const Judgement&) const = default;
+    bool operator==(const NodeVerdict&) const = default;
 };
 
 /// The one rule by which a member is called alive, suspect, dead or left, in tables, counters,
@@ -58,9 +58,9 @@ struct Judgement {
 ///    some heard its goodbye, or Serf did: left. All say alive: alive, unread. None alive and some
 ///    suspect: suspect. None alive or suspect: dead. Else the verdict before, disputed once that
 ///    has lasted.
-Judgement judge(const Testimony& testimony);
+NodeVerdict computeVerdict(const StateVotes& votes);
 
 /// Whether some hold the member alive and others do not, lone voices aside.
-bool contradict(const Tally& tally, bool answers);
+bool hasConflict(const Tally& tally, bool responds);
 
 }  // namespace swimscope::diagnosis

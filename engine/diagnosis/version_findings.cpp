@@ -16,7 +16,7 @@ namespace {
 /// Where min, max and current of the protocol and of the delegate stand in the six bytes.
 struct Kind {
     const char* name;
-    std::size_t at;
+    std::size_t offset;
     base::Template<0> none;
     base::Template<2> some;
 };
@@ -26,7 +26,7 @@ constexpr Kind kKinds[] = {
     {"delegate protocol", 3, base::Template<0>("no delegate protocol version fits all"),
      base::Template<2>("only delegate protocol {0} to {1} fits all")}};
 
-struct Speaker {
+struct NodeVersions {
     std::string_view name;
     /// min, max, current; zeros where it announces none.
     std::array<std::uint8_t, 6> versions{};
@@ -34,15 +34,15 @@ struct Speaker {
     bool alive = false;
 };
 
-Speaker speakerOf(const Situation& situation, std::size_t member) {
-    const base::BytesView versions = situation.status(member).identity()->versionBytes();
-    Speaker speaker{situation.member(member)};
-    speaker.alive = situation.verdict(member) == Verdict::Alive;
-    speaker.complete = versions.size() >= 6;
-    if (speaker.complete) {
-        std::copy_n(versions.begin(), 6, speaker.versions.begin());
+NodeVersions readVersions(const ClusterSnapshot& snapshot, std::size_t member) {
+    const base::BytesView versions = snapshot.status(member).identity()->versionBytes();
+    NodeVersions node{snapshot.memberName(member)};
+    node.alive = snapshot.verdict(member) == Verdict::Alive;
+    node.complete = versions.size() >= 6;
+    if (node.complete) {
+        std::copy_n(versions.begin(), 6, node.versions.begin());
     }
-    return speaker;
+    return node;
 }
 
 struct Range {
@@ -50,24 +50,23 @@ struct Range {
     std::uint8_t highest = 255;
 };
 
-Range common(const std::vector<Speaker>& all, const Kind& kind) {
+Range commonRange(const std::vector<NodeVersions>& all, const Kind& kind) {
     Range range;
-    for (const Speaker& speaker : all) {
-        if (speaker.alive && speaker.complete) {
-            range.lowest = std::max(range.lowest, speaker.versions[kind.at]);
-            range.highest = std::min(range.highest, speaker.versions[kind.at + 1]);
+    for (const NodeVersions& node : all) {
+        if (node.alive && node.complete) {
+            range.lowest = std::max(range.lowest, node.versions[kind.offset]);
+            range.highest = std::min(range.highest, node.versions[kind.offset + 1]);
         }
     }
     return range;
 }
 
-Sentence takes(const Speaker& speaker, const Kind& kind) {
-    if (!speaker.complete) {
-        return sentence("{0} announces no versions, which counts as speaking 0", speaker.name);
+Phrase formatVersionRange(const NodeVersions& node, const Kind& kind) {
+    if (!node.complete) {
+        return phrase("{0} announces no versions, which counts as speaking 0", node.name);
     }
-    return sentence("{0} speaks {1} and takes {2} to {3}", speaker.name,
-                    speaker.versions[kind.at + 2], speaker.versions[kind.at],
-                    speaker.versions[kind.at + 1]);
+    return phrase("{0} speaks {1} and takes {2} to {3}", node.name, node.versions[kind.offset + 2],
+                  node.versions[kind.offset], node.versions[kind.offset + 1]);
 }
 
 bool contains(const Range& range, std::uint8_t version) {
@@ -75,108 +74,109 @@ bool contains(const Range& range, std::uint8_t version) {
 }
 
 /// All speak what all take.
-bool fits(const std::vector<Speaker>& all, const Kind& kind) {
-    const Range range = common(all, kind);
-    return std::all_of(all.begin(), all.end(), [&](const Speaker& speaker) {
-        return contains(range, speaker.versions[kind.at + 2]);
+bool areCompatible(const std::vector<NodeVersions>& all, const Kind& kind) {
+    const Range range = commonRange(all, kind);
+    return std::all_of(all.begin(), all.end(), [&](const NodeVersions& node) {
+        return contains(range, node.versions[kind.offset + 2]);
     });
 }
 
 /// Whoever speaks outside the range, and whoever sets the ends that they miss.
-struct Misfit {
-    std::vector<const Speaker*> outside;
-    std::vector<const Speaker*> narrowing;
+struct Conflict {
+    std::vector<const NodeVersions*> outside;
+    std::vector<const NodeVersions*> narrowing;
 };
 
 /// Where nobody's range holds what all speak, the usual range is the measure.
-std::vector<const Speaker*> unlikeMost(const std::vector<Speaker>& all, const Kind& kind) {
-    const auto rangeOf = [&kind](const Speaker& speaker) {
-        return Range{speaker.versions[kind.at], speaker.versions[kind.at + 1]};
+std::vector<const NodeVersions*> findOutliers(const std::vector<NodeVersions>& all,
+                                              const Kind& kind) {
+    const auto rangeOf = [&kind](const NodeVersions& node) {
+        return Range{node.versions[kind.offset], node.versions[kind.offset + 1]};
     };
     std::map<std::pair<std::uint8_t, std::uint8_t>, std::size_t> counts;
-    Range usual;
-    std::size_t most = 0;
-    for (const Speaker& speaker : all) {
-        const Range range = rangeOf(speaker);
+    Range typical;
+    std::size_t maxCount = 0;
+    for (const NodeVersions& node : all) {
+        const Range range = rangeOf(node);
         const std::size_t count = ++counts[{range.lowest, range.highest}];
-        if (speaker.alive && speaker.complete && count > most) {
-            most = count;
-            usual = range;
+        if (node.alive && node.complete && count > maxCount) {
+            maxCount = count;
+            typical = range;
         }
     }
-    std::vector<const Speaker*> others;
-    for (const Speaker& speaker : all) {
-        if (!contains(usual, speaker.versions[kind.at + 2])) {
-            others.push_back(&speaker);
+    std::vector<const NodeVersions*> outliers;
+    for (const NodeVersions& node : all) {
+        if (!contains(typical, node.versions[kind.offset + 2])) {
+            outliers.push_back(&node);
         }
     }
-    return others;
+    return outliers;
 }
 
-Misfit findMisfit(const std::vector<Speaker>& all, const Kind& kind, const Range& range) {
-    Misfit misfit;
+Conflict findConflict(const std::vector<NodeVersions>& all, const Kind& kind, const Range& range) {
+    Conflict conflict;
     if (range.lowest > range.highest) {
-        misfit.outside = unlikeMost(all, kind);
+        conflict.outside = findOutliers(all, kind);
     }
-    if (!misfit.outside.empty()) {
-        return misfit;
+    if (!conflict.outside.empty()) {
+        return conflict;
     }
     bool below = false;
     bool above = false;
-    for (const Speaker& speaker : all) {
-        const std::uint8_t current = speaker.versions[kind.at + 2];
+    for (const NodeVersions& node : all) {
+        const std::uint8_t current = node.versions[kind.offset + 2];
         if (!contains(range, current)) {
-            misfit.outside.push_back(&speaker);
+            conflict.outside.push_back(&node);
             below = below || current < range.lowest;
             above = above || current > range.highest;
         }
     }
-    for (const Speaker& speaker : all) {
-        if (speaker.alive && speaker.complete &&
-            ((below && speaker.versions[kind.at] == range.lowest) ||
-             (above && speaker.versions[kind.at + 1] == range.highest))) {
-            misfit.narrowing.push_back(&speaker);
+    for (const NodeVersions& node : all) {
+        if (node.alive && node.complete &&
+            ((below && node.versions[kind.offset] == range.lowest) ||
+             (above && node.versions[kind.offset + 1] == range.highest))) {
+            conflict.narrowing.push_back(&node);
         }
     }
-    return misfit;
+    return conflict;
 }
 
 /// The culprits, told unless they are those told before.
-std::vector<std::string> findKind(const std::vector<Speaker>& all, const Kind& kind,
-                                  const std::vector<std::string>& told, std::vector<Finding>& out) {
-    const Range range = common(all, kind);
-    const auto [misfits, narrowing] = findMisfit(all, kind, range);
-    if (misfits.empty()) {
+std::vector<std::string> reportConflict(const std::vector<NodeVersions>& all, const Kind& kind,
+                                        const std::vector<std::string>& alreadyReported,
+                                        std::vector<Finding>& out) {
+    const Range range = commonRange(all, kind);
+    const auto [incompatible, narrowing] = findConflict(all, kind, range);
+    if (incompatible.empty()) {
         return {};
     }
     // Whoever is fewer is the odd one: those outside the range, or those who make it so narrow.
-    const bool narrowed = !narrowing.empty() && narrowing.size() < misfits.size();
-    const auto& culprits = narrowed ? narrowing : misfits;
+    const bool narrowed = !narrowing.empty() && narrowing.size() < incompatible.size();
+    const auto& culprits = narrowed ? narrowing : incompatible;
     std::vector<std::string> names;
-    for (const Speaker* speaker : culprits) {
-        names.emplace_back(speaker->name);
+    for (const NodeVersions* node : culprits) {
+        names.emplace_back(node->name);
     }
-    if (names == told) {
+    if (names == alreadyReported) {
         return names;
     }
-    Sentence bounds = range.lowest > range.highest
-                          ? sentence(kind.none)
-                          : sentence(kind.some, range.lowest, range.highest);
+    Phrase bounds = range.lowest > range.highest ? phrase(kind.none)
+                                                 : phrase(kind.some, range.lowest, range.highest);
     FindingBuilder finding(CauseCode::VersionDiffers, Severity::Critical, kind.name);
-    finding.text(sentence("table exchanges are refused: {0}, and {1}", bounds,
-                          culprits.size() == 1 ? takes(*culprits[0], kind)
-                          : narrowed           ? sentence("{0} narrow the range", listed(names))
-                                               : sentence("{0} speak another", listed(names))));
-    for (const Speaker* speaker : culprits) {
-        Sentence said = takes(*speaker, kind);
-        finding.evidence(speaker->alive ? said : sentence("{0} (not alive: it counts)", said));
+    finding.text(phrase("table exchanges are refused: {0}, and {1}", bounds,
+                        culprits.size() == 1 ? formatVersionRange(*culprits[0], kind)
+                        : narrowed           ? phrase("{0} narrow the range", formatList(names))
+                                             : phrase("{0} speak another", formatList(names))));
+    for (const NodeVersions* node : culprits) {
+        Phrase line = formatVersionRange(*node, kind);
+        finding.evidence(node->alive ? line : phrase("{0} (not alive: it counts)", line));
     }
-    for (const Speaker* speaker : narrowed ? misfits : narrowing) {
-        finding.evidence(takes(*speaker, kind));
+    for (const NodeVersions* node : narrowed ? incompatible : narrowing) {
+        finding.evidence(formatVersionRange(*node, kind));
     }
     finding
-        .advice(sentence("Upgrade or reconfigure {0}; a dead one blocks until it is forgotten.",
-                         listed(names)))
+        .advice(phrase("Upgrade or reconfigure {0}; a dead one blocks until it is forgotten.",
+                       formatList(names)))
         .nodes(names);
     out.push_back(finding.build());
     return names;
@@ -184,15 +184,15 @@ std::vector<std::string> findKind(const std::vector<Speaker>& all, const Kind& k
 
 }  // namespace
 
-VersionGroups groupByVersions(const Situation& situation) {
-    VersionGroups groups(MemberTraits::kMany);
-    for (std::size_t member = 0; member < situation.members(); ++member) {
-        const MemberTraits& traits = situation.traits(member);
-        if (!traits.recorded || traits.swimscope) {
+VersionGroups groupByVersions(const ClusterSnapshot& snapshot) {
+    VersionGroups groups(MemberTraits::kOverflowId);
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberTraits& traits = snapshot.traits(member);
+        if (!traits.hasRecord || traits.isSwimscope) {
             continue;
         }
-        if (traits.versions != MemberTraits::kMany) {
-            groups[traits.versions].push_back(member);
+        if (traits.versionId != MemberTraits::kOverflowId) {
+            groups[traits.versionId].push_back(member);
         } else {
             groups.push_back({member});
         }
@@ -201,28 +201,28 @@ VersionGroups groupByVersions(const Situation& situation) {
     return groups;
 }
 
-void findVersionRange(const Situation& situation, std::vector<Finding>& out) {
+void findVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
     // One of each kind shows whether all can speak to all; only the living make the range narrow.
-    std::vector<Speaker> kinds;
-    for (const std::size_t member : situation.census().oneOfEachVersion) {
-        kinds.push_back(speakerOf(situation, member));
+    std::vector<NodeVersions> kinds;
+    for (const std::size_t member : snapshot.memberIndex().versionSamples) {
+        kinds.push_back(readVersions(snapshot, member));
     }
     if (std::all_of(std::begin(kKinds), std::end(kKinds),
-                    [&kinds](const Kind& kind) { return fits(kinds, kind); })) {
+                    [&kinds](const Kind& kind) { return areCompatible(kinds, kind); })) {
         return;
     }
     std::vector<std::size_t> members;
-    for (const auto& group : groupByVersions(situation)) {
+    for (const auto& group : groupByVersions(snapshot)) {
         members.insert(members.end(), group.begin(), group.end());
     }
     std::sort(members.begin(), members.end());
-    std::vector<Speaker> all;
+    std::vector<NodeVersions> all;
     for (const std::size_t member : members) {
-        all.push_back(speakerOf(situation, member));
+        all.push_back(readVersions(snapshot, member));
     }
-    std::vector<std::string> told;
+    std::vector<std::string> alreadyReported;
     for (const Kind& kind : kKinds) {
-        told = findKind(all, kind, told, out);
+        alreadyReported = reportConflict(all, kind, alreadyReported, out);
     }
 }
 

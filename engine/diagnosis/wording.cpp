@@ -4,69 +4,69 @@
 
 namespace swimscope::diagnosis {
 
-Sentence stateWord(swim::State state) {
+Phrase formatState(swim::State state) {
     switch (state) {
         case swim::State::Alive:
-            return sentence("alive");
+            return phrase("alive");
         case swim::State::Suspect:
-            return sentence("suspect");
+            return phrase("suspect");
         case swim::State::Dead:
-            return sentence("dead");
+            return phrase("dead");
         case swim::State::Left:
             break;
     }
-    return sentence("left");
+    return phrase("left");
 }
 
-Sentence beliefWord(watch::Belief belief) {
-    return belief == watch::Belief::Unknown ? sentence("unknown") : stateWord(stateOf(belief));
+Phrase formatReportedState(watch::ReportedState state) {
+    return state == watch::ReportedState::Unknown ? phrase("unknown") : formatState(toState(state));
 }
 
-Sentence verdictWord(Verdict verdict) {
+Phrase formatVerdict(Verdict verdict) {
     switch (verdict) {
         case Verdict::Unknown:
-            return sentence("unknown");
+            return phrase("unknown");
         case Verdict::Alive:
-            return sentence("alive");
+            return phrase("alive");
         case Verdict::Suspect:
-            return sentence("suspect");
+            return phrase("suspect");
         case Verdict::Dead:
-            return sentence("dead");
+            return phrase("dead");
         case Verdict::Left:
             break;
     }
-    return sentence("left");
+    return phrase("left");
 }
 
-Sentence heldAt(const std::string& holder, const watch::Row& row) {
-    return heldAt({holder}, row.belief, row.incarnation);
+Phrase formatReport(const std::string& reporter, const watch::ViewRow& row) {
+    return formatReport({reporter}, row.state, row.incarnation);
 }
 
-Sentence heldAt(const std::vector<std::string>& holders, watch::Belief belief,
-                std::uint32_t incarnation) {
-    return plural(holders.size(), "{0} holds it {1} at incarnation {2}",
-                  "{0} hold it {1} at incarnation {2}", listed(holders, 8), beliefWord(belief),
-                  incarnation);
+Phrase formatReport(const std::vector<std::string>& reporters, watch::ReportedState state,
+                    std::uint32_t incarnation) {
+    return plural(reporters.size(), "{0} holds it {1} at incarnation {2}",
+                  "{0} hold it {1} at incarnation {2}", formatList(reporters, 8),
+                  formatReportedState(state), incarnation);
 }
 
-Sentence ofWhom(const Sentence& what, const std::vector<std::string>& names) {
-    return sentence("{0}: {1}", what, listed(names, 16));
+Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names) {
+    return phrase("{0}: {1}", description, formatList(names, 16));
 }
 
-Sentence splitInWords(const std::vector<std::vector<std::string>>& groups) {
-    constexpr std::size_t kShown = 6;
-    Sentence all = listed(groups[0], 4);
-    for (std::size_t i = 1; i < groups.size() && i < kShown; ++i) {
-        all = sentence("{0} | {1}", all, listed(groups[i], 4));
+Phrase formatPartition(const std::vector<std::vector<std::string>>& groups) {
+    constexpr std::size_t kMaxGroups = 6;
+    Phrase all = formatList(groups[0], 4);
+    for (std::size_t i = 1; i < groups.size() && i < kMaxGroups; ++i) {
+        all = phrase("{0} | {1}", all, formatList(groups[i], 4));
     }
-    if (groups.size() > kShown) {
-        all = sentence("{0} | {1}", all, sentence("{0} more", groups.size() - kShown));
+    if (groups.size() > kMaxGroups) {
+        all = phrase("{0} | {1}", all, phrase("{0} more", groups.size() - kMaxGroups));
     }
-    return groups.size() == 2 ? sentence("split in two: {0}", all)
-                              : sentence("split in {0}: {1}", groups.size(), all);
+    return groups.size() == 2 ? phrase("split in two: {0}", all)
+                              : phrase("split in {0}: {1}", groups.size(), all);
 }
 
-Sentence observers(std::size_t count) {
+Phrase formatObserverCount(std::size_t count) {
     return counted(count, "{0} observer", "{0} observers");
 }
 

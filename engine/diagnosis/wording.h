@@ -12,25 +12,25 @@
 namespace swimscope::diagnosis {
 
 using base::counted;
-using base::inWords;
-using base::listed;
+using base::formatDuration;
+using base::formatList;
+using base::phrase;
+using base::Phrase;
 using base::plural;
-using base::sentence;
-using base::Sentence;
 
-Sentence beliefWord(watch::Belief belief);
-Sentence verdictWord(Verdict verdict);
+Phrase formatReportedState(watch::ReportedState state);
+Phrase formatVerdict(Verdict verdict);
 /// "alive", "dead", ...
-Sentence stateWord(swim::State state);
+Phrase formatState(swim::State state);
 /// "a holds it dead at incarnation 3"; "a and b hold it dead at incarnation 3".
-Sentence heldAt(const std::string& holder, const watch::Row& row);
-Sentence heldAt(const std::vector<std::string>& holders, watch::Belief belief,
-                std::uint32_t incarnation);
+Phrase formatReport(const std::string& reporter, const watch::ViewRow& row);
+Phrase formatReport(const std::vector<std::string>& reporters, watch::ReportedState state,
+                    std::uint32_t incarnation);
 /// "a" and what is said of it: "dead: a and b".
-Sentence ofWhom(const Sentence& what, const std::vector<std::string>& names);
+Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names);
 /// "split in two: a and b | c".
-Sentence splitInWords(const std::vector<std::vector<std::string>>& groups);
+Phrase formatPartition(const std::vector<std::vector<std::string>>& groups);
 /// "3 observers".
-Sentence observers(std::size_t count);
+Phrase formatObserverCount(std::size_t count);
 
 }  // namespace swimscope::diagnosis

@@ -61,12 +61,12 @@ UserEvent decodeConsulEvent(UserEvent event) {
     base::Bytes payload;
     Unpacker reader(event.payload);
     const bool valid = reader.map([&](std::string_view key) {
-        return key == "ID"   ? reader.into(fields.id)
-               : key == "n"  ? reader.into(name)
-               : key == "p"  ? reader.into(payload)
-               : key == "nf" ? reader.into(fields.nodeFilter)
-               : key == "sf" ? reader.into(fields.serviceFilter)
-               : key == "tf" ? reader.into(fields.tagFilter)
+        return key == "ID"   ? reader.read(fields.id)
+               : key == "n"  ? reader.read(name)
+               : key == "p"  ? reader.read(payload)
+               : key == "nf" ? reader.read(fields.nodeFilter)
+               : key == "sf" ? reader.read(fields.serviceFilter)
+               : key == "tf" ? reader.read(fields.tagFilter)
                              : reader.skip();
     });
     if (valid && !name.empty()) {

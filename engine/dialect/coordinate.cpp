@@ -20,7 +20,7 @@ constexpr double kHeightMin = 1e-5;
 constexpr double kGravityRho = 150;
 constexpr double kZero = 1e-6;
 constexpr std::size_t kLatencySamples = 3;
-constexpr base::Duration kLongestRtt = std::chrono::seconds(10);
+constexpr base::Duration kMaxRtt = std::chrono::seconds(10);
 
 bool isFinite(const Coordinate& coordinate) {
     return std::isfinite(coordinate.error) && std::isfinite(coordinate.adjustment) &&
@@ -45,10 +45,10 @@ double rawDistance(const Coordinate& a, const Coordinate& b) {
 }  // namespace
 
 base::Duration distance(const Coordinate& a, const Coordinate& b) {
-    constexpr double kLongest = 9e9;
+    constexpr double kMaxSeconds = 9e9;
     const double raw = rawDistance(a, b);
     const double adjusted = raw + a.adjustment + b.adjustment;
-    const double seconds = std::clamp(adjusted > 0 ? adjusted : raw, 0.0, kLongest);
+    const double seconds = std::clamp(adjusted > 0 ? adjusted : raw, 0.0, kMaxSeconds);
     return base::Duration(static_cast<std::int64_t>(seconds * 1e9));
 }
 
@@ -72,47 +72,47 @@ base::Bytes encodeAckPayload(const Coordinate& coordinate) {
 
 base::Result<Coordinate> decodeAckPayload(base::BytesView payload) {
     if (payload.empty() || payload[0] != kPingVersion) {
-        return base::Error{base::sentence("the ack carries no coordinate of a known version")};
+        return base::Error{base::phrase("the ack carries no coordinate of a known version")};
     }
     Coordinate coordinate;
     coordinate.vec.clear();
     Unpacker reader(payload.subspan(1));
     const bool ok = reader.map([&](std::string_view key) {
         if (key == "Adjustment") {
-            return reader.into(coordinate.adjustment);
+            return reader.read(coordinate.adjustment);
         }
         if (key == "Error") {
-            return reader.into(coordinate.error);
+            return reader.read(coordinate.error);
         }
         if (key == "Height") {
-            return reader.into(coordinate.height);
+            return reader.read(coordinate.height);
         }
         if (key != "Vec") {
             return reader.skip();
         }
         return reader.array([&] {
             return coordinate.vec.size() < kDimensions &&
-                   reader.into(coordinate.vec.emplace_back());
+                   reader.read(coordinate.vec.emplace_back());
         });
     });
     if (!ok || !isFinite(coordinate)) {
-        return base::Error{base::sentence("the coordinate is damaged")};
+        return base::Error{base::phrase("the coordinate is damaged")};
     }
     return coordinate;
 }
 
 bool CoordinateClient::update(const std::string& node, const Coordinate& other,
                               base::Duration rtt) {
-    if (other.vec.size() != m_own.vec.size() || !isFinite(other) || rtt < base::Duration{} ||
-        rtt > kLongestRtt) {
+    if (other.vec.size() != m_coordinate.vec.size() || !isFinite(other) || rtt < base::Duration{} ||
+        rtt > kMaxRtt) {
         return false;
     }
     const double seconds = medianRtt(node, base::toSeconds(rtt));
     updateVivaldi(other, seconds);
     updateAdjustment(other, seconds);
     updateGravity();
-    if (!isFinite(m_own)) {
-        m_own = Coordinate{};
+    if (!isFinite(m_coordinate)) {
+        m_coordinate = Coordinate{};
     }
     return true;
 }
@@ -129,36 +129,37 @@ double CoordinateClient::medianRtt(const std::string& node, double rtt) {
 }
 
 void CoordinateClient::updateVivaldi(const Coordinate& other, double rtt) {
-    const double dist = base::toSeconds(distance(m_own, other));
+    const double dist = base::toSeconds(distance(m_coordinate, other));
     rtt = std::max(rtt, kZero);
     const double wrongness = std::abs(dist - rtt) / rtt;
-    const double total = std::max(m_own.error + other.error, kZero);
-    const double weight = m_own.error / total;
-    m_own.error = std::min(
-        kErrorMax, kErrorGain * weight * wrongness + m_own.error * (1.0 - kErrorGain * weight));
+    const double total = std::max(m_coordinate.error + other.error, kZero);
+    const double weight = m_coordinate.error / total;
+    m_coordinate.error = std::min(kErrorMax, kErrorGain * weight * wrongness +
+                                                 m_coordinate.error * (1.0 - kErrorGain * weight));
     applyForce(kForceGain * weight * (rtt - dist), other);
 }
 
 void CoordinateClient::updateAdjustment(const Coordinate& other, double rtt) {
-    m_adjustments[m_adjustmentIndex] = rtt - rawDistance(m_own, other);
+    m_adjustments[m_adjustmentIndex] = rtt - rawDistance(m_coordinate, other);
     m_adjustmentIndex = (m_adjustmentIndex + 1) % m_adjustments.size();
     const double sum = std::accumulate(m_adjustments.begin(), m_adjustments.end(), 0.0);
-    m_own.adjustment = sum / (2.0 * static_cast<double>(m_adjustments.size()));
+    m_coordinate.adjustment = sum / (2.0 * static_cast<double>(m_adjustments.size()));
 }
 
 void CoordinateClient::updateGravity() {
     const Coordinate origin;
-    const double dist = base::toSeconds(distance(origin, m_own));
+    const double dist = base::toSeconds(distance(origin, m_coordinate));
     applyForce(-std::pow(dist / kGravityRho, 2.0), origin);
 }
 
 void CoordinateClient::applyForce(double force, const Coordinate& from) {
-    const double apart = planeDistance(m_own, from);
-    std::vector<double> unit(m_own.vec.size());
+    const double separation = planeDistance(m_coordinate, from);
+    std::vector<double> unit(m_coordinate.vec.size());
     for (std::size_t i = 0; i < unit.size(); ++i) {
-        unit[i] = apart > kZero ? (m_own.vec[i] - from.vec[i]) / apart : m_random.unit() - 0.5;
+        unit[i] = separation > kZero ? (m_coordinate.vec[i] - from.vec[i]) / separation
+                                     : m_random.unit() - 0.5;
     }
-    if (apart <= kZero) {
+    if (separation <= kZero) {
         const double length =
             std::sqrt(std::inner_product(unit.begin(), unit.end(), unit.begin(), 0.0));
         for (double& x : unit) {
@@ -166,11 +167,12 @@ void CoordinateClient::applyForce(double force, const Coordinate& from) {
         }
     }
     for (std::size_t i = 0; i < unit.size(); ++i) {
-        m_own.vec[i] += unit[i] * force;
+        m_coordinate.vec[i] += unit[i] * force;
     }
-    if (apart > kZero) {
-        m_own.height =
-            std::max(kHeightMin, (m_own.height + from.height) * force / apart + m_own.height);
+    if (separation > kZero) {
+        m_coordinate.height =
+            std::max(kHeightMin, (m_coordinate.height + from.height) * force / separation +
+                                     m_coordinate.height);
     }
 }
 

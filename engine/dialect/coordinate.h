@@ -33,13 +33,13 @@ class CoordinateClient {
 public:
     explicit CoordinateClient(std::uint64_t seed) : m_random(seed) {}
     CoordinateClient(std::uint64_t seed, Coordinate start)
-        : m_own(std::move(start)), m_random(seed) {}
+        : m_coordinate(std::move(start)), m_random(seed) {}
 
-    const Coordinate& own() const { return m_own; }
+    const Coordinate& coordinate() const { return m_coordinate; }
     /// False, and nothing changed, for another dimension or an rtt outside 0 to 10 s.
     bool update(const std::string& node, const Coordinate& other, base::Duration rtt);
     /// The node is gone: its latency samples are dropped.
-    void forget(const std::string& node) { m_samples.erase(node); }
+    void forgetNode(const std::string& node) { m_samples.erase(node); }
 
 private:
     double medianRtt(const std::string& node, double rtt);
@@ -48,7 +48,7 @@ private:
     void updateGravity();
     void applyForce(double force, const Coordinate& from);
 
-    Coordinate m_own;
+    Coordinate m_coordinate;
     base::Random m_random;
     std::map<std::string, std::deque<double>> m_samples;
     std::vector<double> m_adjustments = std::vector<double>(20, 0.0);

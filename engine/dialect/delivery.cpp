@@ -18,7 +18,7 @@ bool isDskitPair(base::BytesView payload) {
     return !proto::decodeDskitState(state).empty();
 }
 
-base::Status requireThat(bool condition, base::Sentence error) {
+base::Status requireThat(bool condition, base::Phrase error) {
     return condition ? base::Status() : base::Status(base::Error{std::move(error)});
 }
 
@@ -37,7 +37,7 @@ Application detectApplication(std::string_view name, const MemberRole& role,
         return stateName == "dskit" ? Application::Dskit : Application::Unknown;
     }
     if (role.product == "Consul") {
-        return isOfServerPool(role, name) ? Application::ConsulWan : Application::Consul;
+        return isInServerPool(role, name) ? Application::ConsulWan : Application::Consul;
     }
     return role.product == "Nomad" ? Application::Nomad : Application::Serf;
 }
@@ -46,26 +46,26 @@ base::Status checkMessage(Application application, base::BytesView payload, bool
     switch (application) {
         case Application::Serf:
         case Application::Consul:
-            return base::Error{base::sentence(
+            return base::Error{base::phrase(
                 "Cannot send: Serf and Consul agents parse every message as Serf protocol. Send a "
                 "user event instead (event NAME [PAYLOAD]).")};
         case Application::ConsulWan:
         case Application::Nomad:
             return base::Error{
-                base::sentence("Cannot send: Nomad servers and Consul's WAN pool parse every "
-                               "message as Serf protocol.")};
+                base::phrase("Cannot send: Nomad servers and Consul's WAN pool parse every "
+                             "message as Serf protocol.")};
         case Application::Alertmanager:
             return requireThat(!envelope && proto::decodePart(payload),
-                               base::sentence("Cannot send: Alertmanager discards every message "
-                                              "that is not an encoded state update."));
+                               base::phrase("Cannot send: Alertmanager discards every message "
+                                            "that is not an encoded state update."));
         case Application::Dskit:
             return requireThat(!envelope && isDskitPair(payload),
-                               base::sentence("Cannot send: dskit discards every message that is "
-                                              "not an encoded key-value pair."));
+                               base::phrase("Cannot send: dskit discards every message that is "
+                                            "not an encoded key-value pair."));
         case Application::SwimscopeOnSerf:
             if (!envelope && !payload.empty() &&
                 payload.front() <= static_cast<std::uint8_t>(SerfType::Relay)) {
-                return base::Error{base::sentence(
+                return base::Error{base::phrase(
                     "Cannot send: the first byte is a Serf message type. Use the envelope.")};
             }
             break;
@@ -75,13 +75,13 @@ base::Status checkMessage(Application application, base::BytesView payload, bool
     }
     // memberlist does not deliver an empty TCP message.
     return requireThat(envelope || !payload.empty(),
-                       base::sentence("Cannot send: the message is empty."));
+                       base::phrase("Cannot send: the message is empty."));
 }
 
 base::Status checkUserEvent(Application application) {
     return requireThat(
         application != Application::Nomad && application != Application::ConsulWan,
-        base::sentence("Cannot send: Nomad servers and Consul's WAN pool ignore user events."));
+        base::phrase("Cannot send: Nomad servers and Consul's WAN pool ignore user events."));
 }
 
 }  // namespace swimscope::dialect

@@ -17,15 +17,15 @@
 namespace swimscope::dialect {
 
 /// What a dialect wants done after it was told something.
-struct Outbox {
+struct AppOutput {
     /// For the node; ids are the dialect's own business.
     std::vector<swim::Command> commands;
-    std::vector<Event> events;
+    std::vector<AppEvent> events;
 };
 
 /// How a kind of cluster talks over memberlist: plain (our envelope) or serf. Answers the node's
 /// questions and reads its events. A value without clock or thread, as the node is.
-class Dialect : public swim::Delegate {
+class AppProtocol : public swim::Delegate {
 public:
     /// "plain", "serf".
     virtual std::string_view name() const = 0;
@@ -33,7 +33,7 @@ public:
     virtual std::uint8_t delegateVersion() const = 0;
 
     /// One event of our node, in order. MessageReceived is turned into dialect events here.
-    virtual void observe(base::Instant now, const swim::Event& event, Outbox& out) = 0;
+    virtual void handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) = 0;
 
     /// Text or bytes as one of our messages to a single node, ready for a user message. `wallClock`
     /// stamps it. An error says why this dialect cannot carry it.
@@ -45,7 +45,7 @@ public:
         base::BytesView payload, std::string_view contentType,
         std::chrono::system_clock::time_point wallClock) = 0;
     /// The largest payloads that wrap() and wrapBroadcast() fit into messages of these sizes.
-    virtual swim::PayloadLimits payloadLimit(const swim::PayloadLimits& room,
+    virtual swim::PayloadLimits payloadLimit(const swim::PayloadLimits& capacity,
                                              std::string_view contentType) const = 0;
     /// A Serf user event; an error in a dialect that has none, or above its size limit. Of several
     /// events of one name in quick succession, `coalesce` lets handlers see the last one only.
@@ -61,15 +61,15 @@ public:
 
     /// Lends the ring of our node, which outlives its use here: a dialect that answers questions
     /// about keys reads it. Never called when there is no node.
-    virtual void lendKeyring(const wire::Keyring&) {}
+    virtual void setKeyring(const wire::Keyring&) {}
 
     /// Starts a polite exit (Serf: leave intent, spent, a pause). True when the node may leave at
-    /// once; otherwise leaveReady() turns true later. `heard`: somebody hears us, whatever we know
-    /// of members.
-    virtual bool beginLeave(base::Instant now, bool heard) = 0;
-    virtual bool leaveReady() const = 0;
+    /// once; otherwise isReadyToLeave() turns true later. `heard`: somebody hears us, whatever we
+    /// know of members.
+    virtual bool beginLeave(base::Instant now, bool hasReachablePeers) = 0;
+    virtual bool isReadyToLeave() const = 0;
     virtual std::optional<base::Instant> deadline() const = 0;
-    virtual void expire(base::Instant now, Outbox& out) = 0;
+    virtual void expire(base::Instant now, AppOutput& out) = 0;
 };
 
 /// Metadata of any member read for display: tags when it is in a known form.
@@ -80,9 +80,9 @@ Tags readTagsAsSerf(base::BytesView meta);
 
 /// The metadata that is worth showing as bytes: nothing when it only says that there are no tags,
 /// for which Serf writes ff 80. Borrowed from `meta`.
-base::BytesView shownMeta(base::BytesView meta);
+base::BytesView displayableMeta(base::BytesView meta);
 
-struct DialectOptions {
+struct AppOptions {
     std::string nodeName;
     Tags tags;
     /// Sent unchanged, even if empty. Must not be combined with `tags`.
@@ -97,9 +97,9 @@ struct DialectOptions {
     std::string swimscopeVersion;
 };
 
-std::unique_ptr<Dialect> makePlain(DialectOptions options);
-std::unique_ptr<Dialect> makeSerf(DialectOptions options);
+std::unique_ptr<AppProtocol> makePlain(AppOptions options);
+std::unique_ptr<AppProtocol> makeSerf(AppOptions options);
 /// "plain" or "serf"; nothing for an unknown name.
-std::unique_ptr<Dialect> makeDialect(std::string_view name, DialectOptions options);
+std::unique_ptr<AppProtocol> makeAppProtocol(std::string_view name, AppOptions options);
 
 }  // namespace swimscope::dialect

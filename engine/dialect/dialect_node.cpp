@@ -13,49 +13,50 @@ constexpr swim::CommandId kInternal = 0;
 /// Rounds of "events lead to commands lead to events" before we wait for the next input.
 constexpr int kMaxRounds = 32;
 
-swim::Options speaking(swim::Options options, const Dialect& dialect) {
-    options.versions.dCur = dialect.delegateVersion();
+swim::Options withDelegateVersion(swim::Options options, const AppProtocol& protocol) {
+    options.versions.dCur = protocol.delegateVersion();
     return options;
 }
 
 bool isInternal(const swim::Event& event) {
-    const auto* outcome = std::get_if<swim::Outcome>(&event);
-    return outcome != nullptr && outcome->id == kInternal;
+    const auto* result = std::get_if<swim::CommandResult>(&event);
+    return result != nullptr && result->id == kInternal;
 }
 
 }  // namespace
 
-DialectNode::DialectNode(swim::Options options, wire::Security security,
-                         std::unique_ptr<Dialect> dialect, std::uint64_t seed)
-    : m_dialect(std::move(dialect)),
-      m_node(speaking(std::move(options), *m_dialect), std::move(security), *m_dialect, seed) {
-    m_dialect->lendKeyring(m_node.security().keyring);
+AppNode::AppNode(swim::Options options, wire::Security security,
+                 std::unique_ptr<AppProtocol> protocol, std::uint64_t seed)
+    : m_protocol(std::move(protocol)),
+      m_node(withDelegateVersion(std::move(options), *m_protocol), std::move(security), *m_protocol,
+             seed) {
+    m_protocol->setKeyring(m_node.security().keyring);
 }
 
-DialectNode::~DialectNode() = default;
+AppNode::~AppNode() = default;
 
-void DialectNode::start(base::Instant now) {
+void AppNode::start(base::Instant now) {
     m_node.start(now);
-    settle(now);
+    drainEvents(now);
 }
 
-void DialectNode::command(base::Instant now, swim::CommandId id, swim::Command command) {
+void AppNode::command(base::Instant now, swim::CommandId id, swim::Command command) {
     const auto* leave = std::get_if<swim::Leave>(&command);
     if (leave == nullptr || leave->silent) {
         m_node.command(now, id, std::move(command));
     } else if (m_pendingLeave) {
         m_events.emplace_back(swim::Event(
-            swim::Outcome{id, true, false, base::sentence("already leaving"), std::nullopt}));
+            swim::CommandResult{id, true, false, base::phrase("already leaving"), std::nullopt}));
     } else {
         m_pendingLeave = id;
         m_leave = *leave;
-        m_node.tellOnly(m_leave.first);
-        m_dialect->beginLeave(now, !m_leave.first.empty());
+        m_node.restrictGossipTo(m_leave.priorityPeers);
+        m_protocol->beginLeave(now, !m_leave.priorityPeers.empty());
     }
-    settle(now);
+    drainEvents(now);
 }
 
-void DialectNode::apply(base::Instant now, Outbox& outbox) {
+void AppNode::apply(base::Instant now, AppOutput& outbox) {
     std::move(outbox.events.begin(), outbox.events.end(), std::back_inserter(m_events));
     for (swim::Command& command : outbox.commands) {
         m_node.command(now, kInternal, std::move(command));
@@ -63,22 +64,22 @@ void DialectNode::apply(base::Instant now, Outbox& outbox) {
     outbox = {};
 }
 
-void DialectNode::settle(base::Instant now) {
-    Outbox outbox;
+void AppNode::drainEvents(base::Instant now) {
+    AppOutput outbox;
     for (int round = 0; round < kMaxRounds; ++round) {
-        if (m_pendingLeave && m_dialect->leaveReady()) {
+        if (m_pendingLeave && m_protocol->isReadyToLeave()) {
             m_node.command(now, *m_pendingLeave, m_leave);
             m_pendingLeave.reset();
         }
-        m_node.takeEvents(m_fresh);
-        if (m_fresh.empty()) {
+        m_node.takeEvents(m_nodeEvents);
+        if (m_nodeEvents.empty()) {
             return;
         }
-        for (swim::Event& event : m_fresh) {
+        for (swim::Event& event : m_nodeEvents) {
             if (isInternal(event)) {
                 continue;
             }
-            m_dialect->observe(now, event, outbox);
+            m_protocol->handleEvent(now, event, outbox);
             if (!std::holds_alternative<swim::MessageReceived>(event)) {
                 m_events.emplace_back(std::move(event));
             }
@@ -87,94 +88,95 @@ void DialectNode::settle(base::Instant now) {
     }
 }
 
-void DialectNode::takeEvents(std::vector<AnyEvent>& out) {
+void AppNode::takeEvents(std::vector<AnyEvent>& out) {
     base::clearForReuse(out);
     out.swap(m_events);
 }
 
-void DialectNode::takeActions(std::vector<machine::Action>& out) {
+void AppNode::takeActions(std::vector<machine::Action>& out) {
     m_node.takeActions(out);
 }
 
-swim::Node& DialectNode::node() {
+swim::Node& AppNode::node() {
     return m_node;
 }
-const swim::Node& DialectNode::node() const {
+const swim::Node& AppNode::node() const {
     return m_node;
 }
-const Dialect& DialectNode::dialect() const {
-    return *m_dialect;
+const AppProtocol& AppNode::protocol() const {
+    return *m_protocol;
 }
 
-Dialect& DialectNode::dialect() {
-    return *m_dialect;
+AppProtocol& AppNode::protocol() {
+    return *m_protocol;
 }
 
-void DialectNode::overhear(base::Instant now, const base::Endpoint& from, wire::MessageType type,
+void AppNode::injectGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
                            base::BytesView body) {
-    m_node.overhear(now, from, type, body);
-    settle(now);
+    m_node.injectGossip(now, from, type, body);
+    drainEvents(now);
 }
 
-void DialectNode::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
+void AppNode::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
     m_node.datagram(now, from, bytes);
-    settle(now);
+    drainEvents(now);
 }
 
-void DialectNode::datagramFailed(base::Instant now, const base::Endpoint& to,
-                                 const machine::NetworkError& error) {
+void AppNode::datagramFailed(base::Instant now, const base::Endpoint& to,
+                             const machine::NetworkError& error) {
     m_node.datagramFailed(now, to, error);
-    settle(now);
+    drainEvents(now);
 }
 
-void DialectNode::streamOpened(base::Instant now, machine::ExchangeId id) {
+void AppNode::streamOpened(base::Instant now, machine::ExchangeId id) {
     m_node.streamOpened(now, id);
-    settle(now);
+    drainEvents(now);
 }
 
-void DialectNode::streamAccepted(base::Instant now, machine::ExchangeId id,
-                                 const base::Endpoint& from) {
+void AppNode::streamAccepted(base::Instant now, machine::ExchangeId id,
+                             const base::Endpoint& from) {
     m_node.streamAccepted(now, id, from);
-    settle(now);
+    drainEvents(now);
 }
 
-void DialectNode::streamData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
+void AppNode::streamData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
     m_node.streamData(now, id, bytes);
-    settle(now);
+    drainEvents(now);
 }
 
-void DialectNode::streamEnded(base::Instant now, machine::ExchangeId id) {
+void AppNode::streamEnded(base::Instant now, machine::ExchangeId id) {
     m_node.streamEnded(now, id);
-    settle(now);
+    drainEvents(now);
 }
 
-void DialectNode::streamFailed(base::Instant now, machine::ExchangeId id,
-                               const machine::NetworkError& error) {
+void AppNode::streamFailed(base::Instant now, machine::ExchangeId id,
+                           const machine::NetworkError& error) {
     m_node.streamFailed(now, id, error);
-    settle(now);
+    drainEvents(now);
 }
 
-void DialectNode::resolved(base::Instant now, machine::ResolveId id,
-                           std::span<const base::Endpoint> addresses, const base::Words& why) {
-    m_node.resolved(now, id, addresses, why);
-    settle(now);
+void AppNode::resolved(base::Instant now, machine::ResolveId id,
+                       std::span<const base::Endpoint> addresses,
+                       const base::LocalizedText& reason) {
+    m_node.resolved(now, id, addresses, reason);
+    drainEvents(now);
 }
 
-void DialectNode::expire(base::Instant now) {
+void AppNode::expire(base::Instant now) {
     m_node.expire(now);
-    Outbox outbox;
-    m_dialect->expire(now, outbox);
+    AppOutput outbox;
+    m_protocol->expire(now, outbox);
     apply(now, outbox);
-    settle(now);
+    drainEvents(now);
 }
 
-std::optional<base::Instant> DialectNode::deadline() const {
+std::optional<base::Instant> AppNode::deadline() const {
     const auto node = m_node.deadline();
-    const auto dialect = m_dialect->deadline();
-    if (!node || !dialect) {
-        return node ? node : dialect;
+    const auto protocol = m_protocol->deadline();
+    if (!node || !protocol) {
+        return node ? node : protocol;
     }
-    return std::min(*node, *dialect);
+    return std::min(*node, *protocol);
 }
 
 }  // namespace swimscope::dialect

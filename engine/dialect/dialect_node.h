@@ -13,14 +13,14 @@ namespace swimscope::dialect {
 /// A node together with the dialect it speaks, as one machine: the node's events are shown to the
 /// dialect, what the dialect wants is done on the node, and both yield one ordered stream of
 /// events.
-class DialectNode final : public machine::Machine {
+class AppNode final : public machine::StateMachine {
 public:
-    using AnyEvent = std::variant<swim::Event, Event>;
+    using AnyEvent = std::variant<swim::Event, AppEvent>;
 
     /// Sets the spoken delegate version in `options` to the dialect's.
-    DialectNode(swim::Options options, wire::Security security, std::unique_ptr<Dialect> dialect,
-                std::uint64_t seed);
-    ~DialectNode() override;
+    AppNode(swim::Options options, wire::Security security, std::unique_ptr<AppProtocol> protocol,
+            std::uint64_t seed);
+    ~AppNode() override;
 
     void start(base::Instant now);
     /// Ids start at 1: 0 is the dialect's, whose outcomes are not told. A swim::Leave first lets
@@ -30,12 +30,12 @@ public:
 
     swim::Node& node();
     const swim::Node& node() const;
-    Dialect& dialect();
-    const Dialect& dialect() const;
+    AppProtocol& protocol();
+    const AppProtocol& protocol() const;
 
-    /// As swim::Node::overhear.
-    void overhear(base::Instant now, const base::Endpoint& from, wire::MessageType type,
-                  base::BytesView body);
+    /// As swim::Node::injectGossip.
+    void injectGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
+                      base::BytesView body);
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
     void datagramFailed(base::Instant now, const base::Endpoint& to,
                         const machine::NetworkError& error) override;
@@ -47,20 +47,21 @@ public:
     void streamFailed(base::Instant now, machine::ExchangeId id,
                       const machine::NetworkError& error) override;
     void resolved(base::Instant now, machine::ResolveId id,
-                  std::span<const base::Endpoint> addresses, const base::Words& why) override;
+                  std::span<const base::Endpoint> addresses,
+                  const base::LocalizedText& reason) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
     void takeActions(std::vector<machine::Action>& out) override;
 
 private:
     /// Shows the node's news to the dialect and does what it wants, until nothing is new.
-    void settle(base::Instant now);
-    void apply(base::Instant now, Outbox& outbox);
+    void drainEvents(base::Instant now);
+    void apply(base::Instant now, AppOutput& outbox);
 
-    std::unique_ptr<Dialect> m_dialect;
+    std::unique_ptr<AppProtocol> m_protocol;
     swim::Node m_node;
     std::vector<AnyEvent> m_events;
-    std::vector<swim::Event> m_fresh;
+    std::vector<swim::Event> m_nodeEvents;
     std::optional<swim::CommandId> m_pendingLeave;
     swim::Leave m_leave;
 };

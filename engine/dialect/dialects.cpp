@@ -4,15 +4,15 @@
 
 namespace swimscope::dialect {
 
-std::unique_ptr<Dialect> makePlain(DialectOptions options) {
-    return std::make_unique<Plain>(std::move(options));
+std::unique_ptr<AppProtocol> makePlain(AppOptions options) {
+    return std::make_unique<PlainProtocol>(std::move(options));
 }
 
-std::unique_ptr<Dialect> makeSerf(DialectOptions options) {
-    return std::make_unique<Serf>(std::move(options));
+std::unique_ptr<AppProtocol> makeSerf(AppOptions options) {
+    return std::make_unique<SerfProtocol>(std::move(options));
 }
 
-std::unique_ptr<Dialect> makeDialect(std::string_view name, DialectOptions options) {
+std::unique_ptr<AppProtocol> makeAppProtocol(std::string_view name, AppOptions options) {
     if (name == "plain") {
         return makePlain(std::move(options));
     }

@@ -18,11 +18,11 @@ namespace swimscope::dialect {
 using Tags = std::map<std::string, std::string>;
 
 /// Our own envelope, or bytes of another program shown as they are.
-struct Message {
+struct AppMessage {
     base::Endpoint from;
     swim::Via via = swim::Via::Packet;
     /// False: `bytes` is the whole foreign message and the fields below are empty.
-    bool ours = false;
+    bool hasEnvelope = false;
     /// Unique per message; the same id twice is the same message heard twice.
     std::string id;
     std::string sender;
@@ -56,13 +56,13 @@ struct UserEvent {
     /// As in Message.
     std::size_t omitted = 0;
     /// Learnt from a member's memory when we joined: it was sent before we came.
-    bool past = false;
+    bool historical = false;
     /// Set if `name` and `payload` were decoded from Consul's envelope.
     std::shared_ptr<const ConsulEventFields> consul{};
 };
 
 /// A Serf query seen by us; keys in it are masked.
-struct Query {
+struct QueryReceived {
     std::string name;
     std::string from;
     std::string summary;
@@ -76,6 +76,6 @@ struct StatusChanged {
     std::string status;
 };
 
-using Event = std::variant<Message, UserEvent, Query, StatusChanged>;
+using AppEvent = std::variant<AppMessage, UserEvent, QueryReceived, StatusChanged>;
 
 }  // namespace swimscope::dialect

@@ -8,33 +8,33 @@
 
 namespace swimscope::dialect {
 
-void takeMessage(const swim::MessageReceived& received, SeenIds& seen, Outbox& out) {
-    Message message;
+void handleUserMessage(const swim::MessageReceived& received, SeenIds& seen, AppOutput& out) {
+    AppMessage message;
     message.from = received.from;
     message.via = received.via;
     auto envelope = proto::decodeEnvelope(received.bytes);
     if (!envelope) {
-        if (!holdsKeys(received.bytes)) {
+        if (!containsKeys(received.bytes)) {
             message.bytes = received.bytes;
         }
-        message.kind = kindOfForeign(received.bytes);
+        message.kind = describeRawMessage(received.bytes);
         out.events.emplace_back(std::move(message));
         return;
     }
     const bool identified = !envelope->id.empty() && envelope->id.size() <= kMaxIdBytes;
-    if (identified && !seen.note(envelope->id)) {
+    if (identified && !seen.insert(envelope->id)) {
         return;
     }
-    if (identified && envelope->spread && received.bytes.size() <= kMaxSpreadBytes) {
+    if (identified && envelope->rebroadcast && received.bytes.size() <= kMaxRebroadcastBytes) {
         out.commands.emplace_back(swim::Broadcast{received.bytes});
     }
-    message.ours = true;
+    message.hasEnvelope = true;
     message.id = base::toHex(
         base::BytesView(envelope->id).first(std::min(envelope->id.size(), kMaxIdBytes)));
-    message.sender = base::clipped(envelope->sender, kMaxShownText);
+    message.sender = base::truncateText(envelope->sender, kMaxDisplayedText);
     message.sentAt = envelope->sentAt;
-    message.kind = kindOfContent(envelope->contentType);
-    message.contentType = base::clipped(envelope->contentType, kMaxShownText);
+    message.kind = describeContentType(envelope->contentType);
+    message.contentType = base::truncateText(envelope->contentType, kMaxDisplayedText);
     message.bytes = std::move(envelope->bytes);
     out.events.emplace_back(std::move(message));
 }

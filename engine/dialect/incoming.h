@@ -9,6 +9,6 @@ namespace swimscope::dialect {
 /// it is, gossip keys aside, which are blanked. Ours heard before is dropped; ours marked to spread
 /// is handed back to the node for gossip at first sight, so that a broadcast reaches nodes its
 /// sender never talks to.
-void takeMessage(const swim::MessageReceived& received, SeenIds& seen, Outbox& out);
+void handleUserMessage(const swim::MessageReceived& received, SeenIds& seen, AppOutput& out);
 
 }  // namespace swimscope::dialect

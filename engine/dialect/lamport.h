@@ -15,9 +15,9 @@ public:
 
     /// Moves past a time heard from somebody else. The last number there is would wrap, and no
     /// honest peer ever gets there, so it is not believed.
-    void witness(std::uint64_t heard) {
-        if (heard >= m_now && heard < std::numeric_limits<std::uint64_t>::max() - 1) {
-            m_now = heard + 1;
+    void witness(std::uint64_t time) {
+        if (time >= m_now && time < std::numeric_limits<std::uint64_t>::max() - 1) {
+            m_now = time + 1;
         }
     }
 

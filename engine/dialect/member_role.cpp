@@ -25,7 +25,7 @@ MemberRole describeAgent(const char* product, const char* role, const Tags& tags
     return member;
 }
 
-MemberRole describeOther(const char* product, const Tags& tags, const std::string& version) {
+MemberRole describeGeneric(const char* product, const Tags& tags, const std::string& version) {
     MemberRole member;
     member.product = product;
     member.role = tag(tags, "role");
@@ -35,19 +35,19 @@ MemberRole describeOther(const char* product, const Tags& tags, const std::strin
 }
 
 /// Quotes `word` for a POSIX shell. Unprintable bytes need the $'...' syntax of bash and zsh.
-std::string shellQuote(std::string_view word) {
+std::string shellQuote(std::string_view argument) {
     constexpr std::string_view kPlain =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-@%+/";
-    if (!word.empty() && word.find_first_not_of(kPlain) == std::string_view::npos) {
-        return std::string(word);
+    if (!argument.empty() && argument.find_first_not_of(kPlain) == std::string_view::npos) {
+        return std::string(argument);
     }
-    const bool typeable = base::isPrintableUtf8(base::asBytes(word)) &&
-                          word.find_first_of("\t\r\n") == std::string_view::npos;
-    std::string text = typeable ? "'" : "$'";
-    for (const char c : word) {
-        if (c == '\'' || (c == '\\' && !typeable)) {
-            text += typeable ? "'\\''" : std::string("\\") + c;
-        } else if (typeable || (c >= ' ' && c < 0x7f)) {
+    const bool printable = base::isPrintableUtf8(base::asBytes(argument)) &&
+                           argument.find_first_of("\t\r\n") == std::string_view::npos;
+    std::string text = printable ? "'" : "$'";
+    for (const char c : argument) {
+        if (c == '\'' || (c == '\\' && !printable)) {
+            text += printable ? "'\\''" : std::string("\\") + c;
+        } else if (printable || (c >= ' ' && c < 0x7f)) {
             text += c;
         } else {
             const auto byte = static_cast<std::uint8_t>(c);
@@ -58,12 +58,12 @@ std::string shellQuote(std::string_view word) {
 }
 
 /// Names that begin with "-" would be read as options.
-std::string withWord(std::string_view command, std::string_view word) {
-    return std::string(command) + (word.starts_with('-') ? " -- " : " ") + shellQuote(word);
+std::string appendArgument(std::string_view command, std::string_view argument) {
+    return std::string(command) + (argument.starts_with('-') ? " -- " : " ") + shellQuote(argument);
 }
 
 /// "db-1.dc1" is of "dc1".
-bool isOfDatacenter(std::string_view name, std::string_view datacenter) {
+bool hasDatacenterSuffix(std::string_view name, std::string_view datacenter) {
     return !datacenter.empty() && name.size() > datacenter.size() + 1 &&
            name.ends_with(datacenter) && name[name.size() - datacenter.size() - 1] == '.';
 }
@@ -73,7 +73,7 @@ bool isOfDatacenter(std::string_view name, std::string_view datacenter) {
 MemberRole describeMember(base::BytesView meta) {
     constexpr std::uint8_t kTagMap = 0xff;
     if (isSwimscope(meta)) {
-        return describeOther("Swimscope", readTags(meta), std::string(kSwimscopeTag));
+        return describeGeneric("Swimscope", readTags(meta), std::string(kSwimscopeTag));
     }
     if (meta.empty() || meta[0] != kTagMap) {
         return {};
@@ -93,7 +93,7 @@ MemberRole describeMember(base::BytesView meta) {
         member.region = tag(tags, "region");
         return member;
     }
-    return describeOther("Serf", tags, "version");
+    return describeGeneric("Serf", tags, "version");
 }
 
 bool isSwimscope(base::BytesView meta) {
@@ -105,33 +105,33 @@ bool isSwimscope(base::BytesView meta) {
     return found != tags.end() && !found->second.empty();
 }
 
-bool isOfServerPool(const MemberRole& member, std::string_view name) {
+bool isInServerPool(const MemberRole& member, std::string_view name) {
     return member.product == "Nomad" || (member.product == "Consul" && member.role == "server" &&
-                                         isOfDatacenter(name, member.datacenter));
+                                         hasDatacenterSuffix(name, member.datacenter));
 }
 
 std::string forceLeaveCommand(std::string_view product, std::string_view name,
                               std::string_view datacenter) {
     if (product == "Consul") {
-        return withWord(
-            isOfDatacenter(name, datacenter) ? "consul force-leave -wan" : "consul force-leave",
-            name);
+        return appendArgument(hasDatacenterSuffix(name, datacenter) ? "consul force-leave -wan"
+                                                                    : "consul force-leave",
+                              name);
     }
     if (product == "Nomad") {
-        return withWord("nomad server force-leave", name);
+        return appendArgument("nomad server force-leave", name);
     }
-    return product == "Serf" ? withWord("serf force-leave", name) : "";
+    return product == "Serf" ? appendArgument("serf force-leave", name) : "";
 }
 
 std::string joinCommand(std::string_view product, std::string_view address) {
     if (product == "Consul") {
         const bool wan = address.ends_with(":8302");
-        return withWord(wan ? "consul join -wan" : "consul join", address);
+        return appendArgument(wan ? "consul join -wan" : "consul join", address);
     }
     if (product == "Nomad") {
-        return withWord("nomad server join", address);
+        return appendArgument("nomad server join", address);
     }
-    return product == "Serf" ? withWord("serf join", address) : "";
+    return product == "Serf" ? appendArgument("serf join", address) : "";
 }
 
 }  // namespace swimscope::dialect

@@ -36,7 +36,7 @@ MemberRole describeMember(base::BytesView meta);
 
 /// Whether the member is one of a pool that admits only servers of the product: Nomad's, and
 /// Consul's WAN pool, whose members are named "db-1.dc1" (protocol.md 8.6 and 8.7).
-bool isOfServerPool(const MemberRole& member, std::string_view name);
+bool isInServerPool(const MemberRole& member, std::string_view name);
 
 /// The tag by which nodes of ours say what they are; its value is the version.
 inline constexpr std::string_view kSwimscopeTag = "swimscope";

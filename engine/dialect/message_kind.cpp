@@ -36,14 +36,14 @@ bool isSerf(base::BytesView bytes) {
     return false;
 }
 
-std::string kindOfPart(const proto::AlertmanagerKey& key) {
-    std::string product = key.organisation.empty() ? "Alertmanager " : "Grafana ";
-    switch (key.holds) {
-        case proto::AlertmanagerKey::Holds::Silences:
+std::string describePart(const proto::AlertmanagerKey& key) {
+    std::string product = key.organization.empty() ? "Alertmanager " : "Grafana ";
+    switch (key.kind) {
+        case proto::AlertmanagerKey::Kind::Silences:
             return product + "silence";
-        case proto::AlertmanagerKey::Holds::Notifications:
+        case proto::AlertmanagerKey::Kind::Notifications:
             return product + "notification log";
-        case proto::AlertmanagerKey::Holds::Flushes:
+        case proto::AlertmanagerKey::Kind::Flushes:
             return product + "flush log";
     }
     return product;
@@ -51,7 +51,7 @@ std::string kindOfPart(const proto::AlertmanagerKey& key) {
 
 }  // namespace
 
-std::string kindOfContent(std::string_view contentType) {
+std::string describeContentType(std::string_view contentType) {
     if (contentType.starts_with("text/")) {
         return "text";
     }
@@ -64,9 +64,9 @@ std::string kindOfContent(std::string_view contentType) {
     return std::string(contentType);
 }
 
-std::string kindOfForeign(base::BytesView bytes) {
+std::string describeRawMessage(base::BytesView bytes) {
     if (const auto part = proto::decodePart(bytes)) {
-        return kindOfPart(*proto::readPartKey(part->key));
+        return describePart(*proto::parsePartKey(part->key));
     }
     if (isSerf(bytes)) {
         return std::string("Serf ") + serfTypeName(bytes[0]);
@@ -74,7 +74,7 @@ std::string kindOfForeign(base::BytesView bytes) {
     return base::isPrintableUtf8(bytes) ? "text" : "bytes";
 }
 
-bool holdsKeys(base::BytesView bytes) {
+bool containsKeys(base::BytesView bytes) {
     if (bytes.empty()) {
         return false;
     }
@@ -93,7 +93,7 @@ bool holdsKeys(base::BytesView bytes) {
             // What is relayed is never itself a relay, so this goes no deeper.
             return relay && !relay->inner.empty() &&
                    relay->inner[0] == static_cast<std::uint8_t>(SerfType::QueryResponse) &&
-                   holdsKeys(relay->inner);
+                   containsKeys(relay->inner);
         }
         default:
             return false;

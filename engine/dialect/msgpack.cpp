@@ -9,13 +9,13 @@ namespace swimscope::dialect {
 
 namespace {
 
-void appendBig(base::Bytes& out, std::uint64_t value, int width) {
+void appendBigEndian(base::Bytes& out, std::uint64_t value, int width) {
     for (int shift = 8 * (width - 1); shift >= 0; shift -= 8) {
         out.push_back(static_cast<std::uint8_t>(value >> shift));
     }
 }
 
-std::uint64_t bigAt(base::BytesView bytes, std::size_t width) {
+std::uint64_t readBigEndian(base::BytesView bytes, std::size_t width) {
     std::uint64_t value = 0;
     for (std::size_t i = 0; i < width; ++i) {
         value = value << 8 | bytes[i];
@@ -30,10 +30,10 @@ void Packer::header(std::uint8_t fix, std::uint8_t wide, std::size_t count) {
         m_out.push_back(static_cast<std::uint8_t>(fix | count));
     } else if (count <= 0xffff) {
         m_out.push_back(wide);
-        appendBig(m_out, count, 2);
+        appendBigEndian(m_out, count, 2);
     } else {
         m_out.push_back(static_cast<std::uint8_t>(wide + 1));
-        appendBig(m_out, count, 4);
+        appendBigEndian(m_out, count, 4);
     }
 }
 
@@ -65,22 +65,23 @@ void Packer::signedNumber(std::int64_t value) {
 
 void Packer::real(double value) {
     m_out.push_back(0xcb);
-    appendBig(m_out, std::bit_cast<std::uint64_t>(value), 8);
+    appendBigEndian(m_out, std::bit_cast<std::uint64_t>(value), 8);
 }
 
-bool Unpacker::collection(wire::MsgpackReader::StructForm wanted, std::uint32_t& count) {
+bool Unpacker::readCollectionHeader(wire::MsgpackReader::StructForm expected,
+                                    std::uint32_t& count) {
     wire::MsgpackReader::StructForm form{};
     if (takeNil()) {
         count = 0;
         return true;
     }
     // Every element takes at least one byte, so a count that cannot be true costs nothing.
-    return m_reader.readStruct(form, count) && form == wanted && count <= m_reader.remaining();
+    return m_reader.readStruct(form, count) && form == expected && count <= m_reader.remaining();
 }
 
 bool Unpacker::map(const std::function<bool(std::string_view key)>& field) {
     std::uint32_t count = 0;
-    if (!collection(wire::MsgpackReader::StructForm::Map, count)) {
+    if (!readCollectionHeader(wire::MsgpackReader::StructForm::Map, count)) {
         return false;
     }
     for (std::uint32_t i = 0; i < count; ++i) {
@@ -94,7 +95,7 @@ bool Unpacker::map(const std::function<bool(std::string_view key)>& field) {
 
 bool Unpacker::array(const std::function<bool()>& item) {
     std::uint32_t count = 0;
-    if (!collection(wire::MsgpackReader::StructForm::Array, count)) {
+    if (!readCollectionHeader(wire::MsgpackReader::StructForm::Array, count)) {
         return false;
     }
     for (std::uint32_t i = 0; i < count; ++i) {
@@ -105,7 +106,7 @@ bool Unpacker::array(const std::function<bool()>& item) {
     return true;
 }
 
-bool Unpacker::into(std::string& out) {
+bool Unpacker::read(std::string& out) {
     std::string_view text;
     if (!m_reader.readText(text)) {
         return false;
@@ -114,7 +115,7 @@ bool Unpacker::into(std::string& out) {
     return true;
 }
 
-bool Unpacker::into(base::Bytes& out) {
+bool Unpacker::read(base::Bytes& out) {
     std::optional<base::BytesView> bytes;
     wire::Scratch scratch;
     if (!m_reader.readBytes(bytes, scratch)) {
@@ -124,12 +125,12 @@ bool Unpacker::into(base::Bytes& out) {
     return true;
 }
 
-bool Unpacker::into(double& out) {
+bool Unpacker::read(double& out) {
     const base::BytesView value = rest();
     if (value.size() >= 9 && value[0] == 0xcb) {
-        out = std::bit_cast<double>(bigAt(value.subspan(1), 8));
+        out = std::bit_cast<double>(readBigEndian(value.subspan(1), 8));
     } else if (value.size() >= 5 && value[0] == 0xca) {
-        out = std::bit_cast<float>(static_cast<std::uint32_t>(bigAt(value.subspan(1), 4)));
+        out = std::bit_cast<float>(static_cast<std::uint32_t>(readBigEndian(value.subspan(1), 4)));
     } else {
         return false;
     }

@@ -46,16 +46,16 @@ public:
     bool map(const std::function<bool(std::string_view key)>& field);
     /// Calls `item` once per element, which it must consume. Nil is an empty array.
     bool array(const std::function<bool()>& item);
-    bool into(std::string& out);
-    bool into(base::Bytes& out);
-    bool into(bool& out) { return m_reader.readBool(out); }
-    bool into(std::int64_t& out) { return m_reader.readSigned(out); }
-    bool into(std::uint64_t& out) { return unsignedInto(UINT64_MAX, out); }
-    bool into(std::uint32_t& out) { return unsignedInto(UINT32_MAX, out); }
-    bool into(std::uint16_t& out) { return unsignedInto(UINT16_MAX, out); }
-    bool into(std::uint8_t& out) { return unsignedInto(UINT8_MAX, out); }
+    bool read(std::string& out);
+    bool read(base::Bytes& out);
+    bool read(bool& out) { return m_reader.readBool(out); }
+    bool read(std::int64_t& out) { return m_reader.readSigned(out); }
+    bool read(std::uint64_t& out) { return readUnsigned(UINT64_MAX, out); }
+    bool read(std::uint32_t& out) { return readUnsigned(UINT32_MAX, out); }
+    bool read(std::uint16_t& out) { return readUnsigned(UINT16_MAX, out); }
+    bool read(std::uint8_t& out) { return readUnsigned(UINT8_MAX, out); }
     /// A float64 or float32; an integer is no float.
-    bool into(double& out);
+    bool read(double& out);
     bool skip() { return m_reader.skip(); }
     /// True, having moved over it, when the next value is nil.
     bool takeNil();
@@ -65,7 +65,7 @@ public:
 
 private:
     template <typename Number>
-    bool unsignedInto(std::uint64_t max, Number& out) {
+    bool readUnsigned(std::uint64_t max, Number& out) {
         std::uint64_t value = 0;
         if (!m_reader.readUnsigned(max, value)) {
             return false;
@@ -73,7 +73,7 @@ private:
         out = static_cast<Number>(value);
         return true;
     }
-    bool collection(wire::MsgpackReader::StructForm wanted, std::uint32_t& count);
+    bool readCollectionHeader(wire::MsgpackReader::StructForm expected, std::uint32_t& count);
 
     wire::MsgpackReader m_reader;
     base::BytesView m_all;

@@ -19,9 +19,9 @@ std::size_t fieldSize(std::size_t bytes) {
 
 }  // namespace
 
-proto::Envelope newEnvelope(base::Random& random, const std::string& sender,
-                            base::BytesView payload, std::string_view contentType,
-                            std::chrono::system_clock::time_point wallClock) {
+proto::Envelope makeEnvelope(base::Random& random, const std::string& sender,
+                             base::BytesView payload, std::string_view contentType,
+                             std::chrono::system_clock::time_point wallClock) {
     proto::Envelope envelope;
     envelope.id.resize(kIdBytes);
     random.fill(envelope.id);
@@ -32,19 +32,19 @@ proto::Envelope newEnvelope(base::Random& random, const std::string& sender,
     return envelope;
 }
 
-std::size_t envelopeLimit(std::size_t room, const std::string& sender, std::string_view contentType,
-                          bool spread) {
+std::size_t envelopeLimit(std::size_t capacity, const std::string& sender,
+                          std::string_view contentType, bool rebroadcast) {
     proto::Envelope empty;
     empty.id.assign(kIdBytes, 0xff);
     empty.sender = sender;
     // Every time from 2006 to 2112 takes as many bytes as this one.
     empty.sentAt = std::chrono::system_clock::time_point(std::chrono::hours(24 * 365 * 60));
     empty.contentType = contentType;
-    empty.spread = spread;
-    const std::size_t around = proto::encode(empty).size();
-    std::size_t payload = room > around ? room - around : 0;
+    empty.rebroadcast = rebroadcast;
+    const std::size_t overhead = proto::encode(empty).size();
+    std::size_t payload = capacity > overhead ? capacity - overhead : 0;
     // What the field costs shrinks at most by its own length bytes.
-    while (payload > 0 && around + fieldSize(payload) > room) {
+    while (payload > 0 && overhead + fieldSize(payload) > capacity) {
         --payload;
     }
     return payload;

@@ -12,32 +12,33 @@ namespace {
 
 /// Moves the records of one part behind `into`; false when they could not be read to their end.
 template <typename Record>
-bool takeRecords(base::Result<std::vector<Record>> read, const std::string& organisation,
-                 std::vector<Record>& into) {
-    if (!read) {
+bool appendRecords(base::Result<std::vector<Record>> decoded, const std::string& organization,
+                   std::vector<Record>& out) {
+    if (!decoded) {
         return false;
     }
-    for (Record& record : *read) {
-        record.organisation = organisation;
-        into.push_back(std::move(record));
+    for (Record& record : *decoded) {
+        record.organization = organization;
+        out.push_back(std::move(record));
     }
     return true;
 }
 
-bool takePart(const proto::AlertmanagerPart& part, const proto::AlertmanagerKey& key,
-              AlertmanagerState& state) {
-    using Holds = proto::AlertmanagerKey::Holds;
-    const auto room = [](const auto& records) {
+bool decodePartInto(const proto::AlertmanagerPart& part, const proto::AlertmanagerKey& key,
+                    AlertmanagerState& state) {
+    using Kind = proto::AlertmanagerKey::Kind;
+    const auto capacity = [](const auto& records) {
         return proto::kMaxAlertmanagerRecords - records.size();
     };
-    switch (key.holds) {
-        case Holds::Silences:
-            return takeRecords(proto::decodeSilences(part.data, room(state.silences)),
-                               key.organisation, state.silences);
-        case Holds::Notifications:
-            return takeRecords(proto::decodeNotifications(part.data, room(state.notifications)),
-                               key.organisation, state.notifications);
-        case Holds::Flushes:
+    switch (key.kind) {
+        case Kind::Silences:
+            return appendRecords(proto::decodeSilences(part.data, capacity(state.silences)),
+                                 key.organization, state.silences);
+        case Kind::Notifications:
+            return appendRecords(
+                proto::decodeNotifications(part.data, capacity(state.notifications)),
+                key.organization, state.notifications);
+        case Kind::Flushes:
             return false;
     }
     return false;
@@ -49,19 +50,19 @@ std::optional<AlertmanagerState> readAlertmanager(base::BytesView bytes) {
         return std::nullopt;
     }
     AlertmanagerState state;
-    std::set<std::string> organisations;
+    std::set<std::string> organizations;
     bool known = false;
     for (const proto::AlertmanagerPart& part : *parts) {
-        const auto key = proto::readPartKey(part.key);
+        const auto key = proto::parsePartKey(part.key);
         known = known || key;
-        if (key && !key->organisation.empty()) {
+        if (key && !key->organization.empty()) {
             state.product = "Grafana";
-            if (organisations.insert(key->organisation).second) {
-                state.organisations.push_back(key->organisation);
+            if (organizations.insert(key->organization).second) {
+                state.organizations.push_back(key->organization);
             }
         }
-        if (!key || !takePart(part, *key, state)) {
-            state.unread.push_back({part.key, part.data.size()});
+        if (!key || !decodePartInto(part, *key, state)) {
+            state.undecoded.push_back({part.key, part.data.size()});
         }
     }
     // Any protobuf could pass for parts; the keys tell.
@@ -74,18 +75,18 @@ std::optional<RingState> readRings(base::BytesView bytes) {
         return std::nullopt;
     }
     RingState state;
-    std::size_t room = proto::kMaxRingInstances;
+    std::size_t capacity = proto::kMaxRingInstances;
     for (const proto::DskitPair& pair : pairs) {
         if (pair.deleted) {
             continue;
         }
-        auto ring =
-            pair.codec == proto::kRingCodec ? proto::decodeRing(pair.value, room) : std::nullopt;
+        auto ring = pair.codec == proto::kRingCodec ? proto::decodeRing(pair.value, capacity)
+                                                    : std::nullopt;
         if (!ring) {
-            state.unread.push_back({pair.key, pair.value.size()});
+            state.undecoded.push_back({pair.key, pair.value.size()});
             continue;
         }
-        room -= ring->size();
+        capacity -= ring->size();
         state.rings.push_back({pair.key, *std::move(ring)});
     }
     return state;
@@ -93,15 +94,15 @@ std::optional<RingState> readRings(base::BytesView bytes) {
 
 }  // namespace
 
-PeekState readPeekState(base::BytesView state, std::string_view dialect) {
-    const bool any = dialect.empty() || dialect == "auto";
-    const bool serf = any || dialect == "serf";
+UserState decodeUserState(base::BytesView state, std::string_view protocol) {
+    const bool any = protocol.empty() || protocol == "auto";
+    const bool serf = any || protocol == "serf";
     if (serf && !state.empty() && state[0] == static_cast<std::uint8_t>(SerfType::PushPull)) {
         if (auto decoded = decodeSerfPushPull(state)) {
             return std::move(*decoded);
         }
     }
-    if ((any || dialect == "alertmanager") && !state.empty()) {
+    if ((any || protocol == "alertmanager") && !state.empty()) {
         if (auto decoded = readAlertmanager(state)) {
             return std::move(*decoded);
         }
@@ -114,7 +115,7 @@ PeekState readPeekState(base::BytesView state, std::string_view dialect) {
     return {};
 }
 
-std::string_view peekStateName(const PeekState& state) {
+std::string_view userStateName(const UserState& state) {
     if (std::holds_alternative<SerfPushPull>(state)) {
         return "serf";
     }
@@ -124,15 +125,15 @@ std::string_view peekStateName(const PeekState& state) {
     return std::holds_alternative<RingState>(state) ? "dskit" : "";
 }
 
-std::vector<UnreadPart> unreadParts(const PeekState& state, base::BytesView bytes) {
+std::vector<UndecodedPart> undecodedParts(const UserState& state, base::BytesView bytes) {
     if (const auto* alertmanager = std::get_if<AlertmanagerState>(&state)) {
-        return alertmanager->unread;
+        return alertmanager->undecoded;
     }
     if (const auto* rings = std::get_if<RingState>(&state)) {
-        return rings->unread;
+        return rings->undecoded;
     }
     const bool unknown = std::holds_alternative<std::monostate>(state) && !bytes.empty();
-    return unknown ? std::vector<UnreadPart>{{"", bytes.size()}} : std::vector<UnreadPart>();
+    return unknown ? std::vector<UndecodedPart>{{"", bytes.size()}} : std::vector<UndecodedPart>();
 }
 
 std::vector<SerfEventSlot> recentEvents(const SerfPushPull& state) {

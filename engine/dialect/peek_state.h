@@ -17,11 +17,11 @@
 namespace swimscope::dialect {
 
 /// A part of a state that is not shown: nobody here knows it, or it is damaged.
-struct UnreadPart {
+struct UndecodedPart {
     std::string name;
     /// In bytes.
     std::size_t size = 0;
-    bool operator==(const UnreadPart&) const = default;
+    bool operator==(const UndecodedPart&) const = default;
 };
 
 /// What a replica of Alertmanager or Grafana holds.
@@ -29,10 +29,10 @@ struct AlertmanagerState {
     /// "Alertmanager" or "Grafana".
     std::string_view product = "Alertmanager";
     /// Numbers of Grafana's organisations, in order of the state; each has an Alertmanager.
-    std::vector<std::string> organisations;
+    std::vector<std::string> organizations;
     std::vector<proto::AlertmanagerSilence> silences;
     std::vector<proto::AlertmanagerNotification> notifications;
-    std::vector<UnreadPart> unread;
+    std::vector<UndecodedPart> undecoded;
 };
 
 /// What an instance of Loki, Mimir, Tempo or Cortex holds.
@@ -42,20 +42,20 @@ struct RingState {
         std::vector<proto::RingInstance> instances;
     };
     std::vector<Ring> rings;
-    std::vector<UnreadPart> unread;
+    std::vector<UndecodedPart> undecoded;
 };
 
 /// Nothing when the bytes are none or nobody's that is known here.
-using PeekState = std::variant<std::monostate, SerfPushPull, AlertmanagerState, RingState>;
+using UserState = std::variant<std::monostate, SerfPushPull, AlertmanagerState, RingState>;
 
 /// `dialect` is "auto" or "" to find out, "serf", "alertmanager", or anything else for nothing.
-PeekState readPeekState(base::BytesView state, std::string_view dialect = "auto");
+UserState decodeUserState(base::BytesView state, std::string_view protocol = "auto");
 /// "serf", "alertmanager", "dskit", "".
-std::string_view peekStateName(const PeekState& state);
+std::string_view userStateName(const UserState& state);
 
 /// What is not shown of `bytes`, which were read as `state`. The whole of a state that nobody here
 /// knows has no name.
-std::vector<UnreadPart> unreadParts(const PeekState& state, base::BytesView bytes);
+std::vector<UndecodedPart> undecodedParts(const UserState& state, base::BytesView bytes);
 
 /// Returns the recent user events, newest first. Consul's envelope is removed.
 std::vector<SerfEventSlot> recentEvents(const SerfPushPull& state);

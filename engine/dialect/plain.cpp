@@ -6,7 +6,7 @@
 
 namespace swimscope::dialect {
 
-Plain::Plain(DialectOptions options)
+PlainProtocol::PlainProtocol(AppOptions options)
     : m_nodeName(std::move(options.nodeName)),
       m_tags{{}, std::move(options.swimscopeVersion)},
       m_meta(options.meta.value_or(base::Bytes())),
@@ -17,47 +17,47 @@ Plain::Plain(DialectOptions options)
     if (!options.tags.empty()) {
         (void)setTags(std::move(options.tags));
     } else {
-        m_tags.given = decodeTagText(m_meta);
+        m_tags.configured = decodeTagText(m_meta);
     }
 }
 
-void Plain::observe(base::Instant, const swim::Event& event, Outbox& out) {
+void PlainProtocol::handleEvent(base::Instant, const swim::Event& event, AppOutput& out) {
     if (const auto* received = std::get_if<swim::MessageReceived>(&event)) {
-        takeMessage(*received, m_seen, out);
+        handleUserMessage(*received, m_seen, out);
     }
 }
 
-base::Result<base::Bytes> Plain::wrap(base::BytesView payload, std::string_view contentType,
-                                      std::chrono::system_clock::time_point wallClock) {
-    return proto::encode(newEnvelope(m_random, m_nodeName, payload, contentType, wallClock));
+base::Result<base::Bytes> PlainProtocol::wrap(base::BytesView payload, std::string_view contentType,
+                                              std::chrono::system_clock::time_point wallClock) {
+    return proto::encode(makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock));
 }
 
-base::Result<swim::Broadcast> Plain::wrapBroadcast(
+base::Result<swim::Broadcast> PlainProtocol::wrapBroadcast(
     base::BytesView payload, std::string_view contentType,
     std::chrono::system_clock::time_point wallClock) {
-    proto::Envelope message = newEnvelope(m_random, m_nodeName, payload, contentType, wallClock);
-    message.spread = true;
+    proto::Envelope message = makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock);
+    message.rebroadcast = true;
     // Others will gossip it back to us.
-    m_seen.note(message.id);
-    return swim::Broadcast{proto::encode(message), swim::Broadcast::PassedOn::BySwimscope};
+    m_seen.insert(message.id);
+    return swim::Broadcast{proto::encode(message), swim::Broadcast::RelayedBy::Swimscope};
 }
 
-swim::PayloadLimits Plain::payloadLimit(const swim::PayloadLimits& room,
-                                        std::string_view contentType) const {
-    const auto within = [&](std::size_t bytes, bool spread) {
-        return envelopeLimit(bytes, m_nodeName, contentType, spread);
+swim::PayloadLimits PlainProtocol::payloadLimit(const swim::PayloadLimits& capacity,
+                                                std::string_view contentType) const {
+    const auto within = [&](std::size_t bytes, bool rebroadcast) {
+        return envelopeLimit(bytes, m_nodeName, contentType, rebroadcast);
     };
-    return {within(room.bestEffort, false), within(room.datagram, false),
-            within(room.broadcast, true), within(room.reliable, false)};
+    return {within(capacity.bestEffort, false), within(capacity.datagram, false),
+            within(capacity.broadcast, true), within(capacity.reliable, false)};
 }
 
-base::Result<swim::Broadcast> Plain::wrapEvent(std::string_view, base::BytesView, bool) {
-    return base::Error{base::sentence("user events need the serf dialect")};
+base::Result<swim::Broadcast> PlainProtocol::wrapEvent(std::string_view, base::BytesView, bool) {
+    return base::Error{base::phrase("user events need the serf dialect")};
 }
 
-base::Status Plain::setTags(Tags tags) {
-    if (!m_meta.empty() && m_tags.given.empty()) {
-        return base::Error{base::sentence(
+base::Status PlainProtocol::setTags(Tags tags) {
+    if (!m_meta.empty() && m_tags.configured.empty()) {
+        return base::Error{base::phrase(
             "tags would replace our metadata, which is free text; clear it with \"meta\" first")};
     }
     auto meta = encodeTagText(tags);
@@ -66,30 +66,30 @@ base::Status Plain::setTags(Tags tags) {
     }
     if (meta->size() > kMaxMetaBytes) {
         return base::Error{
-            base::sentence("the tags take {0} bytes; {1} fit", meta->size(), kMaxMetaBytes)};
+            base::phrase("the tags take {0} bytes; {1} fit", meta->size(), kMaxMetaBytes)};
     }
     m_meta = *std::move(meta);
     m_raw = false;
-    m_tags.given = std::move(tags);
+    m_tags.configured = std::move(tags);
     return {};
 }
 
-base::Bytes Plain::nodeMeta(std::size_t limit) {
+base::Bytes PlainProtocol::nodeMeta(std::size_t limit) {
     if (m_raw) {
         return m_meta;
     }
-    const auto marked = encodeTagText(m_tags.announced());
+    const auto marked = encodeTagText(m_tags.advertised());
     return marked && marked->size() <= limit ? *marked : m_meta;
 }
 
-base::Status Plain::setMeta(base::BytesView meta) {
+base::Status PlainProtocol::setMeta(base::BytesView meta) {
     if (meta.size() > kMaxMetaBytes) {
         return base::Error{
-            base::sentence("the metadata takes {0} bytes; {1} fit", meta.size(), kMaxMetaBytes)};
+            base::phrase("the metadata takes {0} bytes; {1} fit", meta.size(), kMaxMetaBytes)};
     }
     m_meta = base::toBytes(meta);
     m_raw = !m_meta.empty();
-    m_tags.given = decodeTagText(meta);
+    m_tags.configured = decodeTagText(meta);
     return {};
 }
 

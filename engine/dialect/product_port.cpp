@@ -31,9 +31,10 @@ constexpr std::array kPorts{
 
 }  // namespace
 
-std::optional<ProductPort> productPort(std::uint16_t port) {
-    const auto* const found = std::find_if(
-        kPorts.begin(), kPorts.end(), [port](const ProductPort& one) { return one.port == port; });
+std::optional<ProductPort> findProductPort(std::uint16_t port) {
+    const auto* const found =
+        std::find_if(kPorts.begin(), kPorts.end(),
+                     [port](const ProductPort& entry) { return entry.port == port; });
     return found == kPorts.end() ? std::nullopt : std::optional(*found);
 }
 

@@ -19,6 +19,6 @@ struct ProductPort {
 };
 
 /// From the products' own lists of ports; nothing for a port that none of them claims.
-std::optional<ProductPort> productPort(std::uint16_t port);
+std::optional<ProductPort> findProductPort(std::uint16_t port);
 
 }  // namespace swimscope::dialect

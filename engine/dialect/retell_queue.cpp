@@ -7,25 +7,27 @@
 
 namespace swimscope::dialect {
 
-bool RetellQueue::queue(Kind kind, base::Bytes message, swim::BroadcastQueue::Ticket ticket) {
-    if (message.size() > kMaxRetellBytes) {
+bool RebroadcastQueue::queue(Kind kind, base::Bytes message, swim::BroadcastQueue::Ticket ticket) {
+    if (message.size() > kMaxSerfRebroadcastBytes) {
         return false;
     }
     swim::BroadcastQueue& queue = m_queues[static_cast<std::size_t>(kind)];
-    queue.queue(swim::BroadcastQueue::kNobody, swim::SharedBytes::make(std::move(message)), ticket);
-    queue.prune(kMaxQueuedRetells);
+    queue.queue(swim::BroadcastQueue::kNoSubject, swim::SharedBytes::make(std::move(message)),
+                ticket);
+    queue.prune(kMaxQueuedRebroadcasts);
     return true;
 }
 
-void RetellQueue::draw(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
-                       std::vector<base::Bytes>& out) {
+void RebroadcastQueue::draw(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
+                            std::vector<base::Bytes>& out) {
     std::size_t used = 0;
     for (swim::BroadcastQueue& queue : m_queues) {
         if (queue.empty() || used >= limit) {
             continue;
         }
         m_drawn.clear();
-        queue.draw(overhead, limit - used, transmitLimit, wire::kMaxCompoundPartsSent, m_drawn);
+        queue.takeForTransmit(overhead, limit - used, transmitLimit, wire::kMaxCompoundPartsSent,
+                              m_drawn);
         for (const base::BytesView message : m_drawn) {
             used += overhead + message.size();
             out.push_back(base::toBytes(message));
@@ -33,11 +35,11 @@ void RetellQueue::draw(std::size_t overhead, std::size_t limit, std::uint32_t tr
     }
 }
 
-bool RetellQueue::empty() const {
+bool RebroadcastQueue::empty() const {
     return size() == 0;
 }
 
-std::size_t RetellQueue::size() const {
+std::size_t RebroadcastQueue::size() const {
     std::size_t size = 0;
     for (const swim::BroadcastQueue& queue : m_queues) {
         size += queue.size();
@@ -45,15 +47,15 @@ std::size_t RetellQueue::size() const {
     return size;
 }
 
-bool RetellQueue::spent(swim::BroadcastQueue::Ticket ticket) {
-    bool spent = false;
+bool RebroadcastQueue::isFinished(swim::BroadcastQueue::Ticket ticket) {
+    bool finished = false;
     for (swim::BroadcastQueue& queue : m_queues) {
-        queue.takeNotes(m_notes);
-        spent = spent || std::any_of(m_notes.begin(), m_notes.end(), [&](const auto& note) {
-                    return note.ticket == ticket && note.finished;
-                });
+        queue.takeUpdates(m_notes);
+        finished = finished || std::any_of(m_notes.begin(), m_notes.end(), [&](const auto& note) {
+                       return note.ticket == ticket && note.finished;
+                   });
     }
-    return spent;
+    return finished;
 }
 
 }  // namespace swimscope::dialect

@@ -9,7 +9,7 @@ namespace swimscope::dialect {
 
 /// Serf messages waiting to be gossiped: one queue each for intents, queries and user events, drawn
 /// in this order (protocol.md 8.3). Nothing in them ever replaces anything.
-class RetellQueue {
+class RebroadcastQueue {
 public:
     enum class Kind { Intents, Queries, UserEvents };
 
@@ -21,12 +21,12 @@ public:
     bool empty() const;
     std::size_t size() const;
     /// True when the message queued under this ticket has been told as often as it ever will.
-    bool spent(swim::BroadcastQueue::Ticket ticket);
+    bool isFinished(swim::BroadcastQueue::Ticket ticket);
 
 private:
     std::array<swim::BroadcastQueue, 3> m_queues;
     std::vector<base::BytesView> m_drawn;
-    std::vector<swim::BroadcastQueue::Note> m_notes;
+    std::vector<swim::BroadcastQueue::TicketUpdate> m_notes;
 };
 
 }  // namespace swimscope::dialect

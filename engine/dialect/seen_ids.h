@@ -12,10 +12,10 @@ namespace swimscope::dialect {
 /// the id that was first noted longest ago is forgotten first.
 class SeenIds {
 public:
-    explicit SeenIds(std::size_t capacity = kRememberedIds) : m_capacity(capacity) {}
+    explicit SeenIds(std::size_t capacity = kMaxSeenIds) : m_capacity(capacity) {}
 
     /// True when the id is new; it is remembered from now on.
-    bool note(const base::Bytes& id) {
+    bool insert(const base::Bytes& id) {
         if (m_capacity == 0 || !m_ids.insert(id).second) {
             return m_capacity == 0;
         }

@@ -16,13 +16,13 @@ public:
 
     /// True at first sight of `identity` at `ltime`, with the clock at `now`; remembered from then
     /// on.
-    bool note(std::uint64_t ltime, std::uint64_t now, const base::Bytes& identity) {
+    bool insert(std::uint64_t ltime, std::uint64_t now, const base::Bytes& identity) {
         if (now > kSeenSlots && ltime < now - kSeenSlots) {
             return false;
         }
         Slot& slot = m_slots[ltime % kSeenSlots];
         if (slot.ltime != ltime || slot.identities.empty()) {
-            forget(slot);
+            clearSlot(slot);
             slot.ltime = ltime;
         }
         const auto& known = slot.identities;
@@ -41,7 +41,7 @@ private:
         std::vector<base::Bytes> identities;
     };
 
-    void forget(Slot& slot) {
+    void clearSlot(Slot& slot) {
         for (const base::Bytes& identity : slot.identities) {
             m_bytes -= identity.size();
         }

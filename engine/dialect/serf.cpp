@@ -22,8 +22,8 @@ namespace {
 
 constexpr swim::BroadcastQueue::Ticket kLeaveTicket = 1;
 // How long the leave intent may take to be told, and the pause for it to spread (protocol.md 8.5).
-constexpr base::Duration kLeaveSpending = std::chrono::seconds(5);
-constexpr base::Duration kLeavePause = std::chrono::seconds(1);
+constexpr base::Duration kLeaveBroadcastTimeout = std::chrono::seconds(5);
+constexpr base::Duration kLeavePropagateDelay = std::chrono::seconds(1);
 constexpr std::string_view kPingQuery = "_serf_ping";
 
 base::Bytes eventIdentity(const SerfUserEvent& event) {
@@ -35,7 +35,7 @@ base::Bytes eventIdentity(const SerfUserEvent& event) {
 
 }  // namespace
 
-Serf::Serf(DialectOptions options)
+SerfProtocol::SerfProtocol(AppOptions options)
     : m_nodeName(options.nodeName),
       m_tags{{}, std::move(options.swimscopeVersion)},
       m_retransmitMult(options.retransmitMult),
@@ -47,21 +47,21 @@ Serf::Serf(DialectOptions options)
     m_rawMeta = std::move(options.meta);
 }
 
-void Serf::observe(base::Instant now, const swim::Event& event, Outbox& out) {
+void SerfProtocol::handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) {
     m_now = now;
     if (const auto* taken = std::get_if<swim::NameTaken>(&event)) {
-        if (taken->holder != base::Endpoint{} && m_leave == Leave::No) {
-            m_leave = Leave::Wordless;
-        } else if (taken->holder == base::Endpoint{} && m_leave == Leave::Wordless) {
-            m_leave = Leave::No;
-            announceOurselves();
+        if (taken->holder != base::Endpoint{} && m_leave == LeaveState::NotLeaving) {
+            m_leave = LeaveState::NameConflict;
+        } else if (taken->holder == base::Endpoint{} && m_leave == LeaveState::NameConflict) {
+            m_leave = LeaveState::NotLeaving;
+            broadcastJoinIntent();
         }
     }
-    std::visit([this](const auto& what) { take(what); }, event);
+    std::visit([this](const auto& value) { handle(value); }, event);
     flush(out);
 }
 
-void Serf::flush(Outbox& out) {
+void SerfProtocol::flush(AppOutput& out) {
     m_members.takeChanges(m_deferred.events);
     std::move(m_deferred.events.begin(), m_deferred.events.end(), std::back_inserter(out.events));
     std::move(m_deferred.commands.begin(), m_deferred.commands.end(),
@@ -70,39 +70,39 @@ void Serf::flush(Outbox& out) {
     m_deferred.commands.clear();
 }
 
-void Serf::take(const swim::Joined& event) {
-    m_members.joined(m_now, std::string(event.member.name()));
+void SerfProtocol::handle(const swim::Joined& event) {
+    m_members.handleJoined(m_now, std::string(event.member.name()));
 }
 
-void Serf::take(const swim::Arrived& event) {
+void SerfProtocol::handle(const swim::JoinedBatch& event) {
     for (const swim::Member& member : event.members) {
-        take(swim::Joined{member});
+        handle(swim::Joined{member});
     }
 }
 
-void Serf::take(const swim::Died& event) {
+void SerfProtocol::handle(const swim::Died& event) {
     const std::string name(event.member.name());
-    m_members.gone(name);
-    m_coordinates.forget(name);
+    m_members.handleDeadOrLeft(name);
+    m_coordinates.forgetNode(name);
 }
 
-void Serf::take(const swim::Left& event) {
+void SerfProtocol::handle(const swim::Left& event) {
     const std::string name(event.member.name());
-    m_members.gone(name);
-    m_coordinates.forget(name);
+    m_members.handleDeadOrLeft(name);
+    m_coordinates.forgetNode(name);
 }
 
-void Serf::take(const swim::Reaped& event) {
-    m_members.reaped(m_now, event.name);
+void SerfProtocol::handle(const swim::Reaped& event) {
+    m_members.handleReaped(m_now, event.name);
 }
 
-void Serf::take(const swim::PushPullDone& event) {
+void SerfProtocol::handle(const swim::PushPullDone& event) {
     if (event.initiated && event.join) {
-        announceOurselves();
+        broadcastJoinIntent();
     }
 }
 
-void Serf::take(const swim::ProbeAnswered& event) {
+void SerfProtocol::handle(const swim::ProbeAnswered& event) {
     if (!event.rtt || event.payload.empty()) {
         return;
     }
@@ -111,27 +111,27 @@ void Serf::take(const swim::ProbeAnswered& event) {
     }
 }
 
-void Serf::take(const swim::MessageReceived& event) {
-    if (!takeSerfMessage(event.bytes)) {
-        takeMessage(event, m_seenMessages, m_deferred);
+void SerfProtocol::handle(const swim::MessageReceived& event) {
+    if (!handleSerfMessage(event.bytes)) {
+        handleUserMessage(event, m_seenMessages, m_deferred);
     }
 }
 
-bool Serf::takeSerfMessage(base::BytesView bytes) {
+bool SerfProtocol::handleSerfMessage(base::BytesView bytes) {
     if (bytes.empty()) {
         return false;
     }
     switch (static_cast<SerfType>(bytes[0])) {
         case SerfType::Leave:
-            return takeLeave(bytes);
+            return handleLeave(bytes);
         case SerfType::Join:
-            return takeJoin(bytes);
+            return handleJoin(bytes);
         case SerfType::UserEvent:
-            return takeUserEvent(bytes);
+            return handleUserEvent(bytes);
         case SerfType::Query:
-            return takeQuery(bytes);
+            return handleQuery(bytes);
         case SerfType::Relay:
-            return takeRelay(bytes);
+            return handleRelay(bytes);
         case SerfType::QueryResponse:
         case SerfType::ConflictResponse:
         case SerfType::KeyRequest:
@@ -143,43 +143,43 @@ bool Serf::takeSerfMessage(base::BytesView bytes) {
     return false;
 }
 
-void Serf::obey(SerfMembers::Verdict verdict, base::BytesView message) {
-    switch (verdict) {
-        case SerfMembers::Verdict::Ignore:
+void SerfProtocol::applyIntentAction(SerfMembers::IntentAction action, base::BytesView message) {
+    switch (action) {
+        case SerfMembers::IntentAction::Ignore:
             return;
-        case SerfMembers::Verdict::Retell:
-            m_retell.queue(RetellQueue::Kind::Intents, base::toBytes(message));
+        case SerfMembers::IntentAction::Rebroadcast:
+            m_broadcasts.queue(RebroadcastQueue::Kind::Intents, base::toBytes(message));
             return;
-        case SerfMembers::Verdict::Refute:
-            announceOurselves();
+        case SerfMembers::IntentAction::Refute:
+            broadcastJoinIntent();
             return;
     }
 }
 
-bool Serf::takeLeave(base::BytesView bytes) {
+bool SerfProtocol::handleLeave(base::BytesView bytes) {
     const auto intent = decodeSerfLeave(bytes.subspan(1));
     if (intent) {
         m_clock.witness(intent->ltime);
-        obey(m_members.leaveIntent(m_now, *intent), bytes);
+        applyIntentAction(m_members.handleLeaveIntent(m_now, *intent), bytes);
     }
     return static_cast<bool>(intent);
 }
 
-bool Serf::takeJoin(base::BytesView bytes) {
+bool SerfProtocol::handleJoin(base::BytesView bytes) {
     const auto intent = decodeSerfJoin(bytes.subspan(1));
     if (intent) {
         m_clock.witness(intent->ltime);
-        obey(m_members.joinIntent(m_now, *intent), bytes);
+        applyIntentAction(m_members.handleJoinIntent(m_now, *intent), bytes);
     }
     return static_cast<bool>(intent);
 }
 
-bool Serf::noteUserEvent(const SerfUserEvent& event) {
+bool SerfProtocol::recordUserEvent(const SerfUserEvent& event) {
     m_eventClock.witness(event.ltime);
-    return m_seenEvents.note(event.ltime, m_eventClock.now(), eventIdentity(event));
+    return m_seenEvents.insert(event.ltime, m_eventClock.now(), eventIdentity(event));
 }
 
-bool Serf::takeUserEvent(base::BytesView bytes) {
+bool SerfProtocol::handleUserEvent(base::BytesView bytes) {
     if (bytes.size() > kMaxUserEventBytes) {
         return false;
     }
@@ -187,38 +187,40 @@ bool Serf::takeUserEvent(base::BytesView bytes) {
     if (!event) {
         return false;
     }
-    if (noteUserEvent(*event)) {
-        m_retell.queue(RetellQueue::Kind::UserEvents, base::toBytes(bytes));
+    if (recordUserEvent(*event)) {
+        m_broadcasts.queue(RebroadcastQueue::Kind::UserEvents, base::toBytes(bytes));
         m_deferred.events.emplace_back(decodeConsulEvent(
             {std::move(event->name), std::move(event->payload), event->ltime, event->coalesce}));
     }
     return true;
 }
 
-bool Serf::takeQuery(base::BytesView bytes) {
+bool SerfProtocol::handleQuery(base::BytesView bytes) {
     const auto query = decodeSerfQuery(bytes.subspan(1));
     if (!query) {
         return false;
     }
     m_queryClock.witness(query->ltime);
     const std::string id = std::to_string(query->id);
-    if (!m_seenQueries.note(query->ltime, m_queryClock.now(),
-                            base::toBytes(std::string_view(id)))) {
+    if (!m_seenQueries.insert(query->ltime, m_queryClock.now(),
+                              base::toBytes(std::string_view(id)))) {
         return true;
     }
     if ((query->flags & kSerfFlagNoBroadcast) == 0) {
-        m_retell.queue(RetellQueue::Kind::Queries, base::toBytes(bytes));
+        m_broadcasts.queue(RebroadcastQueue::Kind::Queries, base::toBytes(bytes));
     }
-    m_deferred.events.emplace_back(Query{
-        base::clipped(query->name, kMaxShownText), base::clipped(query->sourceNode, kMaxShownText),
-        base::clipped(summaryOf(*query), kMaxShownText), conflictClaimant(*query, m_nodeName)});
-    if (isFor(*query, m_nodeName, m_tags.announced())) {
-        answer(*query);
+    m_deferred.events.emplace_back(
+        QueryReceived{base::truncateText(query->name, kMaxDisplayedText),
+                      base::truncateText(query->sourceNode, kMaxDisplayedText),
+                      base::truncateText(summarizeQuery(*query), kMaxDisplayedText),
+                      conflictClaimant(*query, m_nodeName)});
+    if (matchesFilters(*query, m_nodeName, m_tags.advertised())) {
+        answerQuery(*query);
     }
     return true;
 }
 
-void Serf::answer(const SerfQuery& query) {
+void SerfProtocol::answerQuery(const SerfQuery& query) {
     const bool key = isKeyQuery(query.name);
     if ((query.flags & kSerfFlagAck) != 0 && (key || query.name == kPingQuery)) {
         respond(query, kSerfFlagAck, {});
@@ -226,14 +228,14 @@ void Serf::answer(const SerfQuery& query) {
     if (!key) {
         return;
     }
-    KeyAnswer done = answerKeyQuery(query.name, query.payload, m_ring);
-    if (done.command) {
-        m_deferred.commands.push_back(*std::move(done.command));
+    KeyQueryResult result = answerKeyQuery(query.name, query.payload, m_ring);
+    if (result.command) {
+        m_deferred.commands.push_back(*std::move(result.command));
     }
-    respond(query, 0, encode(done.response));
+    respond(query, 0, encode(result.response));
 }
 
-void Serf::respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payload) {
+void SerfProtocol::respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payload) {
     const auto ip = base::IpAddress::fromBytes(query.addr);
     if (!ip || (!ip->isV4() && !ip->isV6()) || query.port == 0) {
         return;
@@ -243,7 +245,7 @@ void Serf::respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payl
         swim::SendToAddress{{ip->unmapped(), query.port}, encode(response)});
 }
 
-bool Serf::takeRelay(base::BytesView bytes) {
+bool SerfProtocol::handleRelay(base::BytesView bytes) {
     auto relay = decodeSerfRelay(bytes.subspan(1));
     if (!relay) {
         return false;
@@ -256,87 +258,87 @@ bool Serf::takeRelay(base::BytesView bytes) {
     return true;
 }
 
-void Serf::announceOurselves() {
+void SerfProtocol::broadcastJoinIntent() {
     // While another node owns the name, a join intent would cancel that node's graceful leave.
-    if (m_leave != Leave::No) {
+    if (m_leave != LeaveState::NotLeaving) {
         return;
     }
     const SerfJoin intent{m_clock.now(), m_nodeName};
     m_clock.witness(intent.ltime);
-    m_members.joinIntent(m_now, intent);
-    m_retell.queue(RetellQueue::Kind::Intents, encode(intent));
+    m_members.handleJoinIntent(m_now, intent);
+    m_broadcasts.queue(RebroadcastQueue::Kind::Intents, encode(intent));
 }
 
-base::Result<base::Bytes> Serf::wrap(base::BytesView payload, std::string_view contentType,
-                                     std::chrono::system_clock::time_point wallClock) {
-    return proto::encode(newEnvelope(m_random, m_nodeName, payload, contentType, wallClock));
+base::Result<base::Bytes> SerfProtocol::wrap(base::BytesView payload, std::string_view contentType,
+                                             std::chrono::system_clock::time_point wallClock) {
+    return proto::encode(makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock));
 }
 
-base::Result<swim::Broadcast> Serf::wrapEvent(std::string_view name, base::BytesView payload,
-                                              bool coalesce) {
+base::Result<swim::Broadcast> SerfProtocol::wrapEvent(std::string_view name,
+                                                      base::BytesView payload, bool coalesce) {
     if (name.empty()) {
-        return base::Error{base::sentence("a user event needs a name")};
+        return base::Error{base::phrase("a user event needs a name")};
     }
     const SerfUserEvent event{m_eventClock.now(), std::string(name), base::toBytes(payload),
                               coalesce};
     base::Bytes bytes = encode(event);
     if (bytes.size() > kUserEventLimit) {
-        return base::Error{base::sentence("the user event takes {0} bytes; {1} is Serf's limit",
-                                          bytes.size(), kUserEventLimit)};
+        return base::Error{base::phrase("the user event takes {0} bytes; {1} is Serf's limit",
+                                        bytes.size(), kUserEventLimit)};
     }
     // It comes back to us by gossip, when it is no news.
-    noteUserEvent(event);
-    return swim::Broadcast{std::move(bytes), swim::Broadcast::PassedOn::ByAll};
+    recordUserEvent(event);
+    return swim::Broadcast{std::move(bytes), swim::Broadcast::RelayedBy::All};
 }
 
-base::Result<swim::Broadcast> Serf::wrapBroadcast(base::BytesView payload, std::string_view,
-                                                  std::chrono::system_clock::time_point) {
+base::Result<swim::Broadcast> SerfProtocol::wrapBroadcast(base::BytesView payload, std::string_view,
+                                                          std::chrono::system_clock::time_point) {
     return base::Error{checkMessage(Application::Serf, payload, /*envelope=*/true).error()};
 }
 
-swim::PayloadLimits Serf::payloadLimit(const swim::PayloadLimits& room,
-                                       std::string_view contentType) const {
+swim::PayloadLimits SerfProtocol::payloadLimit(const swim::PayloadLimits& capacity,
+                                               std::string_view contentType) const {
     const auto within = [&](std::size_t bytes) {
-        return envelopeLimit(bytes, m_nodeName, contentType, /*spread=*/false);
+        return envelopeLimit(bytes, m_nodeName, contentType, /*rebroadcast=*/false);
     };
-    return {within(room.bestEffort), within(room.datagram), 0, within(room.reliable)};
+    return {within(capacity.bestEffort), within(capacity.datagram), 0, within(capacity.reliable)};
 }
 
-base::Status Serf::setTags(Tags tags) {
+base::Status SerfProtocol::setTags(Tags tags) {
     if (m_rawMeta && !m_rawMeta->empty()) {
-        return base::Error{base::sentence(
+        return base::Error{base::phrase(
             "tags would replace our metadata, which is free text; clear it with \"meta\" first")};
     }
     const std::size_t size = encodeTagMap(tags).size();
     if (size > kMaxMetaBytes) {
-        return base::Error{base::sentence("the tags take {0} bytes; {1} fit", size, kMaxMetaBytes)};
+        return base::Error{base::phrase("the tags take {0} bytes; {1} fit", size, kMaxMetaBytes)};
     }
     m_rawMeta.reset();
-    m_tags.given = std::move(tags);
+    m_tags.configured = std::move(tags);
     return {};
 }
 
-base::Status Serf::setMeta(base::BytesView meta) {
+base::Status SerfProtocol::setMeta(base::BytesView meta) {
     if (meta.size() > kMaxMetaBytes) {
         return base::Error{
-            base::sentence("the metadata takes {0} bytes; {1} fit", meta.size(), kMaxMetaBytes)};
+            base::phrase("the metadata takes {0} bytes; {1} fit", meta.size(), kMaxMetaBytes)};
     }
     m_rawMeta = meta.empty() ? std::nullopt : std::optional(base::toBytes(meta));
-    m_tags.given.clear();
+    m_tags.configured.clear();
     return {};
 }
 
 // A leave must have exactly one Lamport time. Serf before 0.9.3 rebroadcasts a newer intent for a
 // leaving or left member every time it receives it, because it does not store the newer time.
-void Serf::sendLeaveIntent() {
+void SerfProtocol::sendLeaveIntent() {
     const SerfLeave leave{m_clock.stamp(), m_nodeName, false};
-    m_members.leaveOurselves(leave.ltime);
+    m_members.markSelfLeaving(leave.ltime);
     const base::Bytes intent = encode(leave);
-    m_retell.queue(RetellQueue::Kind::Intents, intent, kLeaveTicket);
+    m_broadcasts.queue(RebroadcastQueue::Kind::Intents, intent, kLeaveTicket);
     // The direct copies go out first: an agent that learns this time from a push/pull treats it as
     // a join and then ignores the intent.
-    std::size_t byStream = kToldOfLeavingByStream;
-    for (std::string& name : m_members.livingOthers(kMaxToldOfLeaving)) {
+    std::size_t byStream = kTcpLeaveIntents;
+    for (std::string& name : m_members.livePeers(kMaxDirectLeaveIntents)) {
         if (byStream > 0) {
             --byStream;
             m_deferred.commands.emplace_back(swim::SendReliable{name, intent});
@@ -345,61 +347,63 @@ void Serf::sendLeaveIntent() {
     }
 }
 
-bool Serf::beginLeave(base::Instant now, bool heard) {
+bool SerfProtocol::beginLeave(base::Instant now, bool hasReachablePeers) {
     m_now = now;
-    if (m_leave != Leave::No && m_leave != Leave::Wordless) {
-        return leaveReady();
+    if (m_leave != LeaveState::NotLeaving && m_leave != LeaveState::NameConflict) {
+        return isReadyToLeave();
     }
-    if (m_leave == Leave::Wordless || !(heard || m_members.othersAlive())) {
-        m_leave = Leave::Ready;
+    if (m_leave == LeaveState::NameConflict || !(hasReachablePeers || m_members.hasLivePeers())) {
+        m_leave = LeaveState::Ready;
         return true;
     }
     sendLeaveIntent();
-    m_leave = Leave::Spending;
-    m_leaveUntil = now + kLeaveSpending;
+    m_leave = LeaveState::Broadcasting;
+    m_leaveUntil = now + kLeaveBroadcastTimeout;
     return false;
 }
 
-std::optional<base::Instant> Serf::deadline() const {
+std::optional<base::Instant> SerfProtocol::deadline() const {
     switch (m_leave) {
-        case Leave::No:
-        case Leave::Wordless:
-        case Leave::Ready:
+        case LeaveState::NotLeaving:
+        case LeaveState::NameConflict:
+        case LeaveState::Ready:
             return std::nullopt;
-        case Leave::Spending:
-            return m_leaveSpent || !m_deferred.commands.empty() ? m_now : m_leaveUntil;
-        case Leave::Pausing:
+        case LeaveState::Broadcasting:
+            return m_leaveBroadcastDone || !m_deferred.commands.empty() ? m_now : m_leaveUntil;
+        case LeaveState::Pausing:
             return m_leaveUntil;
     }
     return std::nullopt;
 }
 
-void Serf::expire(base::Instant now, Outbox& out) {
+void SerfProtocol::expire(base::Instant now, AppOutput& out) {
     m_now = now;
-    if (m_leave == Leave::Spending && (m_leaveSpent || now >= m_leaveUntil)) {
-        m_leave = Leave::Pausing;
-        m_leaveUntil = now + kLeavePause;
-    } else if (m_leave == Leave::Pausing && now >= m_leaveUntil) {
-        m_leave = Leave::Ready;
+    if (m_leave == LeaveState::Broadcasting && (m_leaveBroadcastDone || now >= m_leaveUntil)) {
+        m_leave = LeaveState::Pausing;
+        m_leaveUntil = now + kLeavePropagateDelay;
+    } else if (m_leave == LeaveState::Pausing && now >= m_leaveUntil) {
+        m_leave = LeaveState::Ready;
     }
     flush(out);
 }
 
-base::Bytes Serf::nodeMeta(std::size_t limit) {
+base::Bytes SerfProtocol::nodeMeta(std::size_t limit) {
     if (m_rawMeta) {
         return *m_rawMeta;
     }
-    base::Bytes meta = encodeTagMap(m_tags.announced());
-    return meta.size() <= limit ? meta : encodeTagMap(m_tags.given);
+    base::Bytes meta = encodeTagMap(m_tags.advertised());
+    return meta.size() <= limit ? meta : encodeTagMap(m_tags.configured);
 }
 
-void Serf::broadcasts(std::size_t overhead, std::size_t limit, std::vector<base::Bytes>& out) {
-    m_retell.draw(overhead, limit, swim::retransmitLimit(m_retransmitMult, m_members.size()), out);
-    m_leaveSpent = m_leaveSpent || m_retell.spent(kLeaveTicket);
+void SerfProtocol::broadcasts(std::size_t overhead, std::size_t limit,
+                              std::vector<base::Bytes>& out) {
+    m_broadcasts.draw(overhead, limit, swim::retransmitLimit(m_retransmitMult, m_members.size()),
+                      out);
+    m_leaveBroadcastDone = m_leaveBroadcastDone || m_broadcasts.isFinished(kLeaveTicket);
 }
 
-std::optional<base::Bytes> Serf::ackPayload() {
-    return encodeAckPayload(m_coordinates.own());
+std::optional<base::Bytes> SerfProtocol::ackPayload() {
+    return encodeAckPayload(m_coordinates.coordinate());
 }
 
 }  // namespace swimscope::dialect

@@ -19,13 +19,13 @@ namespace swimscope::dialect {
 /// acknowledged, a network coordinate in our acks. Queries of users are shown and not answered. It
 /// is one class because an agent is one application: each of its messages changes what the others
 /// find.
-class Serf final : public Dialect {
+class SerfProtocol final : public AppProtocol {
 public:
-    explicit Serf(DialectOptions options);
+    explicit SerfProtocol(AppOptions options);
 
     std::string_view name() const override { return "serf"; }
     std::uint8_t delegateVersion() const override { return 4; }
-    void observe(base::Instant now, const swim::Event& event, Outbox& out) override;
+    void handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) override;
     /// Our envelope, which only nodes of ours can read; agents note a message of unknown type.
     base::Result<base::Bytes> wrap(base::BytesView payload, std::string_view contentType,
                                    std::chrono::system_clock::time_point wallClock) override;
@@ -33,30 +33,30 @@ public:
     base::Result<swim::Broadcast> wrapBroadcast(
         base::BytesView payload, std::string_view contentType,
         std::chrono::system_clock::time_point wallClock) override;
-    swim::PayloadLimits payloadLimit(const swim::PayloadLimits& room,
+    swim::PayloadLimits payloadLimit(const swim::PayloadLimits& capacity,
                                      std::string_view contentType) const override;
     base::Result<swim::Broadcast> wrapEvent(std::string_view name, base::BytesView payload,
                                             bool coalesce) override;
     base::Status setTags(Tags tags) override;
-    Tags tags() const override { return m_tags.given; }
+    Tags tags() const override { return m_tags.configured; }
     base::Status setMeta(base::BytesView meta) override;
-    void lendKeyring(const wire::Keyring& ring) override { m_ring = &ring; }
-    bool beginLeave(base::Instant now, bool heard) override;
-    bool leaveReady() const override { return m_leave == Leave::Ready; }
+    void setKeyring(const wire::Keyring& ring) override { m_ring = &ring; }
+    bool beginLeave(base::Instant now, bool hasReachablePeers) override;
+    bool isReadyToLeave() const override { return m_leave == LeaveState::Ready; }
     std::optional<base::Instant> deadline() const override;
-    void expire(base::Instant now, Outbox& out) override;
+    void expire(base::Instant now, AppOutput& out) override;
 
     base::Bytes nodeMeta(std::size_t limit) override;
     void broadcasts(std::size_t overhead, std::size_t limit,
                     std::vector<base::Bytes>& out) override;
-    bool hasBroadcasts() const override { return !m_retell.empty(); }
+    bool hasBroadcasts() const override { return !m_broadcasts.empty(); }
     base::Bytes localState(bool join) override;
     void mergeRemoteState(base::BytesView state, bool join) override;
     std::optional<base::Bytes> ackPayload() override;
-    std::optional<std::string> vetoMerge(std::span<const swim::PeerClaim>) override {
+    std::optional<std::string> vetoMerge(std::span<const swim::PeerInfo>) override {
         return std::nullopt;
     }
-    std::optional<std::string> vetoAlive(const swim::PeerClaim&) override { return std::nullopt; }
+    std::optional<std::string> vetoAlive(const swim::PeerInfo&) override { return std::nullopt; }
 
     const SerfMembers& members() const { return m_members; }
 
@@ -65,35 +65,35 @@ private:
     void sendLeaveIntent();
 
     /// Wordless: another one has our name, and they would take what we say for its word.
-    enum class Leave { No, Wordless, Spending, Pausing, Ready };
+    enum class LeaveState { NotLeaving, NameConflict, Broadcasting, Pausing, Ready };
 
-    void take(const swim::Event&) {}
-    void take(const swim::Joined& event);
-    void take(const swim::Arrived& event);
-    void take(const swim::Died& event);
-    void take(const swim::Left& event);
-    void take(const swim::Reaped& event);
-    void take(const swim::PushPullDone& event);
-    void take(const swim::ProbeAnswered& event);
-    void take(const swim::MessageReceived& event);
+    void handle(const swim::Event&) {}
+    void handle(const swim::Joined& event);
+    void handle(const swim::JoinedBatch& event);
+    void handle(const swim::Died& event);
+    void handle(const swim::Left& event);
+    void handle(const swim::Reaped& event);
+    void handle(const swim::PushPullDone& event);
+    void handle(const swim::ProbeAnswered& event);
+    void handle(const swim::MessageReceived& event);
 
     /// False when the bytes are no Serf message that a member acts on.
-    bool takeSerfMessage(base::BytesView bytes);
-    bool takeLeave(base::BytesView bytes);
-    bool takeJoin(base::BytesView bytes);
-    bool takeUserEvent(base::BytesView bytes);
-    bool takeQuery(base::BytesView bytes);
-    bool takeRelay(base::BytesView bytes);
-    void answer(const SerfQuery& query);
+    bool handleSerfMessage(base::BytesView bytes);
+    bool handleLeave(base::BytesView bytes);
+    bool handleJoin(base::BytesView bytes);
+    bool handleUserEvent(base::BytesView bytes);
+    bool handleQuery(base::BytesView bytes);
+    bool handleRelay(base::BytesView bytes);
+    void answerQuery(const SerfQuery& query);
     void respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payload);
     /// True at first sight.
-    bool noteUserEvent(const SerfUserEvent& event);
-    void obey(SerfMembers::Verdict verdict, base::BytesView message);
-    void announceOurselves();
-    void flush(Outbox& out);
+    bool recordUserEvent(const SerfUserEvent& event);
+    void applyIntentAction(SerfMembers::IntentAction action, base::BytesView message);
+    void broadcastJoinIntent();
+    void flush(AppOutput& out);
 
     std::string m_nodeName;
-    OwnTags m_tags;
+    LocalTags m_tags;
     /// Sent instead of the tags. Serf agents read metadata that is not a tag map as the role.
     std::optional<base::Bytes> m_rawMeta;
     std::uint32_t m_retransmitMult;
@@ -107,13 +107,13 @@ private:
     SeenRing m_seenEvents;
     SeenRing m_seenQueries;
     SeenIds m_seenMessages;
-    RetellQueue m_retell;
+    RebroadcastQueue m_broadcasts;
     CoordinateClient m_coordinates;
     /// What the delegate's questions led to; handed out with the next event.
-    Outbox m_deferred;
-    Leave m_leave = Leave::No;
+    AppOutput m_deferred;
+    LeaveState m_leave = LeaveState::NotLeaving;
     base::Instant m_leaveUntil{};
-    bool m_leaveSpent = false;
+    bool m_leaveBroadcastDone = false;
 };
 
 }  // namespace swimscope::dialect

@@ -16,29 +16,29 @@ const char* serfTypeName(std::uint8_t type) {
 
 namespace {
 
-base::Bytes begin(SerfType type) {
+base::Bytes startMessage(SerfType type) {
     return {static_cast<std::uint8_t>(type)};
 }
 
-base::Error damaged(SerfType type) {
-    return {base::sentence("the Serf {0} is damaged",
-                           std::string_view(serfTypeName(static_cast<std::uint8_t>(type))))};
+base::Error malformedError(SerfType type) {
+    return {base::phrase("the Serf {0} is damaged",
+                         std::string_view(serfTypeName(static_cast<std::uint8_t>(type))))};
 }
 
 bool readFilters(Unpacker& reader, std::vector<base::Bytes>& filters) {
     return reader.array(
-        [&] { return filters.size() < kMaxFilters && reader.into(filters.emplace_back()); });
+        [&] { return filters.size() < kMaxFilters && reader.read(filters.emplace_back()); });
 }
 
 bool readDestination(Unpacker& reader, SerfRelay& relay) {
     return reader.map([&](std::string_view key) {
         if (key == "IP") {
-            return reader.into(relay.destAddr);
+            return reader.read(relay.destAddr);
         }
         if (key == "Port") {
-            return reader.into(relay.destPort);
+            return reader.read(relay.destPort);
         }
-        return key == "Zone" ? reader.into(relay.zone) : reader.skip();
+        return key == "Zone" ? reader.read(relay.zone) : reader.skip();
     });
 }
 
@@ -60,7 +60,7 @@ void writePayload(Packer& packer, base::BytesView payload) {
 }  // namespace
 
 base::Bytes encode(const SerfJoin& message) {
-    base::Bytes out = begin(SerfType::Join);
+    base::Bytes out = startMessage(SerfType::Join);
     Packer packer(out);
     packer.map(2);
     writeField(packer, "LTime", message.ltime);
@@ -69,7 +69,7 @@ base::Bytes encode(const SerfJoin& message) {
 }
 
 base::Bytes encode(const SerfLeave& message) {
-    base::Bytes out = begin(SerfType::Leave);
+    base::Bytes out = startMessage(SerfType::Leave);
     Packer packer(out);
     packer.map(3);
     writeField(packer, "LTime", message.ltime);
@@ -80,7 +80,7 @@ base::Bytes encode(const SerfLeave& message) {
 }
 
 base::Bytes encode(const SerfUserEvent& message) {
-    base::Bytes out = begin(SerfType::UserEvent);
+    base::Bytes out = startMessage(SerfType::UserEvent);
     Packer packer(out);
     packer.map(4);
     packer.text("CC");
@@ -92,7 +92,7 @@ base::Bytes encode(const SerfUserEvent& message) {
 }
 
 base::Bytes encode(const SerfQuery& message) {
-    base::Bytes out = begin(SerfType::Query);
+    base::Bytes out = startMessage(SerfType::Query);
     Packer packer(out);
     packer.map(11);
     packer.text("Addr");
@@ -120,7 +120,7 @@ base::Bytes encode(const SerfQuery& message) {
 }
 
 base::Bytes encode(const SerfQueryResponse& message) {
-    base::Bytes out = begin(SerfType::QueryResponse);
+    base::Bytes out = startMessage(SerfType::QueryResponse);
     Packer packer(out);
     packer.map(5);
     writeField(packer, "Flags", message.flags);
@@ -132,7 +132,7 @@ base::Bytes encode(const SerfQueryResponse& message) {
 }
 
 base::Bytes encode(const SerfRelay& message) {
-    base::Bytes out = begin(SerfType::Relay);
+    base::Bytes out = startMessage(SerfType::Relay);
     Packer packer(out);
     packer.map(2);
     packer.text("DestAddr");
@@ -151,12 +151,12 @@ base::Result<SerfJoin> decodeSerfJoin(base::BytesView body) {
     Unpacker reader(body);
     const bool ok = reader.map([&](std::string_view key) {
         if (key == "LTime") {
-            return reader.into(message.ltime);
+            return reader.read(message.ltime);
         }
-        return key == "Node" ? reader.into(message.node) : reader.skip();
+        return key == "Node" ? reader.read(message.node) : reader.skip();
     });
     if (!ok) {
-        return damaged(SerfType::Join);
+        return malformedError(SerfType::Join);
     }
     return message;
 }
@@ -166,15 +166,15 @@ base::Result<SerfLeave> decodeSerfLeave(base::BytesView body) {
     Unpacker reader(body);
     const bool ok = reader.map([&](std::string_view key) {
         if (key == "LTime") {
-            return reader.into(message.ltime);
+            return reader.read(message.ltime);
         }
         if (key == "Node") {
-            return reader.into(message.node);
+            return reader.read(message.node);
         }
-        return key == "Prune" ? reader.into(message.prune) : reader.skip();
+        return key == "Prune" ? reader.read(message.prune) : reader.skip();
     });
     if (!ok) {
-        return damaged(SerfType::Leave);
+        return malformedError(SerfType::Leave);
     }
     return message;
 }
@@ -184,18 +184,18 @@ base::Result<SerfUserEvent> decodeSerfUserEvent(base::BytesView body) {
     Unpacker reader(body);
     const bool ok = reader.map([&](std::string_view key) {
         if (key == "LTime") {
-            return reader.into(message.ltime);
+            return reader.read(message.ltime);
         }
         if (key == "Name") {
-            return reader.into(message.name);
+            return reader.read(message.name);
         }
         if (key == "Payload") {
-            return reader.into(message.payload);
+            return reader.read(message.payload);
         }
-        return key == "CC" ? reader.into(message.coalesce) : reader.skip();
+        return key == "CC" ? reader.read(message.coalesce) : reader.skip();
     });
     if (!ok) {
-        return damaged(SerfType::UserEvent);
+        return malformedError(SerfType::UserEvent);
     }
     return message;
 }
@@ -205,39 +205,39 @@ base::Result<SerfQuery> decodeSerfQuery(base::BytesView body) {
     Unpacker reader(body);
     const bool ok = reader.map([&](std::string_view key) {
         if (key == "LTime") {
-            return reader.into(message.ltime);
+            return reader.read(message.ltime);
         }
         if (key == "ID") {
-            return reader.into(message.id);
+            return reader.read(message.id);
         }
         if (key == "Addr") {
-            return reader.into(message.addr);
+            return reader.read(message.addr);
         }
         if (key == "Port") {
-            return reader.into(message.port);
+            return reader.read(message.port);
         }
         if (key == "SourceNode") {
-            return reader.into(message.sourceNode);
+            return reader.read(message.sourceNode);
         }
         if (key == "Filters") {
             return readFilters(reader, message.filters);
         }
         if (key == "Flags") {
-            return reader.into(message.flags);
+            return reader.read(message.flags);
         }
         if (key == "RelayFactor") {
-            return reader.into(message.relayFactor);
+            return reader.read(message.relayFactor);
         }
         if (key == "Timeout") {
-            return reader.into(message.timeoutNs);
+            return reader.read(message.timeoutNs);
         }
         if (key == "Name") {
-            return reader.into(message.name);
+            return reader.read(message.name);
         }
-        return key == "Payload" ? reader.into(message.payload) : reader.skip();
+        return key == "Payload" ? reader.read(message.payload) : reader.skip();
     });
     if (!ok) {
-        return damaged(SerfType::Query);
+        return malformedError(SerfType::Query);
     }
     return message;
 }
@@ -247,21 +247,21 @@ base::Result<SerfQueryResponse> decodeSerfQueryResponse(base::BytesView body) {
     Unpacker reader(body);
     const bool ok = reader.map([&](std::string_view key) {
         if (key == "LTime") {
-            return reader.into(message.ltime);
+            return reader.read(message.ltime);
         }
         if (key == "ID") {
-            return reader.into(message.id);
+            return reader.read(message.id);
         }
         if (key == "From") {
-            return reader.into(message.from);
+            return reader.read(message.from);
         }
         if (key == "Flags") {
-            return reader.into(message.flags);
+            return reader.read(message.flags);
         }
-        return key == "Payload" ? reader.into(message.payload) : reader.skip();
+        return key == "Payload" ? reader.read(message.payload) : reader.skip();
     });
     if (!ok) {
-        return damaged(SerfType::QueryResponse);
+        return malformedError(SerfType::QueryResponse);
     }
     return message;
 }
@@ -273,10 +273,10 @@ base::Result<SerfRelay> decodeSerfRelay(base::BytesView body) {
         if (key == "DestAddr") {
             return readDestination(reader, message);
         }
-        return key == "DestName" ? reader.into(message.destName) : reader.skip();
+        return key == "DestName" ? reader.read(message.destName) : reader.skip();
     });
     if (!ok) {
-        return damaged(SerfType::Relay);
+        return malformedError(SerfType::Relay);
     }
     message.inner = base::toBytes(reader.rest());
     return message;

@@ -46,13 +46,13 @@ base::Bytes encode(const SerfKeyResponse& message) {
 base::Result<SerfKeyRequest> decodeSerfKeyRequest(base::BytesView payload) {
     SerfKeyRequest message;
     if (!hasType(payload, SerfType::KeyRequest)) {
-        return base::Error{base::sentence("the payload is no Serf key request")};
+        return base::Error{base::phrase("the payload is no Serf key request")};
     }
     Unpacker reader(payload.subspan(1));
     if (!reader.map([&](std::string_view key) {
-            return key == "Key" ? reader.into(message.key) : reader.skip();
+            return key == "Key" ? reader.read(message.key) : reader.skip();
         })) {
-        return base::Error{base::sentence("the Serf key request is damaged")};
+        return base::Error{base::phrase("the Serf key request is damaged")};
     }
     return message;
 }
@@ -60,23 +60,23 @@ base::Result<SerfKeyRequest> decodeSerfKeyRequest(base::BytesView payload) {
 base::Result<SerfKeyResponse> decodeSerfKeyResponse(base::BytesView payload) {
     SerfKeyResponse message;
     if (!hasType(payload, SerfType::KeyResponse)) {
-        return base::Error{base::sentence("the payload is no Serf key response")};
+        return base::Error{base::phrase("the payload is no Serf key response")};
     }
     Unpacker reader(payload.subspan(1));
     const bool ok = reader.map([&](std::string_view key) {
         if (key == "Keys") {
-            return reader.array([&] { return reader.into(message.keys.emplace_back()); });
+            return reader.array([&] { return reader.read(message.keys.emplace_back()); });
         }
         if (key == "Message") {
-            return reader.into(message.message);
+            return reader.read(message.message);
         }
         if (key == "PrimaryKey") {
-            return reader.into(message.primaryKey);
+            return reader.read(message.primaryKey);
         }
-        return key == "Result" ? reader.into(message.result) : reader.skip();
+        return key == "Result" ? reader.read(message.result) : reader.skip();
     });
     if (!ok) {
-        return base::Error{base::sentence("the Serf key response is damaged")};
+        return base::Error{base::phrase("the Serf key response is damaged")};
     }
     return message;
 }

@@ -12,7 +12,7 @@ namespace swimscope::dialect {
 /// True for the four queries that operate on gossip keys; their payloads must never be shown.
 bool isKeyQuery(std::string_view name);
 
-struct KeyAnswer {
+struct KeyQueryResult {
     SerfKeyResponse response;
     /// To be done on our node before the response is sent.
     std::optional<swim::Command> command;
@@ -22,6 +22,7 @@ struct KeyAnswer {
 /// off by the next rotation, and one that does not respond fails the operator's command. A ring
 /// without keys is left alone: a first key would switch encryption on, which the others lack.
 /// `ring` may be null, which is an empty one.
-KeyAnswer answerKeyQuery(std::string_view name, base::BytesView payload, const wire::Keyring* ring);
+KeyQueryResult answerKeyQuery(std::string_view name, base::BytesView payload,
+                              const wire::Keyring* ring);
 
 }  // namespace swimscope::dialect

@@ -14,14 +14,14 @@
 namespace swimscope::dialect {
 
 /// What one agent's own list says of a member.
-struct SerfListed {
+struct SerfListEntry {
     std::string name;
-    /// Alive, Left or Failed. A state does not tell Leaving from Alive: see heldAsLeaving().
+    /// Alive, Left or Failed. A state does not tell Leaving from Alive: see hasStaleLeaveIntent().
     SerfStatus status = SerfStatus::Alive;
     /// Lamport time of the newest join or leave message about the member that the agent accepted.
     std::uint64_t ltime = 0;
 
-    bool operator==(const SerfListed&) const = default;
+    bool operator==(const SerfListEntry&) const = default;
 };
 
 /// Everybody on the agent's list, by name. `lives` says whether the same answer's table holds a
@@ -33,8 +33,8 @@ struct SerfListed {
 /// that left by itself, and with -prune in neither list. (serf/delegate.go, LocalState;
 /// serf/serf.go, handleNodeLeave, handleNodeLeaveIntent and handlePrune; seen with live agents.)
 /// A member that came while the answer was written can be called failed, until the next answer.
-std::vector<SerfListed> serfList(const SerfPushPull& state,
-                                 const std::function<bool(std::string_view name)>& lives);
+std::vector<SerfListEntry> buildSerfMemberList(
+    const SerfPushPull& state, const std::function<bool(std::string_view name)>& isLive);
 
 /// Whether the agent that sent `state` has accepted an order that `member`, which lives, should
 /// leave, and which `member` does not know of: it is then "leaving" there for ever.
@@ -44,6 +44,7 @@ std::vector<SerfListed> serfList(const SerfPushPull& state,
 /// takes over the time with its next push/pull and says nothing, and from then on the two states
 /// are alike though the agent still shows "leaving": it is over only when the agent's time of the
 /// member rises again. `own`, the member's own state, must not be older than `state`.
-bool heldAsLeaving(const SerfPushPull& state, const SerfPushPull& own, const std::string& member);
+bool hasStaleLeaveIntent(const SerfPushPull& state, const SerfPushPull& memberState,
+                         const std::string& member);
 
 }  // namespace swimscope::dialect

@@ -9,11 +9,11 @@ namespace swimscope::dialect {
 
 namespace {
 
-constexpr base::Duration kRecentIntentLife = std::chrono::minutes(5);
+constexpr base::Duration kRecentIntentTimeout = std::chrono::minutes(5);
 /// Several table exchanges.
-constexpr base::Duration kReapedLife = std::chrono::minutes(5);
+constexpr base::Duration kReapedRetention = std::chrono::minutes(5);
 
-bool lives(SerfStatus status) {
+bool isLiveStatus(SerfStatus status) {
     return status == SerfStatus::Alive || status == SerfStatus::Leaving;
 }
 
@@ -33,144 +33,147 @@ const char* serfStatusName(SerfStatus status) {
     return "unknown";
 }
 
-void SerfMembers::change(const std::string& name, Row& row, SerfStatus status) {
+void SerfMembers::setStatus(const std::string& name, Row& row, SerfStatus status) {
     if (row.status == status) {
         return;
     }
-    m_living = m_living + (lives(status) ? 1 : 0) - (lives(row.status) ? 1 : 0);
+    m_liveCount = m_liveCount + (isLiveStatus(status) ? 1 : 0) - (isLiveStatus(row.status) ? 1 : 0);
     row.status = status;
     m_changes.push_back({name, serfStatusName(status)});
 }
 
-void SerfMembers::joined(base::Instant now, const std::string& name) {
+void SerfMembers::handleJoined(base::Instant now, const std::string& name) {
     const auto known = m_members.find(name);
     if (known != m_members.end()) {
         known->second.reapedAt.reset();
         known->second.pruned = false;
-        change(name, known->second, SerfStatus::Alive);
+        setStatus(name, known->second, SerfStatus::Alive);
         return;
     }
     if (m_members.size() >= kMaxSerfMembers) {
-        forgetReaped(now);
+        expireReaped(now);
     }
     if (m_members.size() >= kMaxSerfMembers) {
         return;
     }
     Row row;
-    forgetOldIntents(now);
+    expireIntents(now);
     if (const auto recent = m_recent.find(name); recent != m_recent.end()) {
         row.ltime = recent->second.ltime;
         row.status = recent->second.leave ? SerfStatus::Leaving : SerfStatus::Alive;
         m_recent.erase(recent);
     }
-    ++m_living;
+    ++m_liveCount;
     m_changes.push_back({name, serfStatusName(row.status)});
     m_members.emplace(name, row);
 }
 
-void SerfMembers::gone(const std::string& name) {
+void SerfMembers::handleDeadOrLeft(const std::string& name) {
     const auto known = m_members.find(name);
     if (known == m_members.end()) {
         return;
     }
     if (known->second.status == SerfStatus::Leaving) {
-        change(name, known->second, SerfStatus::Left);
+        setStatus(name, known->second, SerfStatus::Left);
     } else if (known->second.status == SerfStatus::Alive) {
-        change(name, known->second, SerfStatus::Failed);
+        setStatus(name, known->second, SerfStatus::Failed);
     }
 }
 
-void SerfMembers::reaped(base::Instant now, const std::string& name) {
+void SerfMembers::handleReaped(base::Instant now, const std::string& name) {
     if (const auto known = m_members.find(name); known != m_members.end()) {
         known->second.reapedAt = now;
     }
 }
 
-void SerfMembers::forgetReaped(base::Instant now) {
+void SerfMembers::expireReaped(base::Instant now) {
     std::erase_if(m_members, [now](const auto& entry) {
-        return entry.second.reapedAt && now - *entry.second.reapedAt > kReapedLife;
+        return entry.second.reapedAt && now - *entry.second.reapedAt > kReapedRetention;
     });
 }
 
-std::map<std::string, std::uint64_t> SerfMembers::left(base::Instant now, std::size_t most) {
-    forgetReaped(now);
+std::map<std::string, std::uint64_t> SerfMembers::leftMembers(base::Instant now,
+                                                              std::size_t limit) {
+    expireReaped(now);
     std::map<std::string, std::uint64_t> all;
     for (const auto& [name, row] : m_members) {
-        if (row.status == SerfStatus::Left && !row.pruned && all.size() < most) {
+        if (row.status == SerfStatus::Left && !row.pruned && all.size() < limit) {
             all.emplace(name, row.ltime);
         }
     }
     return all;
 }
 
-SerfMembers::Verdict SerfMembers::leaveIntent(base::Instant now, const SerfLeave& intent) {
+SerfMembers::IntentAction SerfMembers::handleLeaveIntent(base::Instant now,
+                                                         const SerfLeave& intent) {
     if (intent.node.size() > swim::kMaxNameBytes) {
-        return Verdict::Ignore;
+        return IntentAction::Ignore;
     }
     const auto known = m_members.find(intent.node);
     if (known == m_members.end()) {
-        return rememberIntent(now, intent.node, intent.ltime, /*leave=*/true);
+        return bufferIntent(now, intent.node, intent.ltime, /*leave=*/true);
     }
     Row& row = known->second;
     if (intent.ltime <= row.ltime) {
-        return Verdict::Ignore;
+        return IntentAction::Ignore;
     }
     if (intent.node == m_self && row.status == SerfStatus::Alive) {
-        return Verdict::Refute;
+        return IntentAction::Refute;
     }
     row.ltime = intent.ltime;
     row.pruned = row.pruned || intent.prune;
     if (row.status == SerfStatus::Alive) {
-        change(intent.node, row, SerfStatus::Leaving);
+        setStatus(intent.node, row, SerfStatus::Leaving);
     } else if (row.status == SerfStatus::Failed) {
-        change(intent.node, row, SerfStatus::Left);
+        setStatus(intent.node, row, SerfStatus::Left);
     }
-    return Verdict::Retell;
+    return IntentAction::Rebroadcast;
 }
 
-SerfMembers::Verdict SerfMembers::joinIntent(base::Instant now, const SerfJoin& intent) {
+SerfMembers::IntentAction SerfMembers::handleJoinIntent(base::Instant now, const SerfJoin& intent) {
     if (intent.node.size() > swim::kMaxNameBytes) {
-        return Verdict::Ignore;
+        return IntentAction::Ignore;
     }
     const auto known = m_members.find(intent.node);
     if (known == m_members.end()) {
-        return rememberIntent(now, intent.node, intent.ltime, /*leave=*/false);
+        return bufferIntent(now, intent.node, intent.ltime, /*leave=*/false);
     }
     Row& row = known->second;
     if (intent.ltime <= row.ltime) {
-        return Verdict::Ignore;
+        return IntentAction::Ignore;
     }
     row.ltime = intent.ltime;
     if (row.status == SerfStatus::Leaving && intent.node != m_self) {
         row.pruned = false;
-        change(intent.node, row, SerfStatus::Alive);
+        setStatus(intent.node, row, SerfStatus::Alive);
     }
-    return Verdict::Retell;
+    return IntentAction::Rebroadcast;
 }
 
-void SerfMembers::leaveOurselves(std::uint64_t ltime) {
+void SerfMembers::markSelfLeaving(std::uint64_t ltime) {
     const auto self = m_members.find(m_self);
     if (self != m_members.end()) {
         self->second.ltime = ltime;
-        change(m_self, self->second, SerfStatus::Leaving);
+        setStatus(m_self, self->second, SerfStatus::Leaving);
     }
 }
 
-SerfMembers::Verdict SerfMembers::rememberIntent(base::Instant now, const std::string& name,
-                                                 std::uint64_t ltime, bool leave) {
-    forgetOldIntents(now);
+SerfMembers::IntentAction SerfMembers::bufferIntent(base::Instant now, const std::string& name,
+                                                    std::uint64_t ltime, bool leave) {
+    expireIntents(now);
     const auto known = m_recent.find(name);
     if (known == m_recent.end() ? m_recent.size() >= kMaxRecentIntents
                                 : ltime <= known->second.ltime) {
-        return Verdict::Ignore;
+        return IntentAction::Ignore;
     }
-    m_recent[name] = Recent{ltime, leave, now};
-    return Verdict::Retell;
+    m_recent[name] = RecentIntent{ltime, leave, now};
+    return IntentAction::Rebroadcast;
 }
 
-void SerfMembers::forgetOldIntents(base::Instant now) {
-    std::erase_if(m_recent,
-                  [now](const auto& entry) { return now - entry.second.at > kRecentIntentLife; });
+void SerfMembers::expireIntents(base::Instant now) {
+    std::erase_if(m_recent, [now](const auto& entry) {
+        return now - entry.second.receivedAt > kRecentIntentTimeout;
+    });
 }
 
 std::optional<SerfStatus> SerfMembers::status(std::string_view name) const {
@@ -186,23 +189,23 @@ std::uint64_t SerfMembers::statusLTime(std::string_view name) const {
     return known == m_members.end() ? 0 : known->second.ltime;
 }
 
-bool SerfMembers::othersAlive() const {
+bool SerfMembers::hasLivePeers() const {
     const auto self = m_members.find(m_self);
-    const bool selfLives = self != m_members.end() && lives(self->second.status);
-    return m_living > (selfLives ? 1u : 0u);
+    const bool selfIsLive = self != m_members.end() && isLiveStatus(self->second.status);
+    return m_liveCount > (selfIsLive ? 1u : 0u);
 }
 
-std::vector<std::string> SerfMembers::livingOthers(std::size_t most) const {
+std::vector<std::string> SerfMembers::livePeers(std::size_t limit) const {
     std::vector<std::string> names;
     for (const auto& [name, row] : m_members) {
-        if (names.size() < most && name != m_self && lives(row.status)) {
+        if (names.size() < limit && name != m_self && isLiveStatus(row.status)) {
             names.push_back(name);
         }
     }
     return names;
 }
 
-void SerfMembers::takeChanges(std::vector<Event>& out) {
+void SerfMembers::takeChanges(std::vector<AppEvent>& out) {
     out.insert(out.end(), std::make_move_iterator(m_changes.begin()),
                std::make_move_iterator(m_changes.end()));
     m_changes.clear();

@@ -23,10 +23,10 @@ const char* serfStatusName(SerfStatus status);
 /// how it went, or ask us.
 class SerfMembers {
 public:
-    enum class Verdict {
+    enum class IntentAction {
         Ignore,
         /// News: to be gossiped on as it came.
-        Retell,
+        Rebroadcast,
         /// Somebody says that we leave, and we do not: to be answered with a join intent.
         Refute,
     };
@@ -34,27 +34,27 @@ public:
     explicit SerfMembers(std::string self) : m_self(std::move(self)) {}
 
     // What memberlist says.
-    void joined(base::Instant now, const std::string& name);
-    void gone(const std::string& name);
-    void reaped(base::Instant now, const std::string& name);
+    void handleJoined(base::Instant now, const std::string& name);
+    void handleDeadOrLeft(const std::string& name);
+    void handleReaped(base::Instant now, const std::string& name);
 
-    Verdict leaveIntent(base::Instant now, const SerfLeave& intent);
-    Verdict joinIntent(base::Instant now, const SerfJoin& intent);
+    IntentAction handleLeaveIntent(base::Instant now, const SerfLeave& intent);
+    IntentAction handleJoinIntent(base::Instant now, const SerfJoin& intent);
     /// Must come before our leave intent is told to anybody: it comes back to us within a gossip
     /// interval, and would be refuted.
-    void leaveOurselves(std::uint64_t ltime);
+    void markSelfLeaving(std::uint64_t ltime);
 
     /// Nothing for a member never heard of.
     std::optional<SerfStatus> status(std::string_view name) const;
     std::uint64_t statusLTime(std::string_view name) const;
     /// Who has left, by name, and the time of the intent by which it did; so many at most.
-    std::map<std::string, std::uint64_t> left(base::Instant now, std::size_t most);
+    std::map<std::string, std::uint64_t> leftMembers(base::Instant now, std::size_t limit);
     std::size_t size() const { return m_members.size(); }
-    bool othersAlive() const;
+    bool hasLivePeers() const;
     /// Names of others that live, so many at most.
-    std::vector<std::string> livingOthers(std::size_t most) const;
+    std::vector<std::string> livePeers(std::size_t limit) const;
     /// Moves the changes since the last call into `out`, behind what it holds.
-    void takeChanges(std::vector<Event>& out);
+    void takeChanges(std::vector<AppEvent>& out);
 
 private:
     struct Row {
@@ -66,23 +66,23 @@ private:
         bool pruned = false;
     };
     /// An intent about a node that memberlist has not told us of yet.
-    struct Recent {
+    struct RecentIntent {
         std::uint64_t ltime = 0;
         bool leave = false;
-        base::Instant at{};
+        base::Instant receivedAt{};
     };
 
-    void change(const std::string& name, Row& row, SerfStatus status);
-    Verdict rememberIntent(base::Instant now, const std::string& name, std::uint64_t ltime,
-                           bool leave);
-    void forgetOldIntents(base::Instant now);
-    void forgetReaped(base::Instant now);
+    void setStatus(const std::string& name, Row& row, SerfStatus status);
+    IntentAction bufferIntent(base::Instant now, const std::string& name, std::uint64_t ltime,
+                              bool leave);
+    void expireIntents(base::Instant now);
+    void expireReaped(base::Instant now);
 
     std::string m_self;
     std::map<std::string, Row, std::less<>> m_members;
-    std::map<std::string, Recent> m_recent;
+    std::map<std::string, RecentIntent> m_recent;
     std::vector<StatusChanged> m_changes;
-    std::size_t m_living = 0;
+    std::size_t m_liveCount = 0;
 };
 
 }  // namespace swimscope::dialect

@@ -14,20 +14,20 @@ namespace {
 constexpr std::chrono::nanoseconds kTimeout = std::chrono::seconds(5);
 constexpr std::string_view kConflictQuery = "_serf_conflict";
 
-bool begins(base::BytesView message, SerfType type) {
+bool startsWithType(base::BytesView message, SerfType type) {
     return !message.empty() && message.front() == static_cast<std::uint8_t>(type);
 }
 
 }  // namespace
 
-base::Bytes askForPlace(std::string_view name, std::uint64_t queryLTime, std::uint32_t id,
-                        const base::Endpoint& answerTo) {
+base::Bytes encodeAddressQuery(std::string_view name, std::uint64_t queryLTime, std::uint32_t id,
+                               const base::Endpoint& replyTo) {
     SerfQuery query;
     query.ltime = queryLTime;
     query.id = id;
-    const base::BytesView ip = answerTo.ip.bytes();
+    const base::BytesView ip = replyTo.ip.bytes();
     query.addr.assign(ip.begin(), ip.end());
-    query.port = answerTo.port;
+    query.port = replyTo.port;
     query.flags = kSerfFlagNoBroadcast;
     query.timeoutNs = kTimeout.count();
     query.name = kConflictQuery;
@@ -35,38 +35,38 @@ base::Bytes askForPlace(std::string_view name, std::uint64_t queryLTime, std::ui
     return encode(query);
 }
 
-std::optional<SerfPlace> readPlace(base::BytesView message) {
-    if (!begins(message, SerfType::QueryResponse)) {
+std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) {
+    if (!startsWithType(message, SerfType::QueryResponse)) {
         return std::nullopt;
     }
     const auto response = decodeSerfQueryResponse(message.subspan(1));
-    if (!response || !begins(response->payload, SerfType::ConflictResponse)) {
+    if (!response || !startsWithType(response->payload, SerfType::ConflictResponse)) {
         return std::nullopt;
     }
-    SerfPlace place;
+    SerfMemberAddress member;
     base::Bytes ip;
     Unpacker reader(base::BytesView(response->payload).subspan(1));
     const bool ok = reader.map([&](std::string_view key) {
         if (key == "Name") {
-            return reader.into(place.name);
+            return reader.read(member.name);
         }
         if (key == "Addr") {
-            return reader.into(ip);
+            return reader.read(ip);
         }
         if (key == "Tags") {
             return reader.map([&](std::string_view tag) {
-                place.isSwimscope = place.isSwimscope || tag == kSwimscopeTag;
+                member.isSwimscope = member.isSwimscope || tag == kSwimscopeTag;
                 return reader.skip();
             });
         }
-        return key == "Port" ? reader.into(place.address.port) : reader.skip();
+        return key == "Port" ? reader.read(member.address.port) : reader.skip();
     });
     const auto known = base::IpAddress::fromBytes(ip);
-    if (!ok || place.name.empty() || !known || !(known->isV4() || known->isV6())) {
+    if (!ok || member.name.empty() || !known || !(known->isV4() || known->isV6())) {
         return std::nullopt;
     }
-    place.address.ip = known->unmapped();
-    return place;
+    member.address.ip = known->unmapped();
+    return member;
 }
 
 std::optional<base::Endpoint> conflictClaimant(const SerfQuery& query, std::string_view name) {

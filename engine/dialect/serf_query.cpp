@@ -8,7 +8,7 @@ namespace swimscope::dialect {
 
 namespace {
 
-constexpr std::size_t kShownPayload = 200;
+constexpr std::size_t kMaxDisplayedPayload = 200;
 
 bool nodeFilterSelects(base::BytesView names, std::string_view node) {
     Unpacker reader(names);
@@ -16,7 +16,7 @@ bool nodeFilterSelects(base::BytesView names, std::string_view node) {
     std::size_t count = 0;
     const bool ok = reader.array([&] {
         std::string name;
-        if (++count > kMaxFilterNames || !reader.into(name)) {
+        if (++count > kMaxFilterNames || !reader.read(name)) {
             return false;
         }
         selected = selected || name == node;
@@ -52,9 +52,9 @@ bool tagFilterSelects(base::BytesView filter, const Tags& tags) {
     Unpacker reader(filter);
     const bool ok = reader.map([&](std::string_view key) {
         if (key == "Expr") {
-            return reader.into(expression);
+            return reader.read(expression);
         }
-        return key == "Tag" ? reader.into(tag) : reader.skip();
+        return key == "Tag" ? reader.read(tag) : reader.skip();
     });
     const auto found = tags.find(tag);
     return ok && expressionSelects(expression, found == tags.end() ? "" : found->second);
@@ -76,7 +76,7 @@ bool filterSelects(base::BytesView filter, std::string_view node, const Tags& ta
 
 }  // namespace
 
-bool isFor(const SerfQuery& query, std::string_view node, const Tags& tags) {
+bool matchesFilters(const SerfQuery& query, std::string_view node, const Tags& tags) {
     for (const base::Bytes& filter : query.filters) {
         if (!filterSelects(filter, node, tags)) {
             return false;
@@ -85,14 +85,14 @@ bool isFor(const SerfQuery& query, std::string_view node, const Tags& tags) {
     return true;
 }
 
-std::string summaryOf(const SerfQuery& query) {
+std::string summarizeQuery(const SerfQuery& query) {
     if (isKeyQuery(query.name)) {
         return "key operation, key hidden";
     }
     if (query.payload.empty()) {
         return "no payload";
     }
-    if (query.payload.size() > kShownPayload || !base::isPrintableUtf8(query.payload)) {
+    if (query.payload.size() > kMaxDisplayedPayload || !base::isPrintableUtf8(query.payload)) {
         return std::to_string(query.payload.size()) + " bytes";
     }
     return std::string(base::asText(query.payload));

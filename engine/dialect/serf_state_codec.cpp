@@ -29,9 +29,9 @@ void writeSlot(Packer& packer, const std::optional<SerfEventSlot>& slot) {
 bool readSlotEvent(Unpacker& reader, SerfSlotEvent& event) {
     return reader.map([&](std::string_view key) {
         if (key == "Name") {
-            return reader.into(event.name);
+            return reader.read(event.name);
         }
-        return key == "Payload" ? reader.into(event.payload) : reader.skip();
+        return key == "Payload" ? reader.read(event.payload) : reader.skip();
     });
 }
 
@@ -42,7 +42,7 @@ bool readSlot(Unpacker& reader, std::optional<SerfEventSlot>& slot) {
     slot.emplace();
     return reader.map([&](std::string_view key) {
         if (key == "LTime") {
-            return reader.into(slot->ltime);
+            return reader.read(slot->ltime);
         }
         if (key != "Events") {
             return reader.skip();
@@ -53,20 +53,20 @@ bool readSlot(Unpacker& reader, std::optional<SerfEventSlot>& slot) {
 
 bool readField(Unpacker& reader, std::string_view key, SerfPushPull& state) {
     if (key == "LTime") {
-        return reader.into(state.ltime);
+        return reader.read(state.ltime);
     }
     if (key == "EventLTime") {
-        return reader.into(state.eventLTime);
+        return reader.read(state.eventLTime);
     }
     if (key == "QueryLTime") {
-        return reader.into(state.queryLTime);
+        return reader.read(state.queryLTime);
     }
     if (key == "LeftMembers") {
-        return reader.array([&] { return reader.into(state.leftMembers.emplace_back()); });
+        return reader.array([&] { return reader.read(state.leftMembers.emplace_back()); });
     }
     if (key == "StatusLTimes") {
         return reader.map([&](std::string_view name) {
-            return reader.into(state.statusLTimes[std::string(name)]);
+            return reader.read(state.statusLTimes[std::string(name)]);
         });
     }
     if (key == "Events") {
@@ -109,11 +109,11 @@ base::Bytes encode(const SerfPushPull& state) {
 base::Result<SerfPushPull> decodeSerfPushPull(base::BytesView state) {
     SerfPushPull decoded;
     if (state.empty() || state[0] != static_cast<std::uint8_t>(SerfType::PushPull)) {
-        return base::Error{base::sentence("the user state is no Serf state")};
+        return base::Error{base::phrase("the user state is no Serf state")};
     }
     Unpacker reader(state.subspan(1));
     if (!reader.map([&](std::string_view key) { return readField(reader, key, decoded); })) {
-        return base::Error{base::sentence("the Serf state is damaged")};
+        return base::Error{base::phrase("the Serf state is damaged")};
     }
     return decoded;
 }

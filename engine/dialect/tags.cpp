@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint8_t kTagMark = 0xff;
 
-bool hasBlank(std::string_view text) {
+bool hasWhitespace(std::string_view text) {
     return text.find_first_of(" \t\r\n") != std::string_view::npos;
 }
 
@@ -32,8 +32,8 @@ Tags decodeZone(base::BytesView meta) {
 
 }  // namespace
 
-Tags OwnTags::announced() const {
-    Tags tags = given;
+Tags LocalTags::advertised() const {
+    Tags tags = configured;
     if (!swimscopeVersion.empty()) {
         tags.emplace(kSwimscopeTag, swimscopeVersion);
     }
@@ -59,7 +59,7 @@ Tags decodeTagMap(base::BytesView meta) {
     Unpacker reader(meta.subspan(1));
     reader.map([&](std::string_view key) {
         std::string value;
-        if (!reader.into(value)) {
+        if (!reader.read(value)) {
             return false;
         }
         tags.insert_or_assign(std::string(key), std::move(value));
@@ -71,12 +71,12 @@ Tags decodeTagMap(base::BytesView meta) {
 base::Result<base::Bytes> encodeTagText(const Tags& tags) {
     std::string text;
     for (const auto& [key, value] : tags) {
-        if (key.empty() || hasBlank(key) || key.find('=') != std::string::npos) {
+        if (key.empty() || hasWhitespace(key) || key.find('=') != std::string::npos) {
             return base::Error{
-                base::sentence("the tag name \"{0}\" is empty or holds a blank or \"=\"", key)};
+                base::phrase("the tag name \"{0}\" is empty or holds a blank or \"=\"", key)};
         }
-        if (hasBlank(value)) {
-            return base::Error{base::sentence("the value of the tag \"{0}\" holds a blank", key)};
+        if (hasWhitespace(value)) {
+            return base::Error{base::phrase("the value of the tag \"{0}\" holds a blank", key)};
         }
         text += (text.empty() ? "" : " ") + key + "=" + value;
     }
@@ -118,7 +118,7 @@ Tags readTagsAsSerf(base::BytesView meta) {
                                                 : Tags{{"role", std::string(base::asText(meta))}};
 }
 
-base::BytesView shownMeta(base::BytesView meta) {
+base::BytesView displayableMeta(base::BytesView meta) {
     static const base::Bytes none = encodeTagMap({});
     return base::equal(meta, none) ? base::BytesView() : meta;
 }

@@ -8,13 +8,13 @@
 namespace swimscope::dialect {
 
 /// The tags of our own node: as a person gave them, and as others see them.
-struct OwnTags {
-    Tags given;
-    /// See DialectOptions.
+struct LocalTags {
+    Tags configured;
+    /// See AppOptions.
     std::string swimscopeVersion;
 
     /// `given` and kSwimscopeTag, unless it is among them.
-    Tags announced() const;
+    Tags advertised() const;
 };
 
 /// ff and a msgpack map, keys in order.

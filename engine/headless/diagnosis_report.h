@@ -15,6 +15,7 @@ std::string diagnosisJson(const sim::DiagnosisStudy& study);
 /// The file engine/diagnosis/learnt_likelihood.inc.
 std::string likelihoodTable(const std::vector<sim::SymptomCounts>& counts);
 /// What happened and what was said, line by line, and what came of it.
-std::string incidentText(const sim::IncidentResult& result, const std::vector<std::string>& story);
+std::string incidentText(const sim::IncidentResult& result,
+                         const std::vector<std::string>& transcript);
 
 }  // namespace swimscope::headless

@@ -6,22 +6,22 @@ namespace swimscope::headless {
 
 namespace {
 
-void addTimings(std::vector<Figure>& figures, const std::string& name,
+void addTimings(std::vector<NamedMetric>& list, const std::string& name,
                 const swim::Timings& timings) {
     const double total = base::toMilliseconds(timings.total);
     const auto count = static_cast<double>(timings.count);
-    figures.push_back({name + ".count", count});
-    figures.push_back({name + ".meanMs", timings.count == 0 ? 0 : total / count, true});
-    figures.push_back({name + ".longestMs", base::toMilliseconds(timings.longest), true});
+    list.push_back({name + ".count", count});
+    list.push_back({name + ".meanMs", timings.count == 0 ? 0 : total / count, true});
+    list.push_back({name + ".longestMs", base::toMilliseconds(timings.max), true});
 }
 
 }  // namespace
 
-std::vector<Figure> figuresOf(const observe::NodeFigures& traffic) {
-    const swim::Counters& c = traffic.counters;
-    std::vector<Figure> figures;
+std::vector<NamedMetric> listMetrics(const observe::NodeMetrics& metrics) {
+    const swim::Counters& c = metrics.counters;
+    std::vector<NamedMetric> list;
     const auto add = [&](const char* name, std::uint64_t value) {
-        figures.push_back({name, static_cast<double>(value)});
+        list.push_back({name, static_cast<double>(value)});
     };
     add("tcp.accept", c.streamsIn);
     add("tcp.connect", c.streamsOut);
@@ -31,31 +31,31 @@ std::vector<Figure> figuresOf(const observe::NodeFigures& traffic) {
     add("udp.received", c.bytesIn);
     add("udp.packetsSent", c.packetsOut);
     add("udp.packetsReceived", c.packetsIn);
-    add("udp.lost", traffic.lost);
-    for (std::size_t i = 0; i < traffic.members.size(); ++i) {
+    add("udp.lost", metrics.lost);
+    for (std::size_t i = 0; i < metrics.members.size(); ++i) {
         const std::string state = swim::stateName(static_cast<swim::State>(i));
-        figures.push_back({"node.instances." + state, static_cast<double>(traffic.members[i])});
+        list.push_back({"node.instances." + state, static_cast<double>(metrics.members[i])});
     }
     add("size.local", c.sizeLocal);
     add("size.remote", c.sizeRemote);
     add("health.score", c.health);
     add("degraded.probe", c.probesDegraded);
     add("degraded.timeout", c.timeoutsDegraded);
-    add("msg.alive", c.aliveTaken);
-    add("msg.suspect", c.suspectTaken);
-    add("msg.dead", c.deadTaken);
+    add("msg.alive", c.aliveApplied);
+    add("msg.suspect", c.suspectApplied);
+    add("msg.dead", c.deadApplied);
     add("msg.duplicate", c.duplicates);
     add("msg.rejected", c.rejected);
-    add("msg.pingsForOthers", c.pingsForOthers);
+    add("msg.pingsForOthers", c.misdirectedPings);
     add("refutations", c.refutations);
     add("queue.broadcasts", c.queued);
-    addTimings(figures, "probeNode", c.probeTimes);
+    addTimings(list, "probeNode", c.probeTimes);
     add("probeNode.failed", c.probesFailed);
     add("gossip.count", c.gossipRounds);
-    addTimings(figures, "pushPullNode", c.pushPullTimes);
+    addTimings(list, "pushPullNode", c.pushPullTimes);
     add("pushPullNode.refused", c.pushPullsRefused);
-    add("mailbox.dropped", traffic.dropped);
-    return figures;
+    add("mailbox.dropped", metrics.dropped);
+    return list;
 }
 
 }  // namespace swimscope::headless

@@ -8,7 +8,7 @@
 namespace swimscope::headless {
 
 /// One thing that is counted, under memberlist's name of it where there is one.
-struct Figure {
+struct NamedMetric {
     std::string name;
     double value = 0;
     /// Written with three decimals; counts are whole.
@@ -16,6 +16,6 @@ struct Figure {
 };
 
 /// Everything that a traffic report counts, in a fixed order. Times are in milliseconds.
-std::vector<Figure> figuresOf(const observe::NodeFigures& traffic);
+std::vector<NamedMetric> listMetrics(const observe::NodeMetrics& metrics);
 
 }  // namespace swimscope::headless

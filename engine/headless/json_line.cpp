@@ -10,36 +10,37 @@ namespace swimscope::headless {
 namespace {
 
 /// As JSON spells a letter; beyond U+FFFF it takes two.
-std::string escaped(char32_t letter) {
-    if (letter > 0xffff) {
-        const char32_t beyond = letter - 0x10000;
-        return escaped(0xd800 + (beyond >> 10)) + escaped(0xdc00 + (beyond & 0x3ff));
+std::string escapeCodePoint(char32_t ch) {
+    if (ch > 0xffff) {
+        const char32_t beyond = ch - 0x10000;
+        return escapeCodePoint(0xd800 + (beyond >> 10)) +
+               escapeCodePoint(0xdc00 + (beyond & 0x3ff));
     }
     std::array<char, 8> buffer{};
-    std::snprintf(buffer.data(), buffer.size(), "\\u%04x", static_cast<unsigned>(letter));
+    std::snprintf(buffer.data(), buffer.size(), "\\u%04x", static_cast<unsigned>(ch));
     return buffer.data();
 }
 
 /// Most lines fit, and do not grow step by step.
-constexpr std::size_t kUsual = 256;
+constexpr std::size_t kInitialCapacity = 256;
 
 /// Letters of ASCII that JSON spells as they are.
-constexpr std::array<bool, 256> kPlainLetters = [] {
+constexpr std::array<bool, 256> kPlainChars = [] {
     std::array<bool, 256> plain{};
-    for (std::size_t letter = 0x20; letter < 0x7f; ++letter) {
-        plain[letter] = letter != '"' && letter != '\\';
+    for (std::size_t ch = 0x20; ch < 0x7f; ++ch) {
+        plain[ch] = ch != '"' && ch != '\\';
     }
     return plain;
 }();
 
-bool isPlainLetter(char letter) {
-    return kPlainLetters[static_cast<std::uint8_t>(letter)];
+bool isPlainChar(char ch) {
+    return kPlainChars[static_cast<std::uint8_t>(ch)];
 }
 
 bool isPlain(std::string_view text) {
     bool plain = true;
-    for (const char letter : text) {
-        plain &= isPlainLetter(letter);
+    for (const char ch : text) {
+        plain &= isPlainChar(ch);
     }
     return plain;
 }
@@ -53,9 +54,9 @@ void append(std::string& out, std::string_view text) {
         out += '"';
         return;
     }
-    const bool latin = base::passesForLatin(text);
+    const bool latin = base::isLatinSpoof(text);
     while (!text.empty()) {
-        const auto plain = std::find_if_not(text.begin(), text.end(), isPlainLetter) - text.begin();
+        const auto plain = std::find_if_not(text.begin(), text.end(), isPlainChar) - text.begin();
         out += text.substr(0, static_cast<std::size_t>(plain));
         text.remove_prefix(static_cast<std::size_t>(plain));
         if (text.empty()) {
@@ -69,14 +70,14 @@ void append(std::string& out, std::string_view text) {
             continue;
         }
         const std::string_view sequence = text.substr(0, length);
-        const char32_t letter = base::codePoint(base::asBytes(sequence));
-        if (letter == '\n') {
+        const char32_t ch = base::codePoint(base::asBytes(sequence));
+        if (ch == '\n') {
             out += "\\n";
-        } else if (letter < 0x20 || (letter >= 0x7f && letter < 0xa0) ||
-                   base::isDeceptive(letter) || (latin && base::isLookalike(letter))) {
-            out += escaped(letter);
+        } else if (ch < 0x20 || (ch >= 0x7f && ch < 0xa0) || base::isDeceptive(ch) ||
+                   (latin && base::isLatinHomoglyph(ch))) {
+            out += escapeCodePoint(ch);
         } else {
-            out += letter == '"' || letter == '\\' ? "\\" : "";
+            out += ch == '"' || ch == '\\' ? "\\" : "";
             out += sequence;
         }
         text.remove_prefix(length);
@@ -94,7 +95,7 @@ std::string jsonString(std::string_view text) {
 
 std::string& JsonLine::begin(std::string_view key) {
     if (m_text.empty()) {
-        m_text.reserve(kUsual);
+        m_text.reserve(kInitialCapacity);
     }
     m_text += m_text.empty() ? "{\"" : ",\"";
     m_text += key;
@@ -164,30 +165,30 @@ std::string JsonLine::finish() {
     return std::move(m_text);
 }
 
-MemberLines::MemberLines(JsonLine beginning)
-    : m_line(beginning.begin("node") + '"'), m_beginning(m_line.size()) {}
+MemberLineBuilder::MemberLineBuilder(JsonLine prefix)
+    : m_line(prefix.begin("node") + '"'), m_prefixLength(m_line.size()) {}
 
-void MemberLines::endWith(JsonLine rest) {
-    m_rest = rest.finish();
-    m_rest.replace(0, 1, R"(",)");
+void MemberLineBuilder::setSuffix(JsonLine suffix) {
+    m_suffix = suffix.finish();
+    m_suffix.replace(0, 1, R"(",)");
 }
 
-const std::string& MemberLines::about(std::string_view node,
-                                      const std::optional<base::Endpoint>& address) {
-    m_line.resize(m_beginning);
+const std::string& MemberLineBuilder::build(std::string_view node,
+                                            const std::optional<base::Endpoint>& address) {
+    m_line.resize(m_prefixLength);
     // So are nearly all. Other addresses may hold the name of an interface.
     if (isPlain(node) && address && address->ip.isV4()) {
         m_line += node;
         m_line += std::string_view(R"(","address":")");
         address->appendTo(m_line);
-        return m_line += m_rest;
+        return m_line += m_suffix;
     }
     m_line.pop_back();
     append(m_line, node);
     m_line += R"(,"address":)";
     append(m_line, address ? address->toString() : "");
     m_line.pop_back();
-    return m_line += m_rest;
+    return m_line += m_suffix;
 }
 
 }  // namespace swimscope::headless

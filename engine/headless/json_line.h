@@ -42,7 +42,7 @@ public:
     std::string finish();
 
 private:
-    friend class MemberLines;
+    friend class MemberLineBuilder;
     /// Up to the colon; the value goes behind it. Keys are words of ours.
     std::string& begin(std::string_view key);
     JsonLine& raw(std::string_view key, std::string_view value);
@@ -52,21 +52,21 @@ private:
 
 /// Lines about one member after the other that differ in "node" and "address": what stands around
 /// these is written once.
-class MemberLines {
+class MemberLineBuilder {
 public:
     /// With at least one field.
-    explicit MemberLines(JsonLine beginning);
+    explicit MemberLineBuilder(JsonLine prefix);
     /// What follows the address from now on; at least one field.
-    void endWith(JsonLine rest);
+    void setSuffix(JsonLine suffix);
     /// Valid until the next call. Nothing is written as an empty address.
-    const std::string& about(std::string_view node, const std::optional<base::Endpoint>& address);
+    const std::string& build(std::string_view node, const std::optional<base::Endpoint>& address);
 
 private:
     std::string m_line;
     /// The quote in front of the node is part of the beginning, that behind the address of the
     /// rest.
-    std::size_t m_beginning;
-    std::string m_rest;
+    std::size_t m_prefixLength;
+    std::string m_suffix;
 };
 
 }  // namespace swimscope::headless

@@ -9,7 +9,7 @@ class App;
 namespace swimscope::headless {
 
 /// What the help of every program with these options says below them.
-inline constexpr const char* kWhoSeesKeys =
+inline constexpr const char* kKeyPrivacyNote =
     "Everybody on this computer sees --key in the list of processes; --key-file and the\n"
     "environment variable SWIMSCOPE_KEYS are private.\n";
 

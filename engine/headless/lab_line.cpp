@@ -17,7 +17,7 @@ namespace {
 
 using Tokens = std::vector<std::string>;
 
-Tokens tokensOf(const std::string& line) {
+Tokens splitTokens(const std::string& line) {
     std::istringstream text(line);
     Tokens tokens;
     for (std::string token; text >> token;) {
@@ -26,7 +26,7 @@ Tokens tokensOf(const std::string& line) {
     return tokens;
 }
 
-std::optional<sim::HostId> hostNamed(const std::string& name, const session::LabFrame& frame) {
+std::optional<sim::HostId> findHost(const std::string& name, const session::LabFrame& frame) {
     const auto& all = *frame.identities;
     const auto found = std::find_if(all.begin(), all.end(),
                                     [&](const auto& identity) { return identity.name == name; });
@@ -35,17 +35,17 @@ std::optional<sim::HostId> hostNamed(const std::string& name, const session::Lab
 }
 
 /// Scripts call hosts by numbers; a program from outside has a name of its own.
-std::string withNumbers(const Tokens& tokens, const session::LabFrame& frame) {
+std::string toScriptNames(const Tokens& tokens, const session::LabFrame& frame) {
     std::string text;
     for (const std::string& token : tokens) {
-        const auto host = text.empty() ? std::nullopt : hostNamed(token, frame);
-        text += (text.empty() ? "" : " ") + (host ? sim::usualHostName(*host) : token);
+        const auto host = text.empty() ? std::nullopt : findHost(token, frame);
+        text += (text.empty() ? "" : " ") + (host ? sim::defaultHostName(*host) : token);
     }
     return text;
 }
 
-double numberIn(const Tokens& tokens, double otherwise) {
-    double value = otherwise;
+double parseNumberArgument(const Tokens& tokens, double fallback) {
+    double value = fallback;
     if (tokens.size() > 1) {
         const std::string& word = tokens[1];
         std::from_chars(word.data(), word.data() + word.size(), value);
@@ -53,12 +53,11 @@ double numberIn(const Tokens& tokens, double otherwise) {
     return value;
 }
 
-base::Result<LabLine> viewLine(const Tokens& tokens, const session::LabFrame& frame) {
+base::Result<LabLine> parseView(const Tokens& tokens, const session::LabFrame& frame) {
     if (tokens.size() != 2) {
         return base::Error{base::verbatim("view wants the name of a node, or all")};
     }
-    const auto host =
-        tokens[1] == "all" ? std::optional(sim::kNoHost) : hostNamed(tokens[1], frame);
+    const auto host = tokens[1] == "all" ? std::optional(sim::kNoHost) : findHost(tokens[1], frame);
     if (!host) {
         return base::Error{base::verbatim("there is no node named " + tokens[1])};
     }
@@ -66,17 +65,17 @@ base::Result<LabLine> viewLine(const Tokens& tokens, const session::LabFrame& fr
 }
 
 /// "program python": by the language, in any case.
-base::Result<LabLine> programLine(const Tokens& tokens, const session::LabFrame& frame) {
-    if (frame.invitation == nullptr || frame.invitation->programs.empty()) {
+base::Result<LabLine> parseProgram(const Tokens& tokens, const session::LabFrame& frame) {
+    if (frame.joinInfo == nullptr || frame.joinInfo->programs.empty()) {
         return base::Error{
             base::verbatim("there are programs that join a live lab without keys, and no other")};
     }
     const auto lower = [](std::string word) {
         std::transform(word.begin(), word.end(), word.begin(),
-                       [](unsigned char one) { return static_cast<char>(std::tolower(one)); });
+                       [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
         return word;
     };
-    const std::vector<session::GuestProgram>& programs = frame.invitation->programs;
+    const std::vector<session::ExampleProgram>& programs = frame.joinInfo->programs;
     std::string all;
     for (std::size_t i = 0; i < programs.size(); ++i) {
         const std::string language = lower(programs[i].language);
@@ -89,41 +88,43 @@ base::Result<LabLine> programLine(const Tokens& tokens, const session::LabFrame&
 }
 
 /// Words about time; nothing for other words.
-std::optional<session::LabCommand> timeLine(const Tokens& tokens) {
-    const std::string& verb = tokens.front();
-    if (verb == "run") {
-        return session::GoOn{};
+std::optional<session::LabCommand> parsePlayback(const Tokens& tokens) {
+    const std::string& name = tokens.front();
+    if (name == "run") {
+        return session::ResumePlayback{};
     }
-    if (verb == "halt") {
-        return session::Halt{};
+    if (name == "halt") {
+        return session::PausePlayback{};
     }
-    if (verb == "undo") {
-        return session::UndoIntervention{};
+    if (name == "undo") {
+        return session::UndoAction{};
     }
-    if (verb == "redo") {
-        return session::RedoIntervention{};
+    if (name == "redo") {
+        return session::RedoAction{};
     }
-    if (verb == "speed") {
-        return session::SetSpeed{numberIn(tokens, 1)};
+    if (name == "speed") {
+        return session::SetSpeed{parseNumberArgument(tokens, 1)};
     }
-    if (verb == "step") {
-        const double count = std::clamp(numberIn(tokens, 1), 1.0, 1e6);
-        return session::Step{session::Step::Unit::Event, static_cast<std::uint32_t>(count)};
+    if (name == "step") {
+        const double count = std::clamp(parseNumberArgument(tokens, 1), 1.0, 1e6);
+        return session::StepPlayback{session::StepPlayback::Unit::Event,
+                                     static_cast<std::uint32_t>(count)};
     }
     return std::nullopt;
 }
 
 /// Words of scripts that mean something else than the console's: about nodes that they name.
-bool isAboutNodes(const Tokens& tokens) {
-    constexpr std::array kBoth{"leave", "join", "broadcast", "send", "key"};
-    const bool both = std::find(kBoth.begin(), kBoth.end(), tokens.front()) != kBoth.end();
-    return !both || (tokens.front() == "leave" && tokens.size() > 1);
+bool isScriptCommand(const Tokens& tokens) {
+    constexpr std::array kSharedCommands{"leave", "join", "broadcast", "send", "key"};
+    const bool isShared = std::find(kSharedCommands.begin(), kSharedCommands.end(),
+                                    tokens.front()) != kSharedCommands.end();
+    return !isShared || (tokens.front() == "leave" && tokens.size() > 1);
 }
 
 }  // namespace
 
 base::Result<LabLine> parseLabLine(const std::string& line, const session::LabFrame& frame) {
-    const Tokens tokens = tokensOf(line);
+    const Tokens tokens = splitTokens(line);
     if (tokens.empty()) {
         return base::Error{base::verbatim("an empty line says nothing")};
     }
@@ -131,28 +132,28 @@ base::Result<LabLine> parseLabLine(const std::string& line, const session::LabFr
         return LabLine(ShowNodes{});
     }
     if (tokens.front() == "view") {
-        return viewLine(tokens, frame);
+        return parseView(tokens, frame);
     }
     if (tokens.front() == "program") {
-        return programLine(tokens, frame);
+        return parseProgram(tokens, frame);
     }
-    if (auto command = timeLine(tokens)) {
+    if (auto command = parsePlayback(tokens)) {
         return LabLine(*std::move(command));
     }
-    std::string why;
-    if (isAboutNodes(tokens)) {
-        if (auto intervention = sim::readIntervention(withNumbers(tokens, frame))) {
-            return LabLine(session::LabCommand(session::InterventionRun{*std::move(intervention)}));
+    std::string reason;
+    if (isScriptCommand(tokens)) {
+        if (auto action = sim::readAction(toScriptNames(tokens, frame))) {
+            return LabLine(session::LabCommand(session::ApplyAction{*std::move(action)}));
         } else {
-            why = intervention.error();
+            reason = action.error();
         }
     }
     auto console = session::parseConsoleLine(line);
     if (!console) {
-        return base::Error{why.empty() ? console.error().sentence()
-                                       : base::sentence("{0}; {1}", why, console.error())};
+        return base::Error{reason.empty() ? console.error().phrase()
+                                          : base::phrase("{0}; {1}", reason, console.error())};
     }
-    return std::visit([](auto& said) { return LabLine(std::move(said)); }, *console);
+    return std::visit([](auto& parsed) { return LabLine(std::move(parsed)); }, *console);
 }
 
 }  // namespace swimscope::headless

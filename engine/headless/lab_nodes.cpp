@@ -7,31 +7,31 @@ namespace swimscope::headless {
 
 namespace {
 
-const char* truthWord(session::LabTruth truth) {
+const char* actualStateName(session::HostStatus truth) {
     switch (truth) {
-        case session::LabTruth::NotStarted:
+        case session::HostStatus::NotStarted:
             return "not started";
-        case session::LabTruth::Running:
+        case session::HostStatus::Running:
             return "running";
-        case session::LabTruth::Killed:
+        case session::HostStatus::Killed:
             return "killed";
-        case session::LabTruth::Paused:
+        case session::HostStatus::Paused:
             return "paused";
-        case session::LabTruth::Slow:
+        case session::HostStatus::Slow:
             return "slow";
-        case session::LabTruth::Left:
+        case session::HostStatus::Left:
             return "left";
-        case session::LabTruth::CutOff:
+        case session::HostStatus::Isolated:
             return "cut off";
     }
     return "";
 }
 
-const char* beliefWord(const std::optional<swim::State>& belief) {
-    if (!belief) {
+const char* reportedStateName(const std::optional<swim::State>& state) {
+    if (!state) {
         return "unknown";
     }
-    switch (*belief) {
+    switch (*state) {
         case swim::State::Alive:
             return "alive";
         case swim::State::Suspect:
@@ -44,70 +44,72 @@ const char* beliefWord(const std::optional<swim::State>& belief) {
     return "";
 }
 
-std::uint32_t countOf(const std::array<std::uint32_t, 4>& against, swim::State state) {
-    return against[static_cast<std::size_t>(state)];
+std::uint32_t countVotes(const std::array<std::uint32_t, 4>& votes, swim::State state) {
+    return votes[static_cast<std::size_t>(state)];
 }
 
 }  // namespace
 
-LabNodes::Standing LabNodes::standingOf(const session::LabFrame& frame, std::size_t index) {
+LabNodePrinter::NodeState LabNodePrinter::nodeState(const session::LabFrame& frame,
+                                                    std::size_t index) {
     const session::LabNode& node = frame.nodes[index];
     const session::LabIdentity& identity = (*frame.identities)[index];
-    Standing standing{identity.name,
-                      identity.address.toString(),
-                      node.outside,
-                      node.truth,
-                      node.belief,
-                      node.against,
-                      {},
-                      {}};
-    if (node.outside && frame.guests != nullptr) {
-        const session::LabGuests& guests = *frame.guests;
-        standing.read = guests.read.contains(node.id);
-        for (const session::LabBelief& belief : guests.beliefs) {
-            if (belief.observer == node.id) {
-                standing.doubts[(*frame.identities)[sim::indexOf(belief.subject)].name] =
-                    beliefWord(belief.state);
+    NodeState result{identity.name,
+                     identity.address.toString(),
+                     node.external,
+                     node.truth,
+                     node.reportedState,
+                     node.stateCounts,
+                     {},
+                     {}};
+    if (node.external && frame.externalNodes != nullptr) {
+        const session::LabExternalNodes& externalNodes = *frame.externalNodes;
+        result.polled = externalNodes.lastPolled.contains(node.id);
+        for (const session::LabReportedState& entry : externalNodes.reportedStates) {
+            if (entry.observer == node.id) {
+                result.nonAlive[(*frame.identities)[sim::indexOf(entry.subject)].name] =
+                    reportedStateName(entry.state);
             }
         }
     }
-    return standing;
+    return result;
 }
 
-std::string LabNodes::changes(const session::LabFrame& frame) {
+std::string LabNodePrinter::formatChanges(const session::LabFrame& frame) {
     std::string text;
     for (std::size_t i = 0; i < frame.nodes.size(); ++i) {
-        const Standing now = standingOf(frame, i);
-        if (i < m_shown.size() && m_shown[i] == now) {
+        const NodeState now = nodeState(frame, i);
+        if (i < m_printed.size() && m_printed[i] == now) {
             continue;
         }
-        if (i >= m_shown.size()) {
-            m_shown.resize(i + 1);
+        if (i >= m_printed.size()) {
+            m_printed.resize(i + 1);
         }
-        m_shown[i] = now;
-        text += line(frame, i);
+        m_printed[i] = now;
+        text += formatLine(frame, i);
     }
     return text;
 }
 
-std::string LabNodes::all(const session::LabFrame& frame) const {
+std::string LabNodePrinter::formatAll(const session::LabFrame& frame) const {
     std::string text;
     for (std::size_t i = 0; i < frame.nodes.size(); ++i) {
-        text += line(frame, i);
+        text += formatLine(frame, i);
     }
     return text;
 }
 
-std::string LabNodes::line(const session::LabFrame& frame, std::size_t index) const {
-    const Standing now = standingOf(frame, index);
+std::string LabNodePrinter::formatLine(const session::LabFrame& frame, std::size_t index) const {
+    const NodeState now = nodeState(frame, index);
     if (!m_json) {
         std::string text = "node       " + printableName(now.name) + " (" + now.address + ") ";
-        text += now.outside ? "from outside, " : "";
-        text += std::string(truthWord(now.truth)) + ", believed " + beliefWord(now.belief);
-        const std::uint32_t dead = countOf(now.against, swim::State::Dead);
-        const std::uint32_t suspect = countOf(now.against, swim::State::Suspect);
+        text += now.external ? "from outside, " : "";
+        text += std::string(actualStateName(now.truth)) + ", believed " +
+                reportedStateName(now.reported);
+        const std::uint32_t dead = countVotes(now.votes, swim::State::Dead);
+        const std::uint32_t suspect = countVotes(now.votes, swim::State::Suspect);
         text += ", suspected by " + std::to_string(suspect) + ", dead for " + std::to_string(dead);
-        for (const auto& [name, state] : now.doubts) {
+        for (const auto& [name, state] : now.nonAlive) {
             text += ", holds " + printable(name) + " " + state;
         }
         return text + "\n";
@@ -115,15 +117,15 @@ std::string LabNodes::line(const session::LabFrame& frame, std::size_t index) co
     JsonLine json;
     json.add("event", "lab_node").add("at", base::toSeconds(frame.now.time_since_epoch()));
     json.add("number", frame.nodes[index].id).add("node", now.name).add("address", now.address);
-    json.add("live", frame.live).add("outside", now.outside);
-    json.add("truth", truthWord(now.truth)).add("belief", beliefWord(now.belief));
+    json.add("live", frame.live).add("outside", now.external);
+    json.add("truth", actualStateName(now.truth)).add("belief", reportedStateName(now.reported));
     json.add("incarnation", frame.nodes[index].incarnation);
     json.add("health", frame.nodes[index].health);
-    json.add("suspect", countOf(now.against, swim::State::Suspect));
-    json.add("dead", countOf(now.against, swim::State::Dead));
-    json.add("left", countOf(now.against, swim::State::Left));
-    if (now.read) {
-        json.add("doubts", now.doubts);
+    json.add("suspect", countVotes(now.votes, swim::State::Suspect));
+    json.add("dead", countVotes(now.votes, swim::State::Dead));
+    json.add("left", countVotes(now.votes, swim::State::Left));
+    if (now.polled) {
+        json.add("doubts", now.nonAlive);
     }
     return json.finish();
 }

@@ -12,33 +12,33 @@
 namespace swimscope::headless {
 
 /// How the nodes of a lab stand, as lines: those that have changed since the last time, or all.
-class LabNodes {
+class LabNodePrinter {
 public:
-    explicit LabNodes(bool json) : m_json(json) {}
+    explicit LabNodePrinter(bool json) : m_json(json) {}
 
-    std::string changes(const session::LabFrame& frame);
-    std::string all(const session::LabFrame& frame) const;
+    std::string formatChanges(const session::LabFrame& frame);
+    std::string formatAll(const session::LabFrame& frame) const;
 
 private:
-    struct Standing {
+    struct NodeState {
         std::string name;
         std::string address;
-        bool outside = false;
-        session::LabTruth truth{};
-        std::optional<swim::State> belief;
-        std::array<std::uint32_t, 4> against{};
+        bool external = false;
+        session::HostStatus truth{};
+        std::optional<swim::State> reported;
+        std::array<std::uint32_t, 4> votes{};
         /// The table of a program from outside was read lately, and whom it does not hold alive.
-        bool read = false;
-        std::map<std::string, std::string> doubts;
+        bool polled = false;
+        std::map<std::string, std::string> nonAlive;
 
-        bool operator==(const Standing&) const = default;
+        bool operator==(const NodeState&) const = default;
     };
 
-    static Standing standingOf(const session::LabFrame& frame, std::size_t index);
-    std::string line(const session::LabFrame& frame, std::size_t index) const;
+    static NodeState nodeState(const session::LabFrame& frame, std::size_t index);
+    std::string formatLine(const session::LabFrame& frame, std::size_t index) const;
 
     bool m_json;
-    std::vector<Standing> m_shown;
+    std::vector<NodeState> m_printed;
 };
 
 }  // namespace swimscope::headless

@@ -15,20 +15,20 @@ namespace swimscope::headless {
 namespace {
 
 /// What CLI11 fills in, still as typed.
-struct LabWords {
+struct RawLabOptions {
     session::KeySources keys;
     std::string timing = "lan";
     std::vector<std::string> options;
 };
 
-void declareLab(CLI::App& app, LabProgramOptions& options, LabWords& words) {
+void declareLab(CLI::App& app, LabProgramOptions& options, RawLabOptions& raw) {
     session::LabSettings& settings = options.settings;
     app.add_option("--nodes", settings.nodes, "How many nodes (50; live 10)")->type_name("N");
     app.add_option("--seed", settings.seed, "Decides all that chance decides in a simulation (1)")
         ->type_name("N");
-    app.add_option("--timing", words.timing, "Intervals and timeouts (lan)")
+    app.add_option("--timing", raw.timing, "Intervals and timeouts (lan)")
         ->type_name("lan|wan|local");
-    app.add_option("--option", words.options, "Of every node, as scripts name them; repeatable")
+    app.add_option("--option", raw.options, "Of every node, as scripts name them; repeatable")
         ->type_name("NAME=VALUE")
         ->allow_extra_args(false);
     app.add_option("--script", options.script, "A .demo file instead")->type_name("FILE");
@@ -37,13 +37,13 @@ void declareLab(CLI::App& app, LabProgramOptions& options, LabWords& words) {
     app.add_option("--bind", settings.bind,
                    "Live: an address of this computer; all in its network can join (127.0.0.1)")
         ->type_name("IP");
-    app.add_option("--dialect", settings.dialect, "Live: what the nodes speak (plain)")
+    app.add_option("--dialect", settings.app, "Live: what the nodes speak (plain)")
         ->type_name("plain|serf");
-    declareKeys(app, words.keys);
+    declareKeys(app, raw.keys);
     app.add_option("--label", settings.label, "Cluster label");
     app.add_flag("--json", options.json, "One JSON object a line on standard output");
     app.footer(
-        std::string(kWhoSeesKeys) +
+        std::string(kKeyPrivacyNote) +
         "Commands are read from standard input: faults as in scripts (kill n-0003, pause n-0003,\n"
         "cut n-0001 n-0002, heal ...), drop and delay of a message by its number, view NODE|all,\n"
         "nodes, and in a simulation run, halt, step [N], speed X, undo, redo; in a live lab "
@@ -65,8 +65,8 @@ base::Status readLabTiming(const std::string& word, swim::Timing& timing) {
         base::verbatim("there is no timing \"" + word + "\"; the timings are lan, wan and local")};
 }
 
-base::Status readNodeOptions(const LabWords& words, session::LabSettings& settings) {
-    for (const std::string& option : words.options) {
+base::Status readNodeOptions(const RawLabOptions& raw, session::LabSettings& settings) {
+    for (const std::string& option : raw.options) {
         const std::size_t at = option.find('=');
         if (at == 0 || at == std::string::npos) {
             return base::Error{
@@ -81,10 +81,10 @@ base::Status readNodeOptions(const LabWords& words, session::LabSettings& settin
 
 ParsedLabOptions parseLabOptions(std::vector<std::string> arguments,
                                  const std::optional<std::string>& keysFromEnvironment) {
-    CLI::App app(kLab.meaning, kLab.program());
+    CLI::App app(kLab.description, kLab.program());
     LabProgramOptions options;
-    LabWords words;
-    declareLab(app, options, words);
+    RawLabOptions raw;
+    declareLab(app, options, raw);
     ParsedLabOptions parsed;
     try {
         std::reverse(arguments.begin(), arguments.end());
@@ -93,22 +93,22 @@ ParsedLabOptions parseLabOptions(std::vector<std::string> arguments,
         parsed.output = app.help();
         return parsed;
     } catch (const CLI::ParseError& error) {
-        return refused<ParsedLabOptions>(error.what());
+        return usageError<ParsedLabOptions>(error.what());
     }
-    auto keys = session::readKeySources(words.keys, keysFromEnvironment);
+    auto keys = session::readKeySources(raw.keys, keysFromEnvironment);
     if (!keys) {
-        return refused<ParsedLabOptions>(keys.error());
+        return usageError<ParsedLabOptions>(keys.error());
     }
     options.settings.keys = *std::move(keys);
-    for (const base::Status& status : {readLabTiming(words.timing, options.settings.timing),
-                                       readNodeOptions(words, options.settings)}) {
+    for (const base::Status& status : {readLabTiming(raw.timing, options.settings.timing),
+                                       readNodeOptions(raw, options.settings)}) {
         if (!status) {
-            return refused<ParsedLabOptions>(status.error());
+            return usageError<ParsedLabOptions>(status.error());
         }
     }
-    if (const base::Status usable = session::usableLab(options.settings);
+    if (const base::Status usable = session::validateLab(options.settings);
         options.script.empty() && !usable) {
-        return refused<ParsedLabOptions>(usable.error());
+        return usageError<ParsedLabOptions>(usable.error());
     }
     parsed.options = std::move(options);
     return parsed;

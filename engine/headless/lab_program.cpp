@@ -30,17 +30,17 @@ namespace {
 /// What waits for a slow reader before we stop making more.
 constexpr std::size_t kLabHighWater = 1u << 20;
 /// How often the picture is looked at.
-constexpr int kPictureMs = 100;
+constexpr int kFramePollMs = 100;
 /// A reader that takes nothing for this long after the end gets no more.
-constexpr std::chrono::seconds kLabLastWords{1};
+constexpr std::chrono::seconds kLabFlushTimeout{1};
 
 class LabProgram {
 public:
-    LabProgram(bool json, const Surface& surface)
+    LabProgram(bool json, const Stdio& stdio)
         : m_json(json),
-          m_surface(surface),
-          m_input(surface.input),
-          m_output(surface.output),
+          m_stdio(stdio),
+          m_input(stdio.input),
+          m_output(stdio.output),
           m_nodes(json),
           m_repeated(json) {}
 
@@ -49,62 +49,62 @@ public:
 private:
     void wait();
     void readInput();
-    void obeyLines();
-    void obey(const std::string& line);
-    void help();
-    void show(const session::GuestProgram& program);
-    void refuse(const std::string& why);
+    void executeLines();
+    void execute(const std::string& line);
+    void printHelp();
+    void printProgram(const session::ExampleProgram& program);
+    void printError(const std::string& reason);
     void printReports();
-    bool backlogged() const { return m_output.pending() >= kLabHighWater; }
+    bool isBacklogged() const { return m_output.pending() >= kLabHighWater; }
 
     const bool m_json;
-    const Surface m_surface;
+    const Stdio m_stdio;
     int m_input;
     OutputPort m_output;
-    LabNodes m_nodes;
-    RepeatedLines m_repeated;
+    LabNodePrinter m_nodes;
+    RepeatFilter m_repeated;
     WakeUp m_wakeUp;
     std::unique_ptr<session::Lab> m_lab;
     LineReader m_lines;
     std::string m_name;
-    bool m_over = false;
-    bool m_signalled = false;
+    bool m_done = false;
+    bool m_signaled = false;
 };
 
 int LabProgram::run(session::LabSettings settings) {
     auto lab = session::startLab(std::move(settings), [this] { m_wakeUp.wake(); });
     if (!lab) {
-        OutputPort errors(m_surface.errors);
+        OutputPort errors(m_stdio.errors);
         errors.append("swimscope-node: " + printable(lab.error()) + "\n");
         errors.flush();
         return 1;
     }
     m_lab = *std::move(lab);
-    while (!m_over) {
+    while (!m_done) {
         wait();
         printReports();
-        if (!backlogged()) {
-            m_output.append(m_nodes.changes(*m_lab->frame()));
+        if (!isBacklogged()) {
+            m_output.append(m_nodes.formatChanges(*m_lab->frame()));
         }
-        obeyLines();
+        executeLines();
         if (!m_output.flush()) {
-            m_over = true;
+            m_done = true;
         }
     }
     printReports();
-    m_output.append(m_repeated.rest());
+    m_output.append(m_repeated.takeAll());
     m_lab.reset();
-    m_output.finish(m_surface.signals, m_signalled, kLabLastWords);
-    return exitCodeAfter(m_output.error(), m_surface.errors, 0);
+    m_output.finish(m_stdio.signals, m_signaled, kLabFlushTimeout);
+    return exitCodeAfter(m_output.error(), m_stdio.errors, 0);
 }
 
 /// Sleeps until there are reports, input, room for output, a signal, or another picture.
 void LabProgram::wait() {
-    std::array<pollfd, 4> fds{{{backlogged() ? -1 : m_wakeUp.fd, POLLIN, 0},
-                               {backlogged() ? -1 : m_input, POLLIN, 0},
-                               {m_surface.signals, POLLIN, 0},
+    std::array<pollfd, 4> fds{{{isBacklogged() ? -1 : m_wakeUp.fd, POLLIN, 0},
+                               {isBacklogged() ? -1 : m_input, POLLIN, 0},
+                               {m_stdio.signals, POLLIN, 0},
                                {m_output.pending() > 0 ? m_output.fd() : -1, POLLOUT, 0}}};
-    if (!pollOrThrow(fds, kPictureMs)) {
+    if (!pollOrThrow(fds, kFramePollMs)) {
         return;
     }
     if (fds[0].revents != 0) {
@@ -114,8 +114,8 @@ void LabProgram::wait() {
         readInput();
     }
     if (fds[2].revents != 0) {
-        m_signalled = true;
-        m_over = true;
+        m_signaled = true;
+        m_done = true;
     }
 }
 
@@ -130,75 +130,76 @@ void LabProgram::readInput() {
         return;
     }
     m_lines.end();
-    obeyLines();
+    executeLines();
     if (::isatty(m_input) == 1) {
-        m_over = true;
+        m_done = true;
     }
     m_input = -1;
 }
 
-void LabProgram::obeyLines() {
-    while (!m_over) {
+void LabProgram::executeLines() {
+    while (!m_done) {
         const auto line = m_lines.next();
         if (!line) {
             return;
         }
         if (line->tooLong) {
-            refuse("the line is too long; a line has at most " +
-                   std::to_string(LineReader::kMaxLine) + " bytes");
+            printError("the line is too long; a line has at most " +
+                       std::to_string(LineReader::kMaxLine) + " bytes");
         } else if (line->text.find_first_not_of(" \t") != std::string::npos) {
-            obey(line->text);
+            execute(line->text);
         }
     }
 }
 
-void LabProgram::obey(const std::string& line) {
+void LabProgram::execute(const std::string& line) {
     auto parsed = parseLabLine(line, *m_lab->frame());
     if (!parsed) {
-        refuse(parsed.error());
+        printError(parsed.error());
     } else if (auto* control = std::get_if<session::LabCommand>(&*parsed)) {
         m_lab->control(std::move(*control));
-    } else if (auto* command = std::get_if<session::Command>(&*parsed)) {
+    } else if (auto* command = std::get_if<session::SessionCommand>(&*parsed)) {
         m_lab->submit(std::move(*command));
     } else if (std::holds_alternative<ShowNodes>(*parsed)) {
-        m_output.append(m_nodes.all(*m_lab->frame()));
+        m_output.append(m_nodes.formatAll(*m_lab->frame()));
     } else if (const auto* program = std::get_if<ShowProgram>(&*parsed)) {
-        show(m_lab->frame()->invitation->programs[program->place]);
-    } else if (std::holds_alternative<session::Help>(*parsed)) {
-        help();
+        printProgram(m_lab->frame()->joinInfo->programs[program->index]);
+    } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
+        printHelp();
     } else {
-        m_over = true;
+        m_done = true;
     }
 }
 
-void LabProgram::show(const session::GuestProgram& program) {
+void LabProgram::printProgram(const session::ExampleProgram& program) {
     JsonLine json;
     json.add("event", "program").add("language", program.language).add("file", program.file);
     m_output.append(m_json ? json.add("text", program.text).finish() : program.text + "\n");
 }
 
-void LabProgram::help() {
+void LabProgram::printHelp() {
     m_output.append(m_json ? helpJson() : session::helpText());
 }
 
-void LabProgram::refuse(const std::string& why) {
+void LabProgram::printError(const std::string& reason) {
     const auto now = std::chrono::system_clock::now();
-    m_output.append(m_json ? refusalJson(why, now) : "failed     " + printable(why) + "\n");
+    m_output.append(m_json ? inputErrorJson(reason, now)
+                           : "failed     " + printable(reason) + "\n");
 }
 
 void LabProgram::printReports() {
-    observe::Batch batch;
-    while (!backlogged() && m_lab->take(batch)) {
-        for (const observe::Report& report : batch.reports) {
-            if (const auto* started = std::get_if<observe::Started>(&report.event)) {
+    observe::EventBatch batch;
+    while (!isBacklogged() && m_lab->take(batch)) {
+        for (const observe::EventRecord& report : batch.records) {
+            if (const auto* started = std::get_if<observe::SessionStarted>(&report.event)) {
                 m_name = started->name;
             }
             m_output.append(
-                m_repeated.pass(report, m_json ? reportJson(report, m_name) : reportText(report),
-                                RepeatedLines::Clock::now()));
+                m_repeated.filter(report, m_json ? eventJson(report, m_name) : eventText(report),
+                                  RepeatFilter::Clock::now()));
         }
     }
-    m_output.append(m_repeated.due(RepeatedLines::Clock::now()));
+    m_output.append(m_repeated.takeDue(RepeatFilter::Clock::now()));
 }
 
 base::Status readScriptFile(LabProgramOptions& options) {
@@ -215,14 +216,14 @@ base::Status readScriptFile(LabProgramOptions& options) {
 
 }  // namespace
 
-int runLab(LabProgramOptions options, const Surface& surface) {
+int runLab(LabProgramOptions options, const Stdio& stdio) {
     if (const base::Status read = readScriptFile(options); !read) {
-        OutputPort errors(surface.errors);
+        OutputPort errors(stdio.errors);
         errors.append("swimscope-node: " + printable(read.error()) + "\n");
         errors.flush();
         return 2;
     }
-    return LabProgram(options.json, surface).run(std::move(options.settings));
+    return LabProgram(options.json, stdio).run(std::move(options.settings));
 }
 
 }  // namespace swimscope::headless

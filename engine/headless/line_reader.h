@@ -24,11 +24,11 @@ public:
     std::optional<Line> next();
 
 private:
-    std::optional<Line> unfinished();
-    static Line whole(std::string_view text);
+    std::optional<Line> takePartial();
+    static Line makeLine(std::string_view text);
 
     std::string m_text;
-    std::size_t m_at = 0;
+    std::size_t m_offset = 0;
     /// Up to here there is no line end.
     std::size_t m_searched = 0;
     bool m_skipping = false;

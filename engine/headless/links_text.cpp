@@ -22,8 +22,8 @@ std::string cellText(const watch::LinkProbed* link) {
     if (link == nullptr || link->verdict == Verdict::HelperUnresponsive) {
         return "?";
     }
-    if (link->verdict == Verdict::DoesNot) {
-        return link->delivers.value_or(false) ? "half" : "NO";
+    if (link->verdict == Verdict::Unreachable) {
+        return link->oneWayDelivered.value_or(false) ? "half" : "NO";
     }
     if (!link->rtt) {
         return "yes";
@@ -54,39 +54,40 @@ std::string matrixText(const LinkMap& links, const std::set<std::string>& names)
     return alignColumns(rows);
 }
 
-std::string brokenText(const watch::LinkProbed& link) {
+std::string failedLinkText(const watch::LinkProbed& link) {
     const std::string pair = printableName(link.from) + " -> " + printable(link.to);
     if (link.verdict == Verdict::HelperUnresponsive) {
         return pair + ": " + printableName(link.from) + " did not say";
     }
-    if (link.delivers) {
-        return pair + (*link.delivers ? ": packets arrive, answers do not come back"
-                                      : ": packets do not arrive");
+    if (link.oneWayDelivered) {
+        return pair + (*link.oneWayDelivered ? ": packets arrive, answers do not come back"
+                                             : ": packets do not arrive");
     }
     return pair + ": no answer";
 }
 
 /// Whether the other direction, by itself, is better or worse.
-bool asymmetric(const LinkMap& links, const watch::LinkProbed& link) {
+bool isAsymmetric(const LinkMap& links, const watch::LinkProbed& link) {
     const watch::LinkProbed* back = find(links, link.to, link.from);
-    return back != nullptr && (back->verdict != link.verdict || back->delivers != link.delivers);
+    return back != nullptr &&
+           (back->verdict != link.verdict || back->oneWayDelivered != link.oneWayDelivered);
 }
 
 }  // namespace
 
-std::string linksText(const LinkMap& links) {
+std::string connectivityText(const LinkMap& links) {
     std::set<std::string> names;
     std::vector<std::string> first;
-    std::vector<std::string> then;
+    std::vector<std::string> symmetric;
     std::size_t reach = 0;
     std::size_t unmeasured = 0;
     for (const auto& [pair, link] : links) {
         names.insert({pair.first, pair.second});
         unmeasured += link.verdict == Verdict::HelperUnresponsive ? 1 : 0;
-        if (link.verdict == Verdict::Reaches) {
+        if (link.verdict == Verdict::Reachable) {
             ++reach;
         } else {
-            (asymmetric(links, link) ? first : then).push_back(brokenText(link));
+            (isAsymmetric(links, link) ? first : symmetric).push_back(failedLinkText(link));
         }
     }
     std::string text =
@@ -96,7 +97,7 @@ std::string linksText(const LinkMap& links) {
     if (names.size() <= kMaxMatrix && !names.empty()) {
         text += matrixText(links, names);
     }
-    first.insert(first.end(), then.begin(), then.end());
+    first.insert(first.end(), symmetric.begin(), symmetric.end());
     for (std::size_t i = 0; i < first.size() && i < kMaxPairs; ++i) {
         text += first[i] + "\n";
     }

@@ -13,6 +13,6 @@ using LinkMap = std::map<std::pair<std::string, std::string>, watch::LinkProbed>
 
 /// How many pairs reach each other; a matrix of round trips while it fits a terminal; then the
 /// pairs that do not, asymmetric ones first.
-std::string linksText(const LinkMap& links);
+std::string connectivityText(const LinkMap& links);
 
 }  // namespace swimscope::headless

@@ -54,7 +54,7 @@ std::optional<std::string> keysInEnvironment() {
 }
 
 /// Beside the settings of the window, which knows the same.
-std::string unheardFolder() {
+std::string unackedLeaveDir() {
     const char* const settings = std::getenv("XDG_CONFIG_HOME");
     const char* const home = std::getenv("HOME");
     const std::string folder = settings != nullptr && *settings == '/' ? std::string(settings)
@@ -65,16 +65,16 @@ std::string unheardFolder() {
 
 /// What a parser says instead of options: help, a version, or what is wrong.
 template <typename Parsed>
-int sayInstead(const Parsed& parsed) {
+int printParseResult(const Parsed& parsed) {
     std::fputs(parsed.output.c_str(), stdout);
     std::fputs(parsed.error.c_str(), stderr);
     return parsed.exitCode;
 }
 
-headless::Surface surface() {
-    headless::Surface surface;
-    surface.signals = signalDescriptor();
-    return surface;
+headless::Stdio makeStdio() {
+    headless::Stdio stdio;
+    stdio.signals = signalDescriptor();
+    return stdio;
 }
 
 /// Runs `program`. If a system call fails, prints the reason and returns `failure`.
@@ -91,35 +91,37 @@ int runChecked(int failure, Program program) {
 int simulate(Arguments arguments) {
     const auto parsed = headless::parseSimulateOptions(std::move(arguments));
     return parsed.options ? headless::runSimulation(*parsed.options, STDOUT_FILENO, STDERR_FILENO)
-                          : sayInstead(parsed);
+                          : printParseResult(parsed);
 }
 
 int study(Arguments arguments) {
     const auto parsed = headless::parseStudyCommand(std::move(arguments));
     return parsed.command ? headless::runStudy(*parsed.command, STDOUT_FILENO, STDERR_FILENO)
-                          : sayInstead(parsed);
+                          : printParseResult(parsed);
 }
 
 int lab(Arguments arguments) {
     auto parsed = headless::parseLabOptions(std::move(arguments), keysInEnvironment());
     return parsed.options
-               ? runChecked(EXIT_FAILURE,
-                            [&] { return headless::runLab(*std::move(parsed.options), surface()); })
-               : sayInstead(parsed);
+               ? runChecked(
+                     EXIT_FAILURE,
+                     [&] { return headless::runLab(*std::move(parsed.options), makeStdio()); })
+               : printParseResult(parsed);
 }
 
-template <headless::WatchVerb kVerb>
-int watch(Arguments arguments) {
-    auto parsed = headless::parseWatchOptions(kVerb, std::move(arguments), keysInEnvironment());
+template <headless::PollSubcommand kSubcommand>
+int runPollSubcommand(Arguments arguments) {
+    auto parsed =
+        headless::parsePollOptions(kSubcommand, std::move(arguments), keysInEnvironment());
     if (parsed.options) {
-        parsed.options->settings.unheardFolder = unheardFolder();
+        parsed.options->settings.unackedLeaveDir = unackedLeaveDir();
     }
     // Exit status 1 would mean that the cluster was read and has findings.
     constexpr int kNotRead = 3;
     return parsed.options
                ? runChecked(kNotRead,
-                            [&] { return headless::runWatch(*parsed.options, surface()); })
-               : sayInstead(parsed);
+                            [&] { return headless::runPoll(*parsed.options, makeStdio()); })
+               : printParseResult(parsed);
 }
 
 /// In bytes.
@@ -135,23 +137,23 @@ int node(Arguments arguments) {
     mallopt(M_MMAP_THRESHOLD, kLargeBlock);
     mallopt(M_TRIM_THRESHOLD, kLargeBlock);
 #endif
-    auto parsed = headless::parseOptions(std::move(arguments), keysInEnvironment());
+    auto parsed = headless::parseNodeOptions(std::move(arguments), keysInEnvironment());
     if (parsed.options) {
-        parsed.options->settings.unheardFolder = unheardFolder();
+        parsed.options->settings.unackedLeaveDir = unackedLeaveDir();
     }
     return parsed.options
                ? runChecked(EXIT_FAILURE,
-                            [&] { return headless::runNode(*parsed.options, surface()); })
-               : sayInstead(parsed);
+                            [&] { return headless::runNode(*parsed.options, makeStdio()); })
+               : printParseResult(parsed);
 }
 
-/// In the order of headless::kVerbs.
-constexpr std::array<int (*)(Arguments), headless::kVerbs.size()> kPrograms{
-    watch<headless::WatchVerb::Peek>,
-    watch<headless::WatchVerb::Sweep>,
-    watch<headless::WatchVerb::Tap>,
-    watch<headless::WatchVerb::Links>,
-    watch<headless::WatchVerb::Doctor>,
+/// In the order of headless::kSubcommands.
+constexpr std::array<int (*)(Arguments), headless::kSubcommands.size()> kPrograms{
+    runPollSubcommand<headless::PollSubcommand::Fetch>,
+    runPollSubcommand<headless::PollSubcommand::Poll>,
+    runPollSubcommand<headless::PollSubcommand::SampleGossip>,
+    runPollSubcommand<headless::PollSubcommand::Connectivity>,
+    runPollSubcommand<headless::PollSubcommand::Doctor>,
     lab,
     simulate,
     study,
@@ -161,7 +163,7 @@ constexpr std::array<int (*)(Arguments), headless::kVerbs.size()> kPrograms{
 
 int main(int argc, char** argv) {
     for (std::size_t i = 0; i < kPrograms.size(); ++i) {
-        if (argc > 1 && std::string_view(argv[1]) == headless::kVerbs[i].name) {
+        if (argc > 1 && std::string_view(argv[1]) == headless::kSubcommands[i].name) {
             return kPrograms[i]({argv + 2, argv + argc});
         }
     }

@@ -26,23 +26,23 @@ namespace swimscope::headless {
 namespace {
 
 /// Longer than the session needs for a polite exit.
-constexpr std::chrono::seconds kLeaveCeiling{8};
+constexpr std::chrono::seconds kLeaveTimeout{8};
 
 /// What waits for a slow reader before we stop making more: commands and reports wait instead.
 constexpr std::size_t kHighWater = 1u << 20;
 /// Of many lines so much is written at once.
-constexpr std::size_t kPortion = 1u << 16;
+constexpr std::size_t kFlushThreshold = 1u << 16;
 /// After the session has ended, a reader that takes nothing for this long gets no more.
-constexpr std::chrono::seconds kLastWords{1};
+constexpr std::chrono::seconds kFlushTimeout{1};
 /// A conclusion about so many members leaves megabytes of freed memory behind.
 constexpr std::size_t kLargeCluster = 20000;
 constexpr int kQuittingPollMs = 100;
 /// Reports that come within this of the last ones wait for each other.
-constexpr std::chrono::milliseconds kRest{10};
+constexpr std::chrono::milliseconds kBatchDelay{10};
 
 /// Our own table lists us from the first moment to the last. Whether the cluster does is what
 /// `contact` says, and a reader of lines would take the one for the other.
-bool isOurOwnRow(const observe::Report& report, const std::string& name) {
+bool isLocalNodeEvent(const observe::EventRecord& report, const std::string& name) {
     const auto* event = std::get_if<swim::Event>(&report.event);
     const auto* joined = event == nullptr ? nullptr : std::get_if<swim::Joined>(event);
     const auto* left = event == nullptr ? nullptr : std::get_if<swim::Left>(event);
@@ -54,11 +54,11 @@ bool isOurOwnRow(const observe::Report& report, const std::string& name) {
 /// session decide together when the program sleeps and when it is over.
 class NodeProgram {
 public:
-    NodeProgram(const Options& options, const Surface& surface)
+    NodeProgram(const NodeProgramOptions& options, const Stdio& stdio)
         : m_json(options.json),
-          m_surface(surface),
-          m_input(surface.input),
-          m_output(surface.output),
+          m_stdio(stdio),
+          m_input(stdio.input),
+          m_output(stdio.output),
           m_findings(options.json),
           m_repeated(options.json) {}
 
@@ -70,83 +70,83 @@ private:
     void wait();
     void takeSignal();
     void readInput();
-    void obeyLines();
-    void obey(const std::string& line);
-    void help();
-    void refuse(const std::string& why);
+    void executeLines();
+    void execute(const std::string& line);
+    void printHelp();
+    void printError(const std::string& reason);
     void printReports();
-    void printReport(const observe::Report& report);
+    void printReport(const observe::EventRecord& report);
     void print(const std::string& text);
     /// Whatever room there is.
-    void tellLoss(const observe::Report& at, const std::string& what);
+    void printLossWarning(const observe::EventRecord& at, const std::string& message);
     void flush();
-    bool backlogged() const { return m_output.pending() >= kHighWater; }
-    bool done() const;
+    bool isBacklogged() const { return m_output.pending() >= kHighWater; }
+    bool isDone() const;
     void quit();
 
     const bool m_json;
-    const Surface m_surface;
+    const Stdio m_stdio;
     int m_input;
     OutputPort m_output;
     WakeUp m_wakeUp;
     std::unique_ptr<session::Session> m_session;
     LineReader m_lines;
-    observe::Batch m_batch;
+    observe::EventBatch m_batch;
     /// The output was full before all was printed or obeyed that we have.
     bool m_interrupted = false;
     std::size_t m_printed = 0;
     std::string m_name;
     FindingFeed m_findings;
-    RepeatedLines m_repeated;
+    RepeatFilter m_repeated;
     bool m_quitting = false;
     bool m_ended = false;
     /// Lines that had no room while we quit.
     std::size_t m_dropped = 0;
     /// Nobody reads what we print.
-    bool m_unread = false;
-    Clock::time_point m_restsUntil;
-    Clock::time_point m_patience;
-    Clock::time_point m_lastWords;
+    bool m_readerGone = false;
+    Clock::time_point m_batchUntil;
+    Clock::time_point m_quitDeadline;
+    Clock::time_point m_flushDeadline;
 };
 
 int NodeProgram::run(const session::LiveSettings& settings) {
     auto session = session::startLive(settings, [this] { m_wakeUp.wake(); });
     if (!session) {
-        OutputPort errors(m_surface.errors);
+        OutputPort errors(m_stdio.errors);
         errors.append("swimscope-node: " + session.error() + "\n");
         errors.flush();
         return 1;
     }
     m_session = *std::move(session);
-    while (!done()) {
+    while (!isDone()) {
         wait();
-        obeyLines();
+        executeLines();
         printReports();
-        print(m_repeated.due(Clock::now()));
-        m_interrupted = backlogged();
+        print(m_repeated.takeDue(Clock::now()));
+        m_interrupted = isBacklogged();
         flush();
     }
     m_session.reset();
-    return exitCodeAfter(m_output.error(), m_surface.errors, 0);
+    return exitCodeAfter(m_output.error(), m_stdio.errors, 0);
 }
 
-bool NodeProgram::done() const {
+bool NodeProgram::isDone() const {
     if (!m_quitting) {
         return false;
     }
     const auto now = Clock::now();
-    const bool said = m_unread || m_output.pending() == 0 || now > m_lastWords;
-    return (m_ended && said) || now > m_patience;
+    const bool flushed = m_readerGone || m_output.pending() == 0 || now > m_flushDeadline;
+    return (m_ended && flushed) || now > m_quitDeadline;
 }
 
 /// Sleeps until there are reports, input, room for output or a signal. A reader that is behind
 /// stops the first two; a signal is always heard.
 void NodeProgram::wait() {
-    const bool behind = backlogged();
-    const bool more = m_output.pending() > 0 && !m_unread;
+    const bool behind = isBacklogged();
+    const bool more = m_output.pending() > 0 && !m_readerGone;
     std::array<pollfd, 4> fds{{{behind && !m_quitting ? -1 : m_wakeUp.fd, POLLIN, 0},
                                {behind ? -1 : m_input, POLLIN, 0},
-                               {m_surface.signals, POLLIN, 0},
+                               {m_stdio.signals, POLLIN, 0},
                                {more ? m_output.fd() : -1, POLLOUT, 0}}};
     int timeout = m_quitting ? kQuittingPollMs : m_repeated.timeout(Clock::now());
     if (m_interrupted && !behind) {
@@ -156,9 +156,9 @@ void NodeProgram::wait() {
         return;
     }
     if (fds[0].revents != 0) {
-        if (!m_quitting && Clock::now() < m_restsUntil) {
+        if (!m_quitting && Clock::now() < m_batchUntil) {
             fds[0].fd = -1;
-            ::poll(fds.data(), fds.size(), static_cast<int>(kRest.count()));
+            ::poll(fds.data(), fds.size(), static_cast<int>(kBatchDelay.count()));
         }
         m_wakeUp.clear();
     }
@@ -172,7 +172,7 @@ void NodeProgram::wait() {
 
 void NodeProgram::takeSignal() {
     std::array<char, 512> signal;
-    if (::read(m_surface.signals, signal.data(), signal.size()) > 0) {
+    if (::read(m_stdio.signals, signal.data(), signal.size()) > 0) {
         quit();
     }
 }
@@ -188,151 +188,153 @@ void NodeProgram::readInput() {
         return;
     }
     m_lines.end();
-    obeyLines();
+    executeLines();
     if (::isatty(m_input) == 1) {
         quit();
     }
     m_input = -1;
 }
 
-void NodeProgram::obeyLines() {
-    while (!backlogged() && !m_quitting) {
+void NodeProgram::executeLines() {
+    while (!isBacklogged() && !m_quitting) {
         const auto line = m_lines.next();
         if (!line) {
             return;
         }
         if (line->tooLong) {
-            refuse("the line is too long; a line has at most " +
-                   std::to_string(LineReader::kMaxLine) + " bytes");
+            printError("the line is too long; a line has at most " +
+                       std::to_string(LineReader::kMaxLine) + " bytes");
         } else {
-            obey(line->text);
+            execute(line->text);
         }
     }
 }
 
-void NodeProgram::obey(const std::string& line) {
+void NodeProgram::execute(const std::string& line) {
     if (line.find_first_not_of(" \t") == std::string::npos) {
         return;
     }
     auto parsed = session::parseConsoleLine(line);
     if (!parsed) {
-        refuse(parsed.error());
-    } else if (auto* command = std::get_if<session::Command>(&*parsed)) {
+        printError(parsed.error());
+    } else if (auto* command = std::get_if<session::SessionCommand>(&*parsed)) {
         m_session->submit(std::move(*command));
-    } else if (std::holds_alternative<session::Help>(*parsed)) {
-        help();
+    } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
+        printHelp();
     } else {
         quit();
     }
 }
 
-void NodeProgram::help() {
+void NodeProgram::printHelp() {
     print(m_json ? helpJson() : session::helpText());
 }
 
-void NodeProgram::refuse(const std::string& why) {
+void NodeProgram::printError(const std::string& reason) {
     const auto now = std::chrono::system_clock::now();
-    print(m_json ? refusalJson(why, now) : "failed     " + printable(why) + "\n");
+    print(m_json ? inputErrorJson(reason, now) : "failed     " + printable(reason) + "\n");
 }
 
 void NodeProgram::quit() {
     if (!std::exchange(m_quitting, true)) {
-        m_patience = Clock::now() + kLeaveCeiling;
-        m_lastWords = Clock::now() + kLastWords;
+        m_quitDeadline = Clock::now() + kLeaveTimeout;
+        m_flushDeadline = Clock::now() + kFlushTimeout;
         if (!m_ended) {
-            m_session->submit(session::Leave{});
+            m_session->submit(session::LeaveCommand{});
         }
     }
 }
 
 void NodeProgram::printReports() {
     // While we quit, reports are read to the end to see it; print() then drops what has no room.
-    while (!backlogged() || m_quitting) {
-        if (m_printed == m_batch.reports.size()) {
+    while (!isBacklogged() || m_quitting) {
+        if (m_printed == m_batch.records.size()) {
             m_printed = 0;
             if (!m_session->take(m_batch)) {
                 return;
             }
-            m_restsUntil = Clock::now() + kRest;
+            m_batchUntil = Clock::now() + kBatchDelay;
         }
-        printReport(m_batch.reports[m_printed++]);
+        printReport(m_batch.records[m_printed++]);
     }
 }
 
-void NodeProgram::printReport(const observe::Report& report) {
-    if (const auto* started = std::get_if<observe::Started>(&report.event)) {
+void NodeProgram::printReport(const observe::EventRecord& report) {
+    if (const auto* started = std::get_if<observe::SessionStarted>(&report.event)) {
         m_name = started->name;
     }
-    if (std::holds_alternative<observe::Ended>(report.event)) {
+    if (std::holds_alternative<observe::SessionEnded>(report.event)) {
         m_ended = true;
-        m_lastWords = Clock::now() + kLastWords;
-        print(m_repeated.rest());
+        m_flushDeadline = Clock::now() + kFlushTimeout;
+        print(m_repeated.takeAll());
         if (m_dropped > 0) {
-            tellLoss(report, std::to_string(m_dropped) +
-                                 " lines were lost: they were not read before the end");
+            printLossWarning(report, std::to_string(m_dropped) +
+                                         " lines were lost: they were not read before the end");
         }
         // This one line goes out whatever room there is.
-        return m_output.append(m_json ? reportJson(report, m_name) : reportText(report));
+        return m_output.append(m_json ? eventJson(report, m_name) : eventText(report));
     }
-    if (const auto* roster = std::get_if<observe::Roster>(&report.event); roster && roster->lost) {
-        tellLoss(report,
-                 "Reports were lost: they were not read in time. The whole table replaces them.");
+    if (const auto* listing = std::get_if<observe::MemberListing>(&report.event);
+        listing && listing->lost) {
+        printLossWarning(
+            report,
+            "Reports were lost: they were not read in time. The whole table replaces them.");
     }
-    if (const auto* arrived = observe::arrivedIn(report); arrived != nullptr && m_json) {
-        return tellArrivals(*arrived, report.wall,
-                            [this](const std::string& line) { print(line); });
+    if (const auto* arrived = observe::asBulkJoin(report); arrived != nullptr && m_json) {
+        return printJoinsJson(*arrived, report.wallTime,
+                              [this](const std::string& line) { print(line); });
     }
-    if (const auto* concluded = std::get_if<observe::Concluded>(&report.event)) {
-        print(m_findings.hear(concluded->status, {report.instant, report.wall}));
-        return concluded->status->members.size() >= kLargeCluster ? base::trimHeap() : void();
+    if (const auto* update = std::get_if<observe::StatusUpdated>(&report.event)) {
+        print(m_findings.update(update->status, {report.instant, report.wallTime}));
+        return update->status->members.size() >= kLargeCluster ? base::trimHeap() : void();
     }
-    std::string text = m_json                        ? reportJson(report, m_name)
-                       : isOurOwnRow(report, m_name) ? std::string()
-                                                     : reportText(report);
-    print(m_repeated.pass(report, std::move(text), Clock::now()));
-    const auto* seen = std::get_if<watch::Event>(&report.event);
-    const auto* round = seen == nullptr ? nullptr : std::get_if<watch::SweepProgress>(seen);
+    std::string text = m_json                             ? eventJson(report, m_name)
+                       : isLocalNodeEvent(report, m_name) ? std::string()
+                                                          : eventText(report);
+    print(m_repeated.filter(report, std::move(text), Clock::now()));
+    const auto* seen = std::get_if<watch::PollerEvent>(&report.event);
+    const auto* round = seen == nullptr ? nullptr : std::get_if<watch::PollProgress>(seen);
     if (round != nullptr && round->done) {
-        m_findings.roundIsOver({report.instant, report.wall},
+        m_findings.finishRound({report.instant, report.wallTime},
                                [this](const std::string& line) { print(line); });
     }
 }
 
 void NodeProgram::print(const std::string& text) {
-    if (m_quitting && backlogged()) {
+    if (m_quitting && isBacklogged()) {
         m_dropped += static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
-    } else if (!m_unread) {
-        const bool few = m_output.pending() < kPortion;
+    } else if (!m_readerGone) {
+        const bool few = m_output.pending() < kFlushThreshold;
         m_output.append(text);
-        if (few && m_output.pending() >= kPortion) {
+        if (few && m_output.pending() >= kFlushThreshold) {
             flush();
         }
     }
 }
 
-void NodeProgram::tellLoss(const observe::Report& at, const std::string& what) {
-    const observe::Report notice{
-        0, at.instant, at.wall,
-        observe::Notice{observe::Notice::Severity::Warning, base::verbatim(what)}};
-    m_output.append(m_json ? reportJson(notice, m_name) : reportText(notice));
+void NodeProgram::printLossWarning(const observe::EventRecord& at, const std::string& message) {
+    const observe::EventRecord notice{
+        0, at.instant, at.wallTime,
+        observe::SessionNotice{observe::SessionNotice::Severity::Warning, base::verbatim(message)}};
+    m_output.append(m_json ? eventJson(notice, m_name) : eventText(notice));
 }
 
 void NodeProgram::flush() {
     const std::size_t before = m_output.pending();
-    if (!m_unread && !m_output.flush()) {
+    if (!m_readerGone && !m_output.flush()) {
         // Nobody reads any more: there is no point in staying.
-        m_unread = true;
+        m_readerGone = true;
         quit();
     }
     if (m_output.pending() < before) {
-        m_lastWords = Clock::now() + kLastWords;
+        m_flushDeadline = Clock::now() + kFlushTimeout;
     }
 }
 
 }  // namespace
 
-int runNode(const Options& options, const Surface& surface) {
-    return NodeProgram(options, surface).run(options.settings);
+int runNode(const NodeProgramOptions& options, const Stdio& stdio) {
+    return NodeProgram(options, stdio).run(options.settings);
 }
 
 }  // namespace swimscope::headless

@@ -16,7 +16,7 @@ namespace swimscope::headless {
 namespace {
 
 /// What CLI11 fills in, still as typed.
-struct Raw {
+struct RawNodeOptions {
     session::KeySources keys;
     std::vector<std::string> tags;
     std::optional<std::string> meta;
@@ -26,7 +26,7 @@ struct Raw {
     unsigned protocol = 2;
 };
 
-void declareSecurity(CLI::App& app, session::LiveSettings& settings, Raw& raw) {
+void declareSecurity(CLI::App& app, session::LiveSettings& settings, RawNodeOptions& raw) {
     declareKeys(app, raw.keys);
     app.add_flag_callback(
         "--no-verify-incoming", [&settings] { settings.verifyIncoming = false; },
@@ -41,7 +41,7 @@ void declareSecurity(CLI::App& app, session::LiveSettings& settings, Raw& raw) {
         ->type_name("ADDRESS/PREFIX");
 }
 
-void declareNode(CLI::App& app, session::LiveSettings& settings, Raw& raw) {
+void declareNode(CLI::App& app, session::LiveSettings& settings, RawNodeOptions& raw) {
     app.add_option("--timing", raw.timing, "Intervals and timeouts, as the cluster has them (lan)")
         ->type_name("lan|wan|local");
     app.add_option("--protocol", raw.protocol, "memberlist protocol to speak (2)")
@@ -65,20 +65,22 @@ void declareNode(CLI::App& app, session::LiveSettings& settings, Raw& raw) {
         ->type_name("FILE");
 }
 
-constexpr std::size_t kVerbWidth = 10;
+constexpr std::size_t kSubcommandWidth = 10;
 
 /// The names of the verbs with what they do, as a help ends.
-std::string verbList() {
+std::string formatSubcommands() {
     std::string text = "Instead of being a member, with a --help of its own:\n";
-    for (const Verb& verb : kVerbs) {
-        text += "  " + std::string(verb.name);
-        text.append(kVerbWidth - std::min(std::string_view(verb.name).size(), kVerbWidth - 1), ' ');
-        text += std::string(verb.meaning) + "\n";
+    for (const Subcommand& subcommand : kSubcommands) {
+        text += "  " + std::string(subcommand.name);
+        text.append(kSubcommandWidth -
+                        std::min(std::string_view(subcommand.name).size(), kSubcommandWidth - 1),
+                    ' ');
+        text += std::string(subcommand.description) + "\n";
     }
     return text;
 }
 
-void declare(CLI::App& app, Options& options, Raw& raw) {
+void declare(CLI::App& app, NodeProgramOptions& options, RawNodeOptions& raw) {
     session::LiveSettings& settings = options.settings;
     app.set_version_flag("--version", std::string("swimscope-node ") + SWIMSCOPE_VERSION);
     app.add_option("--name", settings.name, "Set the local node's name (default: swimscope-HOST)")
@@ -93,11 +95,11 @@ void declare(CLI::App& app, Options& options, Raw& raw) {
     app.add_option("--join", settings.seeds,
                    "A member, or _SERVICE._tcp.DOMAIN for all that DNS names; repeatable")
         ->type_name("[NAME/]HOST[:PORT]");
-    app.add_flag("--merge", settings.merges,
+    app.add_flag("--merge", settings.allowMerge,
                  "Joins also where these are of several clusters, and makes one of them");
     declareNode(app, settings, raw);
     declareSecurity(app, settings, raw);
-    app.add_option("--dialect", settings.dialect,
+    app.add_option("--dialect", settings.app,
                    "What the cluster speaks; serf is Consul's and Nomad's too (auto)")
         ->type_name("auto|plain|serf");
     app.add_option("--tag", raw.tags,
@@ -108,17 +110,17 @@ void declare(CLI::App& app, Options& options, Raw& raw) {
     app.add_option_function<std::string>(
         "--meta", [&raw](const std::string& text) { raw.meta = text; },
         "Send this metadata unchanged instead of tags (default: swimscope=VERSION)");
-    app.add_option("--record", settings.recordFile,
+    app.add_option("--record", settings.stateFile,
                    "Keeps who was known from one start to the next; no keys and no messages")
         ->type_name("FILE");
     app.add_flag("--json", options.json, "One JSON object a line on standard output");
     app.footer(
-        verbList() + "\n" + kWhoSeesKeys +
+        formatSubcommands() + "\n" + kKeyPrivacyNote +
         "Commands are read from standard input; type help to list them. The end of the input ends\n"
         "the program on a terminal; elsewhere it runs on until SIGINT or SIGTERM.");
 }
 
-base::Status readTagOptions(const Raw& raw, session::LiveSettings& settings) {
+base::Status readTagOptions(const RawNodeOptions& raw, session::LiveSettings& settings) {
     for (const std::string& pair : raw.tags) {
         const std::size_t equals = pair.find('=');
         if (equals == std::string::npos || equals == 0) {
@@ -132,7 +134,7 @@ base::Status readTagOptions(const Raw& raw, session::LiveSettings& settings) {
     return {};
 }
 
-base::Status readTiming(const Raw& raw, session::LiveSettings& settings) {
+base::Status readTiming(const RawNodeOptions& raw, session::LiveSettings& settings) {
     static const std::map<std::string, swim::Timing> kNames{
         {"lan", swim::Timing::Lan}, {"wan", swim::Timing::Wan}, {"local", swim::Timing::Local}};
     const auto found = kNames.find(raw.timing);
@@ -144,7 +146,7 @@ base::Status readTiming(const Raw& raw, session::LiveSettings& settings) {
     return {};
 }
 
-base::Status readNode(const Raw& raw, session::LiveSettings& settings) {
+base::Status readNode(const RawNodeOptions& raw, session::LiveSettings& settings) {
     for (const std::string& bind : raw.binds) {
         settings.bind += (settings.bind.empty() ? "" : " ") + bind;
     }
@@ -163,16 +165,16 @@ base::Status readNode(const Raw& raw, session::LiveSettings& settings) {
 
 }  // namespace
 
-ParsedOptions parseOptions(std::vector<std::string> arguments,
-                           const std::optional<std::string>& keysFromEnvironment) {
+ParsedNodeOptions parseNodeOptions(std::vector<std::string> arguments,
+                                   const std::optional<std::string>& keysFromEnvironment) {
     CLI::App app("A member of a memberlist cluster without a screen.", "swimscope-node");
-    Options options;
-    options.settings.contact = session::ContactLevel::Join;
-    options.settings.restsWhenQuiet = true;
-    options.settings.tellsFigures = false;
-    Raw raw;
+    NodeProgramOptions options;
+    options.settings.mode = session::AccessMode::Join;
+    options.settings.idleBackoff = true;
+    options.settings.emitMetrics = false;
+    RawNodeOptions raw;
     declare(app, options, raw);
-    ParsedOptions parsed;
+    ParsedNodeOptions parsed;
     try {
         std::reverse(arguments.begin(), arguments.end());
         app.parse(std::move(arguments));
@@ -183,24 +185,24 @@ ParsedOptions parseOptions(std::vector<std::string> arguments,
         parsed.output = std::string(version.what()) + "\n";
         return parsed;
     } catch (const CLI::ParseError& error) {
-        return refused<ParsedOptions>(error.what());
+        return usageError<ParsedNodeOptions>(error.what());
     }
     auto keys = session::readKeySources(raw.keys, keysFromEnvironment);
     if (!keys) {
-        return refused<ParsedOptions>(keys.error());
+        return usageError<ParsedNodeOptions>(keys.error());
     }
     options.settings.keys = *std::move(keys);
     if (base::Status status = readTiming(raw, options.settings); !status) {
-        return refused<ParsedOptions>(status.error());
+        return usageError<ParsedNodeOptions>(status.error());
     }
     if (base::Status status = readNode(raw, options.settings); !status) {
-        return refused<ParsedOptions>(status.error());
+        return usageError<ParsedNodeOptions>(status.error());
     }
     if (base::Status status = readTagOptions(raw, options.settings); !status) {
-        return refused<ParsedOptions>(status.error());
+        return usageError<ParsedNodeOptions>(status.error());
     }
     if (const auto checked = session::checkSettings(options.settings); !checked) {
-        return refused<ParsedOptions>(checked.error());
+        return usageError<ParsedNodeOptions>(checked.error());
     }
     parsed.options = std::move(options);
     return parsed;

@@ -8,15 +8,15 @@
 
 namespace swimscope::headless {
 
-struct Options {
+struct NodeProgramOptions {
     session::LiveSettings settings;
     bool json = false;
 };
 
 /// Either options to run with, or what to print and the exit code: 0 for help and version, 2 and
 /// one line in `error` for anything that is wrong.
-struct ParsedOptions {
-    std::optional<Options> options;
+struct ParsedNodeOptions {
+    std::optional<NodeProgramOptions> options;
     int exitCode = 0;
     std::string output;
     std::string error;
@@ -24,7 +24,7 @@ struct ParsedOptions {
 
 /// `arguments` without the program's name. `keysFromEnvironment`: the variable SWIMSCOPE_KEYS,
 /// nothing when it is not set, because a command line is public.
-ParsedOptions parseOptions(std::vector<std::string> arguments,
-                           const std::optional<std::string>& keysFromEnvironment);
+ParsedNodeOptions parseNodeOptions(std::vector<std::string> arguments,
+                                   const std::optional<std::string>& keysFromEnvironment);
 
 }  // namespace swimscope::headless

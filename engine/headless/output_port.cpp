@@ -22,26 +22,26 @@ OutputPort::OutputPort(int fd) : m_fd(fd) {
         return;
     }
     if (S_ISSOCK(status.st_mode)) {
-        m_way = Way::Socket;
+        m_mode = WriteMode::Socket;
     } else if (S_ISREG(status.st_mode)) {
-        m_way = Way::Plain;
+        m_mode = WriteMode::Plain;
     } else {
         const std::string path = "/proc/self/fd/" + std::to_string(fd);
         const int own = ::open(path.c_str(), O_WRONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-        m_own = own >= 0;
-        m_fd = m_own ? own : fd;
-        m_way = m_own ? Way::Plain : Way::Careful;
+        m_ownsFd = own >= 0;
+        m_fd = m_ownsFd ? own : fd;
+        m_mode = m_ownsFd ? WriteMode::Plain : WriteMode::Polled;
     }
 }
 
 OutputPort::~OutputPort() {
-    if (m_own) {
+    if (m_ownsFd) {
         ::close(m_fd);
     }
 }
 
-std::size_t OutputPort::portion() const {
-    if (m_way != Way::Careful) {
+std::size_t OutputPort::writableSize() const {
+    if (m_mode != WriteMode::Polled) {
         return pending();
     }
     pollfd writable{m_fd, POLLOUT, 0};
@@ -51,12 +51,12 @@ std::size_t OutputPort::portion() const {
 
 bool OutputPort::flush() {
     while (pending() > 0) {
-        const std::size_t size = portion();
+        const std::size_t size = writableSize();
         if (size == 0) {
             break;
         }
-        const char* from = m_text.data() + m_at;
-        const ssize_t written = m_way == Way::Socket
+        const char* from = m_text.data() + m_offset;
+        const ssize_t written = m_mode == WriteMode::Socket
                                     ? ::send(m_fd, from, size, MSG_DONTWAIT | MSG_NOSIGNAL)
                                     : ::write(m_fd, from, size);
         if (written < 0 && errno == EINTR) {
@@ -69,23 +69,23 @@ bool OutputPort::flush() {
         if (written < 0) {
             break;
         }
-        m_at += static_cast<std::size_t>(written);
+        m_offset += static_cast<std::size_t>(written);
     }
     // The front is only given back when it is most of the buffer, so that a slow reader does not
     // make every write move all that waits.
-    if (m_at * 2 >= m_text.size()) {
-        m_text.erase(0, m_at);
-        m_at = 0;
+    if (m_offset * 2 >= m_text.size()) {
+        m_text.erase(0, m_offset);
+        m_offset = 0;
     }
     return true;
 }
 
-void OutputPort::finish(int signals, bool told, std::chrono::milliseconds patience) {
+void OutputPort::finish(int signals, bool signaled, std::chrono::milliseconds timeout) {
     while (flush() && pending() > 0) {
-        std::array<pollfd, 2> fds{{{m_fd, POLLOUT, 0}, {told ? -1 : signals, POLLIN, 0}}};
-        const int ready = ::poll(fds.data(), fds.size(), told ? int(patience.count()) : -1);
+        std::array<pollfd, 2> fds{{{m_fd, POLLOUT, 0}, {signaled ? -1 : signals, POLLIN, 0}}};
+        const int ready = ::poll(fds.data(), fds.size(), signaled ? int(timeout.count()) : -1);
         if (fds[1].revents != 0) {
-            told = true;
+            signaled = true;
         } else if (ready <= 0) {
             return;
         }

@@ -24,22 +24,22 @@ public:
     int error() const { return m_error; }
     /// The end: waits until a slow reader has taken everything, unless `signals` becomes readable,
     /// or `told` says that it was; then a reader that takes nothing for `patience` gets no more.
-    void finish(int signals, bool told, std::chrono::milliseconds patience);
+    void finish(int signals, bool signaled, std::chrono::milliseconds timeout);
     /// Bytes that wait; POLLOUT on fd() says when to flush again.
-    std::size_t pending() const { return m_text.size() - m_at; }
+    std::size_t pending() const { return m_text.size() - m_offset; }
     int fd() const { return m_fd; }
 
 private:
-    enum class Way { Plain, Socket, Careful };
+    enum class WriteMode { Plain, Socket, Polled };
 
-    std::size_t portion() const;
+    std::size_t writableSize() const;
 
     int m_fd;
-    bool m_own = false;
-    Way m_way = Way::Careful;
+    bool m_ownsFd = false;
+    WriteMode m_mode = WriteMode::Polled;
     int m_error = 0;
     std::string m_text;
-    std::size_t m_at = 0;
+    std::size_t m_offset = 0;
 };
 
 }  // namespace swimscope::headless

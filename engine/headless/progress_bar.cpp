@@ -10,17 +10,17 @@ namespace swimscope::headless {
 
 namespace {
 
-constexpr long long kQuiet = 1000;
-constexpr long long kRedraw = 200;
-constexpr long long kLine = 5000;
+constexpr long long kInitialDelayMs = 1000;
+constexpr long long kRedrawIntervalMs = 200;
+constexpr long long kLineIntervalMs = 5000;
 constexpr int kWidth = 30;
 
-long long milliseconds() {
+long long nowMs() {
     const auto since = std::chrono::steady_clock::now().time_since_epoch();
     return std::chrono::duration_cast<std::chrono::milliseconds>(since).count();
 }
 
-void put(int descriptor, const std::string& text) {
+void writeAll(int descriptor, const std::string& text) {
     std::size_t done = 0;
     while (done < text.size()) {
         const ssize_t wrote = ::write(descriptor, text.data() + done, text.size() - done);
@@ -37,24 +37,25 @@ void put(int descriptor, const std::string& text) {
 ProgressBar::ProgressBar(int descriptor)
     : m_descriptor(descriptor),
       m_terminal(::isatty(descriptor) == 1),
-      m_startedAt(milliseconds()),
-      m_shownAt(m_startedAt) {}
+      m_startedAt(nowMs()),
+      m_lastUpdate(m_startedAt) {}
 
 ProgressBar::~ProgressBar() {
     finish();
 }
 
-void ProgressBar::show(double share, const std::string& text) {
-    const long long now = milliseconds();
-    if (now - m_startedAt < kQuiet || now - m_shownAt < (m_terminal ? kRedraw : kLine)) {
+void ProgressBar::show(double fraction, const std::string& text) {
+    const long long now = nowMs();
+    if (now - m_startedAt < kInitialDelayMs ||
+        now - m_lastUpdate < (m_terminal ? kRedrawIntervalMs : kLineIntervalMs)) {
         return;
     }
-    const int percent = std::clamp(static_cast<int>(share * 100), 0, 100);
+    const int percent = std::clamp(static_cast<int>(fraction * 100), 0, 100);
     if (!m_terminal && percent <= m_percent) {
         return;
     }
     m_percent = percent;
-    m_shownAt = now;
+    m_lastUpdate = now;
     std::string line = std::to_string(percent) + " % " + text;
     if (m_terminal) {
         const int filled = percent * kWidth / 100;
@@ -64,12 +65,12 @@ void ProgressBar::show(double share, const std::string& text) {
     } else {
         line += "\n";
     }
-    put(m_descriptor, line);
+    writeAll(m_descriptor, line);
 }
 
 void ProgressBar::finish() {
     if (m_drawn) {
-        put(m_descriptor, "\r\x1b[K");
+        writeAll(m_descriptor, "\r\x1b[K");
         m_drawn = false;
     }
 }

@@ -15,7 +15,7 @@ public:
     ProgressBar& operator=(const ProgressBar&) = delete;
 
     /// `share` between 0 and 1; `text` says what is being done. Cheap to call often.
-    void show(double share, const std::string& text);
+    void show(double fraction, const std::string& text);
     /// Removes the bar.
     void finish();
 
@@ -27,7 +27,7 @@ private:
     int m_percent = -1;
     /// Milliseconds of a clock that only goes forward.
     long long m_startedAt;
-    long long m_shownAt;
+    long long m_lastUpdate;
 };
 
 }  // namespace swimscope::headless

@@ -6,10 +6,10 @@ namespace swimscope::headless {
 
 /// What the parser of a command line gives for a wrong one: exit code 2 and one line.
 template <typename Parsed>
-Parsed refused(const std::string& why) {
+Parsed usageError(const std::string& reason) {
     Parsed parsed;
     parsed.exitCode = 2;
-    parsed.error = "swimscope-node: " + why + "\n";
+    parsed.error = "swimscope-node: " + reason + "\n";
     return parsed;
 }
 

@@ -14,13 +14,13 @@ namespace swimscope::headless {
 
 namespace {
 
-const char* severityName(observe::Notice::Severity severity) {
+const char* severityName(observe::SessionNotice::Severity severity) {
     switch (severity) {
-        case observe::Notice::Severity::Info:
+        case observe::SessionNotice::Severity::Info:
             return "info";
-        case observe::Notice::Severity::Warning:
+        case observe::SessionNotice::Severity::Warning:
             return "warning";
-        case observe::Notice::Severity::Error:
+        case observe::SessionNotice::Severity::Error:
             return "error";
     }
     return "info";
@@ -47,32 +47,38 @@ const char* kindName(swim::ProbeKind kind) {
 /// One function per kind of event; what has no line yields nothing.
 class JsonWriter {
 public:
-    JsonWriter(const observe::Report& report, std::string_view self)
-        : m_wall(report.wall), m_now(report.instant), m_self(self) {}
+    JsonWriter(const observe::EventRecord& report, std::string_view self)
+        : m_wall(report.wallTime), m_now(report.instant), m_self(self) {}
 
     std::string operator()(const swim::Event& event) { return std::visit(*this, event); }
-    std::string operator()(const dialect::Event& event) { return std::visit(*this, event); }
+    std::string operator()(const dialect::AppEvent& event) { return std::visit(*this, event); }
 
     // ---- the node
 
-    std::string operator()(const swim::Joined& e) { return member("joined", e.member).finish(); }
+    std::string operator()(const swim::Joined& e) {
+        return memberLine("joined", e.member).finish();
+    }
     std::string operator()(const swim::Suspected& e) {
-        return member("suspected", e.member).add("from", e.from).finish();
+        return memberLine("suspected", e.member).add("from", e.from).finish();
     }
     std::string operator()(const swim::SuspicionConfirmed& e) {
-        return member("confirmed", e.member)
+        return memberLine("confirmed", e.member)
             .add("from", e.from)
             .add("confirmations", e.confirmations)
             .finish();
     }
-    std::string operator()(const swim::Refuted& e) { return member("refuted", e.member).finish(); }
-    std::string operator()(const swim::Died& e) {
-        return member("died", e.member).add("from", e.from).finish();
+    std::string operator()(const swim::Refuted& e) {
+        return memberLine("refuted", e.member).finish();
     }
-    std::string operator()(const swim::Left& e) { return member("left", e.member).finish(); }
-    std::string operator()(const swim::Updated& e) { return member("updated", e.member).finish(); }
+    std::string operator()(const swim::Died& e) {
+        return memberLine("died", e.member).add("from", e.from).finish();
+    }
+    std::string operator()(const swim::Left& e) { return memberLine("left", e.member).finish(); }
+    std::string operator()(const swim::Updated& e) {
+        return memberLine("updated", e.member).finish();
+    }
     std::string operator()(const swim::Conflict& e) {
-        return member("conflict", e.existing).add("other", e.other.toString()).finish();
+        return memberLine("conflict", e.existing).add("other", e.other.toString()).finish();
     }
     std::string operator()(const swim::Reaped& e) {
         return begin("reaped").add("node", e.name).finish();
@@ -81,18 +87,19 @@ public:
         // No answer is possible to an accusation at the highest incarnation.
         JsonLine line = begin(e.incarnation == 0 ? "accused" : "refuted");
         line.add("node", m_self).add("self", true).add("incarnation", e.incarnation);
-        if (!e.accuser.empty()) {
-            line.add("from", e.accuser);
+        if (!e.suspectedBy.empty()) {
+            line.add("from", e.suspectedBy);
         }
         return line.finish();
     }
     std::string operator()(const swim::NameTaken& e) {
-        const bool over = e.holder == base::Endpoint{};
+        const bool resolved = e.holder == base::Endpoint{};
         return begin("conflict")
             .add("node", m_self)
             .add("self", true)
-            .add("other", over ? std::string() : e.holder.toString())
-            .add("reason", over ? "our name is ours" : "our name is still held by another address")
+            .add("other", resolved ? std::string() : e.holder.toString())
+            .add("reason",
+                 resolved ? "our name is ours" : "our name is still held by another address")
             .finish();
     }
     std::string operator()(const swim::MessageReceived& e) {
@@ -139,24 +146,24 @@ public:
         }
         return line.add("reason", e.reason).finish();
     }
-    std::string operator()(const swim::Outcome& e) {
+    std::string operator()(const swim::CommandResult& e) {
         JsonLine line = begin("outcome");
         line.add("id", e.id).add("ok", e.ok).add("final", e.final).add("text", e.text);
-        if (e.took) {
-            line.add("tookMs", base::toMilliseconds(*e.took));
+        if (e.elapsed) {
+            line.add("tookMs", base::toMilliseconds(*e.elapsed));
         }
-        if (e.reach) {
-            line.add("sentTo", std::uint64_t{e.reach->sentTo})
-                .add("others", std::uint64_t{e.reach->others});
+        if (e.coverage) {
+            line.add("sentTo", std::uint64_t{e.coverage->sentTo})
+                .add("others", std::uint64_t{e.coverage->peers});
         }
         return line.finish();
     }
 
     // ---- the dialect
 
-    std::string operator()(const dialect::Message& e) {
+    std::string operator()(const dialect::AppMessage& e) {
         JsonLine line = begin("message");
-        if (e.ours) {
+        if (e.hasEnvelope) {
             line.add("from", e.sender).add("id", e.id).add("contentType", e.contentType);
         }
         if (e.sentAt) {
@@ -168,7 +175,7 @@ public:
     std::string operator()(const dialect::UserEvent& e) {
         JsonLine line = begin("userEvent");
         line.add("name", e.name).add("lamport", e.lamport).add("coalesce", e.coalesce);
-        if (e.past) {
+        if (e.historical) {
             line.add("past", true);
         }
         if (e.consul) {
@@ -176,7 +183,7 @@ public:
         }
         return withPayload(line, e.payload, e.omitted);
     }
-    std::string operator()(const dialect::Query& e) {
+    std::string operator()(const dialect::QueryReceived& e) {
         return begin("query")
             .add("name", e.name)
             .add("from", e.from)
@@ -189,75 +196,76 @@ public:
 
     // ---- the session
 
-    std::string operator()(const observe::Started& e) {
+    std::string operator()(const observe::SessionStarted& e) {
         return begin("started")
             .add("node", e.name)
             .add("address", e.address.toString())
-            .add("dialect", e.dialect)
+            .add("dialect", e.app)
             .add("label", e.label)
             .add("encrypted", e.encrypted)
             .finish();
     }
-    std::string operator()(const observe::ContactState& e) {
+    std::string operator()(const observe::ConnectionState& e) {
         JsonLine line = begin("contact");
-        line.add("level", observe::levelName(e.level))
-            .add("state", observe::contactStateName(e.kind))
+        line.add("level", observe::accessModeName(e.mode))
+            .add("state", observe::connectionStateName(e.kind))
             .add("since", isoTime(m_wall - std::chrono::duration_cast<std::chrono::milliseconds>(
                                                m_now - e.since)))
             .add("listedBy", std::uint64_t{e.listedBy})
-            .add("of", std::uint64_t{e.of});
-        if (e.measured > 0) {
-            line.add("measured", std::uint64_t{e.measured});
+            .add("of", std::uint64_t{e.observerCount});
+        if (e.measuredNodes > 0) {
+            line.add("measured", std::uint64_t{e.measuredNodes});
         }
         return line.add("text", e.text.english()).finish();
     }
-    std::string operator()(const observe::Notice& e) {
+    std::string operator()(const observe::SessionNotice& e) {
         return begin("notice")
             .add("severity", severityName(e.severity))
             .add("text", e.text)
             .finish();
     }
-    std::string operator()(const observe::NodeFigures& e) {
+    std::string operator()(const observe::NodeMetrics& e) {
         if (e.id == 0) {
             return {};
         }
         JsonLine line = begin("counters");
         line.add("id", e.id);
-        for (const Figure& figure : figuresOf(e)) {
-            if (figure.fractional) {
-                line.add(figure.name, figure.value);
+        for (const NamedMetric& metric : listMetrics(e)) {
+            if (metric.fractional) {
+                line.add(metric.name, metric.value);
             } else {
-                line.add(figure.name, static_cast<std::uint64_t>(figure.value));
+                line.add(metric.name, static_cast<std::uint64_t>(metric.value));
             }
         }
         return line.finish();
     }
-    std::string operator()(const swim::Arrived& e) {
+    std::string operator()(const swim::JoinedBatch& e) {
         std::string lines;
-        tell(e, [&lines](const std::string& line) { lines += line; });
+        printJoins(e, [&lines](const std::string& line) { lines += line; });
         return lines;
     }
-    void tell(const swim::Arrived& e, const std::function<void(const std::string&)>& tell) {
-        MemberLines lines(begin("joined"));
+    void printJoins(const swim::JoinedBatch& e,
+                    const std::function<void(const std::string&)>& print) {
+        MemberLineBuilder lines(begin("joined"));
         const swim::Member* before = nullptr;
         for (std::size_t i = 0; i < e.members.size(); ++i) {
             const swim::Member& row = e.members[i];
-            e.members[std::min(i + wire::IdentityRef::kAhead, e.members.size() - 1)]
-                .identity.fetch();
+            e.members[std::min(i + wire::IdentityRef::kPrefetchDistance, e.members.size() - 1)]
+                .identity.prefetch();
             // Many have the same.
             if (before == nullptr || before->incarnation != row.incarnation ||
                 before->state != row.state ||
                 !base::equal(before->identity->meta(), row.identity->meta())) {
-                lines.endWith(withRestOf(row, {}));
+                lines.setSuffix(withMemberFields(row, {}));
             }
             before = &row;
-            tell(lines.about(row.name(), row.identity->address()));
+            print(lines.build(row.name(), row.identity->address()));
         }
     }
-    std::string operator()(const observe::Roster& e) {
+    std::string operator()(const observe::MemberListing& e) {
         std::string lines;
         for (const swim::Member& row : e.members) {
-            JsonLine line = member("member", row);
+            JsonLine line = memberLine("member", row);
             if (e.id != 0) {
                 line.add("id", e.id);
             }
@@ -274,24 +282,25 @@ public:
     }
     std::string operator()(const observe::ViewpointChanged& e) {
         JsonLine line = begin("turned");
-        line.add("seenBy", e.name).add("jumped", e.why == observe::ViewpointChanged::Why::Jump);
+        line.add("seenBy", e.name)
+            .add("jumped", e.reason == observe::ViewpointChanged::Reason::Jump);
         if (e.undoneFrom != base::Instant::max()) {
             line.add("undoneFrom", base::toSeconds(e.undoneFrom.time_since_epoch()));
         }
         return line.finish();
     }
-    std::string operator()(const observe::Ended& e) {
+    std::string operator()(const observe::SessionEnded& e) {
         return begin("ended").add("reason", e.reason).finish();
     }
 
     // ---- a watching session has a printer of its own
 
-    std::string operator()(const watch::Event&) { return {}; }
-    std::string operator()(const observe::Concluded&) { return {}; }
+    std::string operator()(const watch::PollerEvent&) { return {}; }
+    std::string operator()(const observe::StatusUpdated&) { return {}; }
     std::string operator()(const diagnosis::Change&) { return {}; }
-    std::string operator()(const diagnosis::Accused&) { return {}; }
-    std::string operator()(const observe::Diagnosed&) { return {}; }
-    std::string operator()(const observe::WatchCost&) { return {}; }
+    std::string operator()(const diagnosis::SuspectedNode&) { return {}; }
+    std::string operator()(const observe::EndpointDiagnosed&) { return {}; }
+    std::string operator()(const observe::PollerMetrics&) { return {}; }
 
 private:
     JsonLine begin(const char* event) {
@@ -308,15 +317,15 @@ private:
         return line.finish();
     }
 
-    JsonLine member(const char* event, const swim::Member& row) {
+    JsonLine memberLine(const char* event, const swim::Member& row) {
         JsonLine line = begin(event);
         line.add("node", row.name()).add("address", row.identity->address().toString());
-        return withRestOf(row, std::move(line));
+        return withMemberFields(row, std::move(line));
     }
-    static JsonLine withRestOf(const swim::Member& row, JsonLine line) {
+    static JsonLine withMemberFields(const swim::Member& row, JsonLine line) {
         line.add("state", swim::stateName(row.state))
             .add("incarnation", row.incarnation)
-            .addBytes(dialect::shownMeta(row.identity->meta()), "meta", "metaHex")
+            .addBytes(dialect::displayableMeta(row.identity->meta()), "meta", "metaHex")
             .add("tags", dialect::readTags(row.identity->meta()));
         return line;
     }
@@ -328,18 +337,18 @@ private:
 
 }  // namespace
 
-std::string reportJson(const observe::Report& report, std::string_view self) {
-    if (const auto* diagnosed = std::get_if<observe::Diagnosed>(&report.event)) {
-        return diagnosisJson(*diagnosed->finding, report.wall);
+std::string eventJson(const observe::EventRecord& report, std::string_view self) {
+    if (const auto* diagnosed = std::get_if<observe::EndpointDiagnosed>(&report.event)) {
+        return diagnosisJson(*diagnosed->finding, report.wallTime);
     }
     return std::visit(JsonWriter(report, self), report.event);
 }
 
-void tellArrivals(const swim::Arrived& arrived, std::chrono::system_clock::time_point wall,
-                  const std::function<void(const std::string&)>& tell) {
-    observe::Report report;
-    report.wall = wall;
-    JsonWriter(report, {}).tell(arrived, tell);
+void printJoinsJson(const swim::JoinedBatch& arrived, std::chrono::system_clock::time_point wall,
+                    const std::function<void(const std::string&)>& print) {
+    observe::EventRecord report;
+    report.wallTime = wall;
+    JsonWriter(report, {}).printJoins(arrived, print);
 }
 
 std::string helpJson() {
@@ -350,12 +359,12 @@ std::string helpJson() {
         .finish();
 }
 
-std::string refusalJson(const std::string& why, std::chrono::system_clock::time_point wall) {
-    observe::Report report;
-    report.wall = wall;
-    report.event =
-        swim::Event(swim::Outcome{0, /*final=*/true, /*ok=*/false, base::verbatim(why), {}});
-    return reportJson(report, {});
+std::string inputErrorJson(const std::string& reason, std::chrono::system_clock::time_point wall) {
+    observe::EventRecord report;
+    report.wallTime = wall;
+    report.event = swim::Event(
+        swim::CommandResult{0, /*final=*/true, /*ok=*/false, base::verbatim(reason), {}});
+    return eventJson(report, {});
 }
 
 }  // namespace swimscope::headless

@@ -12,13 +12,13 @@ namespace swimscope::headless {
 /// A report as JSON lines, one object each with at least "event" and "at". Most reports are one
 /// line, a roster is one "member" each; counters are none. `self` is our own name, which events
 /// about ourselves carry as "node".
-std::string reportJson(const observe::Report& report, std::string_view self);
+std::string eventJson(const observe::EventRecord& report, std::string_view self);
 /// The same of many who came at once, one line after the other.
-void tellArrivals(const swim::Arrived& arrived, std::chrono::system_clock::time_point wall,
-                  const std::function<void(const std::string&)>& tell);
+void printJoinsJson(const swim::JoinedBatch& arrived, std::chrono::system_clock::time_point wall,
+                    const std::function<void(const std::string&)>& print);
 
 /// An outcome of a line that was no command; its id is 0, which no command has.
-std::string refusalJson(const std::string& why, std::chrono::system_clock::time_point wall);
+std::string inputErrorJson(const std::string& reason, std::chrono::system_clock::time_point wall);
 /// Answers "help".
 std::string helpJson();
 

@@ -11,17 +11,17 @@ namespace swimscope::headless {
 
 namespace {
 
-std::string decimals(double value) {
+std::string formatDecimal(double value) {
     std::array<char, 48> buffer{};
     std::snprintf(buffer.data(), buffer.size(), "%.2f", value);
     return buffer.data();
 }
 
-std::string milliseconds(base::Duration duration) {
-    return decimals(base::toMilliseconds(duration)) + " ms";
+std::string formatMs(base::Duration duration) {
+    return formatDecimal(base::toMilliseconds(duration)) + " ms";
 }
 
-std::string contents(base::BytesView bytes) {
+std::string formatPayload(base::BytesView bytes) {
     if (base::isPrintableUtf8(bytes)) {
         return "\"" + printable(base::asText(bytes)) + "\"";
     }
@@ -36,51 +36,52 @@ std::string tagsText(const swim::Member& member) {
     return text.empty() ? text : text + "]";
 }
 
-std::string who(const swim::Member& member) {
+std::string formatMember(const swim::Member& member) {
     return printableName(member.name()) + " at " + member.identity->address().toString();
 }
 
 /// One sentence per event; an empty one is not shown.
 struct TextWriter {
     std::string operator()(const swim::Event& event) { return std::visit(*this, event); }
-    std::string operator()(const dialect::Event& event) { return std::visit(*this, event); }
+    std::string operator()(const dialect::AppEvent& event) { return std::visit(*this, event); }
 
     std::string operator()(const swim::Joined& e) {
-        return "joined     " + who(e.member) + tagsText(e.member);
+        return "joined     " + formatMember(e.member) + tagsText(e.member);
     }
     std::string operator()(const swim::Suspected& e) {
-        return "suspected  " + who(e.member) + " by " + printableName(e.from);
+        return "suspected  " + formatMember(e.member) + " by " + printableName(e.from);
     }
     std::string operator()(const swim::SuspicionConfirmed& e) {
         return "confirmed  " + printableName(e.member.name()) + " suspected by " +
                printableName(e.from) + " too";
     }
     std::string operator()(const swim::Refuted& e) {
-        return "refuted    " + who(e.member) + " is alive, incarnation " +
+        return "refuted    " + formatMember(e.member) + " is alive, incarnation " +
                std::to_string(e.member.incarnation);
     }
     std::string operator()(const swim::Died& e) {
-        return "died       " + who(e.member) + " says " + printableName(e.from);
+        return "died       " + formatMember(e.member) + " says " + printableName(e.from);
     }
-    std::string operator()(const swim::Left& e) { return "left       " + who(e.member); }
+    std::string operator()(const swim::Left& e) { return "left       " + formatMember(e.member); }
     std::string operator()(const swim::Updated& e) {
-        return "updated    " + who(e.member) + tagsText(e.member);
+        return "updated    " + formatMember(e.member) + tagsText(e.member);
     }
     std::string operator()(const swim::Conflict& e) {
-        return "conflict   " + who(e.existing) + " is also claimed by " + e.other.toString();
+        return "conflict   " + formatMember(e.existing) + " is also claimed by " +
+               e.other.toString();
     }
     std::string operator()(const swim::Reaped& e) { return "reaped     " + printableName(e.name); }
     std::string operator()(const swim::SelfRefuted& e) {
         if (e.incarnation == 0) {
-            return e.accuser.empty()
+            return e.suspectedBy.empty()
                        ? "overruled  somebody speaks for us at the highest incarnation there is"
-                       : "accused    by " + printableName(e.accuser) +
+                       : "accused    by " + printableName(e.suspectedBy) +
                              ", and no refutation is possible";
         }
-        const std::string why = e.accuser.empty()
-                                    ? "a peer still held our old record; we answered"
-                                    : "we answered the suspicion of " + printableName(e.accuser);
-        return "refuted    " + why + " with incarnation " + std::to_string(e.incarnation);
+        const std::string reason =
+            e.suspectedBy.empty() ? "a peer still held our old record; we answered"
+                                  : "we answered the suspicion of " + printableName(e.suspectedBy);
+        return "refuted    " + reason + " with incarnation " + std::to_string(e.incarnation);
     }
     std::string operator()(const swim::NameTaken& e) {
         return e.holder == base::Endpoint{}
@@ -88,13 +89,13 @@ struct TextWriter {
                    : "conflict   our name is still held by " + e.holder.toString() + ", waiting";
     }
     std::string operator()(const swim::MessageReceived& e) {
-        return "message    from " + e.from.toString() + ": " + contents(e.bytes);
+        return "message    from " + e.from.toString() + ": " + formatPayload(e.bytes);
     }
     std::string operator()(const swim::ProbeAnswered& e) {
         if (e.kind != swim::ProbeKind::Application) {
             return {};
         }
-        return "ping       " + printableName(e.node) + (e.rtt ? " " + milliseconds(*e.rtt) : "");
+        return "ping       " + printableName(e.node) + (e.rtt ? " " + formatMs(*e.rtt) : "");
     }
     std::string operator()(const swim::ProbeFailed&) { return {}; }
     std::string operator()(const swim::UdpBlocked& e) {
@@ -108,24 +109,24 @@ struct TextWriter {
         return "rejected   " + (e.from.ip.empty() ? "" : e.from.toString() + ": ") +
                printable(e.reason);
     }
-    std::string operator()(const swim::Outcome& e) {
+    std::string operator()(const swim::CommandResult& e) {
         const char* word = !e.ok ? "failed     " : e.final ? "done       " : "progress   ";
         return word + std::string("#") + std::to_string(e.id) + " " + printable(e.text) +
-               (e.took ? " (" + milliseconds(*e.took) + ")" : "");
+               (e.elapsed ? " (" + formatMs(*e.elapsed) + ")" : "");
     }
 
-    std::string operator()(const dialect::Message& e) {
-        const std::string from =
-            e.ours ? printable(e.sender) : e.from.toString() + " (" + printable(e.kind) + ")";
-        return "message    from " + from + ": " + contents(e.bytes);
+    std::string operator()(const dialect::AppMessage& e) {
+        const std::string from = e.hasEnvelope ? printable(e.sender)
+                                               : e.from.toString() + " (" + printable(e.kind) + ")";
+        return "message    from " + from + ": " + formatPayload(e.bytes);
     }
     std::string operator()(const dialect::UserEvent& e) {
         const std::string filters = e.consul ? e.consul->formatFilters() : "";
-        return "event      " + printableName(e.name) + " " + contents(e.payload) +
+        return "event      " + printableName(e.name) + " " + formatPayload(e.payload) +
                (filters.empty() ? "" : " " + printable(filters)) +
-               (e.past ? " (from before we came)" : "");
+               (e.historical ? " (from before we came)" : "");
     }
-    std::string operator()(const dialect::Query& e) {
+    std::string operator()(const dialect::QueryReceived& e) {
         return "query      " + printableName(e.name) + " from " + printableName(e.from) + " " +
                printable(e.summary);
     }
@@ -133,38 +134,38 @@ struct TextWriter {
         return "status     " + printableName(e.node) + " is " + printable(e.status);
     }
 
-    std::string operator()(const observe::Started& e) {
+    std::string operator()(const observe::SessionStarted& e) {
         return "started    " + printableName(e.name) + " at " + e.address.toString() +
-               ", dialect " + e.dialect + (e.encrypted ? ", encrypted" : "");
+               ", dialect " + e.app + (e.encrypted ? ", encrypted" : "");
     }
-    std::string operator()(const observe::ContactState& e) {
-        return std::string("contact    ") + observe::contactStateName(e.kind) + ": " +
+    std::string operator()(const observe::ConnectionState& e) {
+        return std::string("contact    ") + observe::connectionStateName(e.kind) + ": " +
                printable(e.text.english());
     }
-    std::string operator()(const observe::Notice& e) {
-        const bool quiet = e.severity == observe::Notice::Severity::Info;
+    std::string operator()(const observe::SessionNotice& e) {
+        const bool quiet = e.severity == observe::SessionNotice::Severity::Info;
         return (quiet ? "notice     " : "warning    ") + printable(e.text);
     }
-    std::string operator()(const observe::NodeFigures& e) {
+    std::string operator()(const observe::NodeMetrics& e) {
         std::string text;
-        for (const Figure& figure : e.id == 0 ? std::vector<Figure>{} : figuresOf(e)) {
-            text += (text.empty() ? "counter    " : "\ncounter    ") + figure.name + " " +
-                    (figure.fractional ? decimals(figure.value)
-                                       : std::to_string(static_cast<std::uint64_t>(figure.value)));
+        for (const NamedMetric& metric : e.id == 0 ? std::vector<NamedMetric>{} : listMetrics(e)) {
+            text += (text.empty() ? "counter    " : "\ncounter    ") + metric.name + " " +
+                    (metric.fractional ? formatDecimal(metric.value)
+                                       : std::to_string(static_cast<std::uint64_t>(metric.value)));
         }
         return text;
     }
-    std::string operator()(const swim::Arrived& e) {
+    std::string operator()(const swim::JoinedBatch& e) {
         std::string text;
         for (const swim::Member& member : e.members) {
             text += (text.empty() ? "" : "\n") + (*this)(swim::Joined{member});
         }
         return text;
     }
-    std::string operator()(const observe::Roster& e) {
+    std::string operator()(const observe::MemberListing& e) {
         std::string text;
         for (const swim::Member& member : e.members) {
-            text += (text.empty() ? "member     " : "\nmember     ") + who(member) + " " +
+            text += (text.empty() ? "member     " : "\nmember     ") + formatMember(member) + " " +
                     swim::stateName(member.state) + ", incarnation " +
                     std::to_string(member.incarnation) + tagsText(member);
         }
@@ -175,29 +176,31 @@ struct TextWriter {
                (e.running ? " is up" : " is down");
     }
     std::string operator()(const observe::ViewpointChanged& e) {
-        const std::string who = e.name.empty() ? "everybody" : e.name;
-        return e.why == observe::ViewpointChanged::Why::Jump
-                   ? "lab        another instant, seen by " + who
-                   : "lab        seen by " + who;
+        const std::string viewpoint = e.name.empty() ? "everybody" : e.name;
+        return e.reason == observe::ViewpointChanged::Reason::Jump
+                   ? "lab        another instant, seen by " + viewpoint
+                   : "lab        seen by " + viewpoint;
     }
-    std::string operator()(const observe::Ended& e) { return "ended      " + printable(e.reason); }
+    std::string operator()(const observe::SessionEnded& e) {
+        return "ended      " + printable(e.reason);
+    }
     // A watching session has a printer of its own.
-    std::string operator()(const watch::Event&) { return {}; }
-    std::string operator()(const observe::Concluded&) { return {}; }
+    std::string operator()(const watch::PollerEvent&) { return {}; }
+    std::string operator()(const observe::StatusUpdated&) { return {}; }
     std::string operator()(const diagnosis::Change&) { return {}; }
-    std::string operator()(const diagnosis::Accused&) { return {}; }
-    std::string operator()(const observe::Diagnosed&) { return {}; }
-    std::string operator()(const observe::WatchCost&) { return {}; }
+    std::string operator()(const diagnosis::SuspectedNode&) { return {}; }
+    std::string operator()(const observe::EndpointDiagnosed&) { return {}; }
+    std::string operator()(const observe::PollerMetrics&) { return {}; }
 };
 
 }  // namespace
 
-std::string reportText(const observe::Report& report) {
+std::string eventText(const observe::EventRecord& report) {
     const std::string text = std::visit(TextWriter(), report.event);
     if (text.empty()) {
         return {};
     }
-    const std::string time = timeOfDay(report.wall) + " ";
+    const std::string time = timeOfDay(report.wallTime) + " ";
     std::string lines = time;
     for (const char c : text) {
         lines += c;

@@ -9,7 +9,7 @@ namespace swimscope::headless {
 
 /// A report as lines for a person, each with the time of day. Routine (answered probes, state
 /// exchanges, counters) yields nothing.
-std::string reportText(const observe::Report& report);
+std::string eventText(const observe::EventRecord& report);
 
 /// Peers' words are shown on a terminal as this writes them.
 using base::printable;

@@ -13,7 +13,7 @@
 namespace swimscope::headless {
 
 ParsedSimulateOptions parseSimulateOptions(std::vector<std::string> arguments) {
-    CLI::App app(kSimulate.meaning, kSimulate.program());
+    CLI::App app(kSimulate.description, kSimulate.program());
     SimulateOptions options;
     std::string duration;
     app.add_option("--nodes", options.nodes, "How many nodes (50, or as the script says)")
@@ -44,35 +44,36 @@ ParsedSimulateOptions parseSimulateOptions(std::vector<std::string> arguments) {
         parsed.output = app.help();
         return parsed;
     } catch (const CLI::ParseError& error) {
-        return refused<ParsedSimulateOptions>(error.what());
+        return usageError<ParsedSimulateOptions>(error.what());
     }
     if (options.nodes && (*options.nodes < 1 || *options.nodes > sim::kMaxHosts)) {
-        return refused<ParsedSimulateOptions>("--nodes must be 1 to " +
-                                              std::to_string(sim::kMaxHosts));
+        return usageError<ParsedSimulateOptions>("--nodes must be 1 to " +
+                                                 std::to_string(sim::kMaxHosts));
     }
     if (!duration.empty()) {
         const auto read = sim::readDuration(duration);
         if (!read || *read <= base::Duration{}) {
-            return refused<ParsedSimulateOptions>(
+            return usageError<ParsedSimulateOptions>(
                 "--for wants a time such as 90s, 500ms or 5m, \"" + duration + "\" is not");
         }
         options.duration = *read;
     }
     if (options.adversary &&
         (!options.script.empty() || options.nodes || options.duration || options.converged)) {
-        return refused<ParsedSimulateOptions>("--adversary takes --seed, --runs and --json only");
+        return usageError<ParsedSimulateOptions>(
+            "--adversary takes --seed, --runs and --json only");
     }
     if (!options.run.empty() && (!options.script.empty() || options.nodes || options.seed ||
                                  options.duration || options.converged || options.adversary)) {
-        return refused<ParsedSimulateOptions>(
+        return usageError<ParsedSimulateOptions>(
             "a saved run says itself what happens: --run takes --json only");
     }
     if (!options.script.empty() && options.converged) {
-        return refused<ParsedSimulateOptions>(
+        return usageError<ParsedSimulateOptions>(
             "a script says itself how its cluster starts: --converged is too much");
     }
     if (options.runs < 1 || (options.runs > 1 && !options.adversary)) {
-        return refused<ParsedSimulateOptions>(
+        return usageError<ParsedSimulateOptions>(
             "--runs is a number from 1 on, and goes with --adversary");
     }
     parsed.options = std::move(options);

@@ -24,10 +24,10 @@ namespace {
 
 constexpr int kSlices = 500;
 /// A cold start whose end nobody named ends when all agree, or then.
-constexpr base::Duration kLongestColdStart = std::chrono::minutes(10);
+constexpr base::Duration kMaxColdStart = std::chrono::minutes(10);
 
 /// A script from a file, or what the options alone amount to.
-base::Result<sim::Script> scriptOf(const SimulateOptions& options) {
+base::Result<sim::Script> loadScript(const SimulateOptions& options) {
     if (options.script.empty()) {
         sim::Script script;
         script.cluster.nodes = options.nodes.value_or(script.cluster.nodes);
@@ -51,37 +51,38 @@ void runWithProgress(sim::Cluster& cluster, base::Duration duration, int errors)
     const base::Instant start = cluster.now();
     for (int slice = 1; slice <= kSlices; ++slice) {
         cluster.runUntil(start + duration / kSlices * slice);
-        const auto share = static_cast<double>(slice) / kSlices;
+        const auto fraction = static_cast<double>(slice) / kSlices;
         char text[64];
         std::snprintf(text, sizeof text, "%.1f of %.1f virtual seconds, %zu of %zu nodes agree",
                       base::toSeconds(cluster.now() - start), base::toSeconds(duration),
-                      cluster.agreement().agreeing(), cluster.agreement().taking());
-        bar.show(share, text);
+                      cluster.agreement().agreeingCount(), cluster.agreement().participantCount());
+        bar.show(fraction, text);
     }
     cluster.runUntil(start + duration);
 }
 
 /// Runs until every node has started and lists every other.
-void runToAgreement(sim::Cluster& cluster, int errors) {
+void runUntilConverged(sim::Cluster& cluster, int errors) {
     ProgressBar bar(errors);
     const auto agreed = [&cluster] {
-        return cluster.agreement().taking() == cluster.size() && cluster.agreement().all();
+        return cluster.agreement().participantCount() == cluster.size() &&
+               cluster.agreement().isConverged();
     };
     const base::Instant start = cluster.now();
-    while (cluster.now() < start + kLongestColdStart &&
+    while (cluster.now() < start + kMaxColdStart &&
            !cluster.runUntil(agreed, std::chrono::seconds(1))) {
         char text[64];
         std::snprintf(text, sizeof text, "%.0f virtual seconds, %zu of %zu nodes agree",
-                      base::toSeconds(cluster.now() - start), cluster.agreement().agreeing(),
+                      base::toSeconds(cluster.now() - start), cluster.agreement().agreeingCount(),
                       cluster.size());
-        bar.show(static_cast<double>(cluster.agreement().agreeing()) /
+        bar.show(static_cast<double>(cluster.agreement().agreeingCount()) /
                      static_cast<double>(cluster.size()),
                  text);
     }
 }
 
 int runScript(const SimulateOptions& options, int output, int errors) {
-    auto script = scriptOf(options);
+    auto script = loadScript(options);
     if (!script) {
         writeText(errors, "swimscope-node: " + base::printable(script.error()) + "\n");
         return 2;
@@ -89,28 +90,28 @@ int runScript(const SimulateOptions& options, int output, int errors) {
     script->duration = options.duration.value_or(script->duration);
     const double cpuBefore = cpuSeconds();
     sim::Cluster cluster(script->cluster);
-    const auto checker = sim::InvariantChecker::strict(script->cluster.node);
-    cluster.judgeBy(checker.get());
+    const auto checker = sim::InvariantChecker::withAllInvariants(script->cluster.node);
+    cluster.setChecker(checker.get());
     sim::ScriptPlayer player(cluster, *script);
     if (options.duration || options.converged || !options.script.empty()) {
         runWithProgress(cluster, script->duration, errors);
     } else {
-        runToAgreement(cluster, errors);
+        runUntilConverged(cluster, errors);
     }
     player.finish();
     checker->end(cluster);
-    SimulationResult result = resultOf(cluster);
+    SimulationResult result = collectResult(cluster);
     result.cpuSeconds = cpuSeconds() - cpuBefore;
     result.peakBytes = peakBytes();
     result.problems = base::english(player.failures());
-    for (const sim::Violation& violation : checker->findings().kept()) {
+    for (const sim::Violation& violation : checker->violations().stored()) {
         result.problems.push_back(sim::InvariantChecker::describe(cluster.truth(), violation));
     }
     return exitCodeAfter(writeText(output, options.json ? resultJson(result) : resultText(result)),
                          errors, result.problems.empty() ? 0 : 1);
 }
 
-base::Result<sim::SavedRun> savedRun(const std::string& path) {
+base::Result<sim::SavedRun> loadSavedRun(const std::string& path) {
     const auto text = base::readTextFile(path, session::kMaxScriptFile);
     if (!text) {
         return base::Error{text.error()};
@@ -124,29 +125,29 @@ base::Result<sim::SavedRun> savedRun(const std::string& path) {
 
 /// Runs a saved run to its end and compares the hash.
 int replay(const SimulateOptions& options, int output, int errors) {
-    const auto saved = savedRun(options.run);
-    const auto script = saved ? sim::scriptOf(*saved) : base::Error{saved.error()};
+    const auto saved = loadSavedRun(options.run);
+    const auto script = saved ? sim::parseSavedScript(*saved) : base::Error{saved.error()};
     if (!script) {
         writeText(errors, "swimscope-node: " + base::printable(script.error()) + "\n");
         return 2;
     }
     const double cpuBefore = cpuSeconds();
-    sim::Execution execution(*script, saved->interventions);
+    sim::Execution execution(*script, saved->actions);
     ProgressBar bar(errors);
-    const double whole = std::max(base::toSeconds(saved->end.at.time_since_epoch()), 1e-9);
-    constexpr std::uint64_t kEventsBetween = 20'000;
-    while (!execution.advance(sim::Goal::at(saved->end), kEventsBetween)) {
-        const double now = base::toSeconds(execution.place().at.time_since_epoch());
+    const double total = std::max(base::toSeconds(saved->end.at.time_since_epoch()), 1e-9);
+    constexpr std::uint64_t kEventsPerUpdate = 20'000;
+    while (!execution.advance(sim::RunGoal::at(saved->end), kEventsPerUpdate)) {
+        const double now = base::toSeconds(execution.position().at.time_since_epoch());
         char text[48];
-        std::snprintf(text, sizeof text, "%.1f of %.1f virtual seconds", now, whole);
-        bar.show(now / whole, text);
+        std::snprintf(text, sizeof text, "%.1f of %.1f virtual seconds", now, total);
+        bar.show(now / total, text);
     }
     bar.finish();
-    SimulationResult result = resultOf(execution.cluster());
+    SimulationResult result = collectResult(execution.cluster());
     result.cpuSeconds = cpuSeconds() - cpuBefore;
     result.peakBytes = peakBytes();
     result.problems = base::english(execution.problems());
-    const bool same = result.hash == saved->hash && execution.place() == saved->end;
+    const bool same = result.hash == saved->hash && execution.position() == saved->end;
     if (!same) {
         result.problems.push_back("the run was saved with the hash " + hashText(saved->hash) +
                                   ", which it does not have any more");
@@ -156,15 +157,15 @@ int replay(const SimulateOptions& options, int output, int errors) {
     return exitCodeAfter(writeText(output, text), errors, result.problems.empty() ? 0 : 1);
 }
 
-std::string failureText(const sim::AdversaryResult& result) {
+std::string failureText(const sim::ChaosResult& result) {
     std::string text;
     for (const std::string& problem : result.problems) {
         text += "seed " + std::to_string(result.seed) + " failed: " + problem + "\n";
     }
-    for (const std::string& line : result.story) {
+    for (const std::string& line : result.scriptLines) {
         text += "    " + line + "\n";
     }
-    return text + "again: " + result.repeat() + "\n";
+    return text + "again: " + result.reproCommand() + "\n";
 }
 
 int runAdversaries(const SimulateOptions& options, int output, int errors) {
@@ -174,7 +175,7 @@ int runAdversaries(const SimulateOptions& options, int output, int errors) {
     total.seed = first;
     std::size_t failed = 0;
     for (std::size_t i = 0; i < options.runs; ++i) {
-        const sim::AdversaryResult result = sim::Adversary(first + i).run();
+        const sim::ChaosResult result = sim::ChaosRunner(first + i).run();
         total.nodes = result.nodes;
         total.hash = total.hash * 31 + result.hash;
         total.virtualSeconds += base::toSeconds(result.virtualTime);

@@ -8,18 +8,18 @@ namespace swimscope::headless {
 
 namespace {
 
-std::string number(double value, const char* format) {
+std::string formatNumber(double value, const char* format) {
     char text[64];
     std::snprintf(text, sizeof text, format, value);
     return text;
 }
 
-std::string row(const std::string& label, const std::string& value) {
+std::string formatRow(const std::string& label, const std::string& value) {
     return label + std::string(label.size() < 17 ? 17 - label.size() : 1, ' ') + value + "\n";
 }
 
-std::string milliseconds(const std::optional<base::Duration>& duration) {
-    return duration ? number(base::toMilliseconds(*duration), "%.3f") : "null";
+std::string jsonMs(const std::optional<base::Duration>& duration) {
+    return duration ? formatNumber(base::toMilliseconds(*duration), "%.3f") : "null";
 }
 
 }  // namespace
@@ -30,10 +30,10 @@ std::string hashText(std::uint64_t hash) {
     return text;
 }
 
-SimulationResult resultOf(const sim::Cluster& cluster) {
+SimulationResult collectResult(const sim::Cluster& cluster) {
     SimulationResult result;
     const sim::Statistics& statistics = cluster.statistics();
-    const sim::Traffic traffic = cluster.traffic();
+    const sim::Traffic metrics = cluster.traffic();
     const auto nodes = static_cast<double>(cluster.size());
     result.seed = cluster.options().seed;
     result.hash = cluster.traceHash();
@@ -42,40 +42,43 @@ SimulationResult resultOf(const sim::Cluster& cluster) {
     result.convergedAt = cluster.agreement().since();
     result.falseDeaths = statistics.falseDeaths();
     result.falseDeathsOfHealthy = statistics.falseDeathsOfHealthy();
-    result.detectionMedian = statistics.detection(0.5);
-    result.detection99 = statistics.detection(0.99);
-    result.messagesPerNode = static_cast<double>(traffic.messages()) / nodes;
-    result.bytesPerNode = static_cast<double>(traffic.bytes()) / nodes;
+    result.detectionMedian = statistics.detectionQuantile(0.5);
+    result.detection99 = statistics.detectionQuantile(0.99);
+    result.messagesPerNode = static_cast<double>(metrics.messages()) / nodes;
+    result.bytesPerNode = static_cast<double>(metrics.bytes()) / nodes;
     result.events = cluster.eventsReported();
     result.steps = cluster.steps();
     return result;
 }
 
 std::string resultText(const SimulationResult& result) {
-    std::string text = row("nodes", std::to_string(result.nodes));
-    text += row("seed", std::to_string(result.seed));
-    text += row("virtual time", number(result.virtualSeconds, "%.3f s"));
-    text += row("processor time", number(result.cpuSeconds, "%.2f s") + " for " +
-                                      std::to_string(result.steps) + " steps");
-    text += row("memory", number(static_cast<double>(result.peakBytes) / 1e6, "%.1f MB at most"));
-    text += row(
+    std::string text = formatRow("nodes", std::to_string(result.nodes));
+    text += formatRow("seed", std::to_string(result.seed));
+    text += formatRow("virtual time", formatNumber(result.virtualSeconds, "%.3f s"));
+    text += formatRow("processor time", formatNumber(result.cpuSeconds, "%.2f s") + " for " +
+                                            std::to_string(result.steps) + " steps");
+    text += formatRow("memory",
+                      formatNumber(static_cast<double>(result.peakBytes) / 1e6, "%.1f MB at most"));
+    text += formatRow(
         "converged",
         result.convergedAt
-            ? "since " + number(base::toSeconds(result.convergedAt->time_since_epoch()), "%.3f s")
+            ? "since " +
+                  formatNumber(base::toSeconds(result.convergedAt->time_since_epoch()), "%.3f s")
             : "no");
     if (result.detectionMedian && result.detection99) {
         text +=
-            row("detection", number(base::toSeconds(*result.detectionMedian), "%.3f s median, ") +
-                                 number(base::toSeconds(*result.detection99), "%.3f s for 99 %%"));
+            formatRow("detection",
+                      formatNumber(base::toSeconds(*result.detectionMedian), "%.3f s median, ") +
+                          formatNumber(base::toSeconds(*result.detection99), "%.3f s for 99 %%"));
     }
-    text += row("false deaths", std::to_string(result.falseDeaths) + ", of untouched nodes " +
-                                    std::to_string(result.falseDeathsOfHealthy));
-    text += row("messages", number(result.messagesPerNode, "%.1f a node"));
-    text += row("bytes", number(result.bytesPerNode, "%.0f a node"));
+    text += formatRow("false deaths", std::to_string(result.falseDeaths) + ", of untouched nodes " +
+                                          std::to_string(result.falseDeathsOfHealthy));
+    text += formatRow("messages", formatNumber(result.messagesPerNode, "%.1f a node"));
+    text += formatRow("bytes", formatNumber(result.bytesPerNode, "%.0f a node"));
     for (const std::string& problem : result.problems) {
-        text += row("FAILED", problem);
+        text += formatRow("FAILED", problem);
     }
-    text += row("hash", hashText(result.hash));
+    text += formatRow("hash", hashText(result.hash));
     return text;
 }
 
@@ -90,18 +93,18 @@ std::string resultJson(const SimulationResult& result) {
     };
     add("seed", std::to_string(result.seed));
     add("nodes", std::to_string(result.nodes));
-    add("virtualSeconds", number(result.virtualSeconds, "%.3f"));
-    add("cpuSeconds", number(result.cpuSeconds, "%.3f"));
+    add("virtualSeconds", formatNumber(result.virtualSeconds, "%.3f"));
+    add("cpuSeconds", formatNumber(result.cpuSeconds, "%.3f"));
     add("peakBytes", std::to_string(result.peakBytes));
     add("converged", result.convergedAt ? "true" : "false");
     add("convergedMs",
-        milliseconds(result.convergedAt ? std::optional(result.convergedAt->time_since_epoch())
-                                        : std::nullopt));
+        jsonMs(result.convergedAt ? std::optional(result.convergedAt->time_since_epoch())
+                                  : std::nullopt));
     add("falseDeaths", std::to_string(result.falseDeaths));
-    add("detectionMs", "{\"median\":" + milliseconds(result.detectionMedian) +
-                           ",\"p99\":" + milliseconds(result.detection99) + "}");
-    add("messagesPerNode", number(result.messagesPerNode, "%.3f"));
-    add("bytesPerNode", number(result.bytesPerNode, "%.3f"));
+    add("detectionMs", "{\"median\":" + jsonMs(result.detectionMedian) +
+                           ",\"p99\":" + jsonMs(result.detection99) + "}");
+    add("messagesPerNode", formatNumber(result.messagesPerNode, "%.3f"));
+    add("bytesPerNode", formatNumber(result.bytesPerNode, "%.3f"));
     add("events", std::to_string(result.events));
     add("steps", std::to_string(result.steps));
     add("problems", "[" + problems + "]");

@@ -29,7 +29,7 @@ struct SimulationResult {
 };
 
 /// Everything but what the process knows of itself.
-SimulationResult resultOf(const sim::Cluster& cluster);
+SimulationResult collectResult(const sim::Cluster& cluster);
 
 /// A table for people, ending with the hash.
 std::string resultText(const SimulationResult& result);

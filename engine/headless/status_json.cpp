@@ -13,7 +13,7 @@ JsonLine line(const char* event, const WallAnchor& now) {
 }
 
 /// Only what the metadata says.
-void addKnown(JsonLine& json, std::string_view key, const std::string& value) {
+void addIfNotEmpty(JsonLine& json, std::string_view key, const std::string& value) {
     if (!value.empty()) {
         json.add(key, value);
     }
@@ -21,46 +21,47 @@ void addKnown(JsonLine& json, std::string_view key, const std::string& value) {
 
 /// A "verdict" for one member after the other: what a line has in common with the one before is
 /// written once. The members outlive it.
-class VerdictLines {
+class VerdictLineBuilder {
 public:
-    explicit VerdictLines(const WallAnchor& now) : m_now(now), m_lines(line("verdict", now)) {}
+    explicit VerdictLineBuilder(const WallAnchor& now)
+        : m_now(now), m_lines(line("verdict", now)) {}
 
     const std::string& operator()(const diagnosis::MemberStatus& member) {
-        if (m_last == nullptr || m_last->assessment() != member.assessment()) {
-            m_lines.endWith(restOf(member));
+        if (m_last == nullptr || m_last->evaluation() != member.evaluation()) {
+            m_lines.setSuffix(makeSuffix(member));
         }
         m_last = &member;
         const base::Endpoint address = member.address();
-        return m_lines.about(member.name(),
+        return m_lines.build(member.name(),
                              address.ip.empty() ? std::nullopt : std::optional(address));
     }
 
 private:
-    JsonLine restOf(const diagnosis::MemberStatus& member) const {
-        const diagnosis::Judgement& judgement = member.judgement();
-        const char* const state = diagnosis::verdictName(judgement.verdict);
+    JsonLine makeSuffix(const diagnosis::MemberStatus& member) const {
+        const diagnosis::NodeVerdict& verdict = member.nodeVerdict();
+        const char* const state = diagnosis::verdictName(verdict.verdict);
         JsonLine json;
-        json.add("verdict", judgement.disputed ? "disputed" : state)
+        json.add("verdict", verdict.disputed ? "disputed" : state)
             .add("state", state)
-            .add("unread", judgement.unread)
+            .add("unread", verdict.indirect)
             .add("since", isoTime(m_now.at(member.since())))
-            .add("sinceBefore", member.sinceBefore())
-            .add("agree", member.agree())
-            .add("of", member.of())
-            .add("accusers", member.accusers());
+            .add("sinceBefore", member.sinceIsUpperBound())
+            .add("agree", member.agreeing())
+            .add("of", member.voters())
+            .add("accusers", member.suspectedBy());
         if (member.acknowledged()) {
             json.add("acknowledged", true);
         }
-        addKnown(json, "product", member.role()->product);
-        addKnown(json, "role", member.role()->role);
-        addKnown(json, "version", member.role()->version);
-        addKnown(json, "datacenter", member.role()->datacenter);
-        addKnown(json, "segment", member.role()->segment);
+        addIfNotEmpty(json, "product", member.role()->product);
+        addIfNotEmpty(json, "role", member.role()->role);
+        addIfNotEmpty(json, "version", member.role()->version);
+        addIfNotEmpty(json, "datacenter", member.role()->datacenter);
+        addIfNotEmpty(json, "segment", member.role()->segment);
         return json;
     }
 
     const WallAnchor m_now;
-    MemberLines m_lines;
+    MemberLineBuilder m_lines;
     const diagnosis::MemberStatus* m_last = nullptr;
 };
 
@@ -68,27 +69,30 @@ private:
 
 std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAnchor& now) {
     std::string lines;
-    tellVerdicts({}, status, now, [&lines](const std::string& line) { lines += line; });
+    printVerdicts({}, status, now, [&lines](const std::string& line) { lines += line; });
     return lines;
 }
 
-void tellVerdicts(const diagnosis::MemberStatuses& told, const diagnosis::ClusterStatus& status,
-                  const WallAnchor& now, const std::function<void(const std::string&)>& tell) {
-    VerdictLines lineOf(now);
+void printVerdicts(const diagnosis::MemberStatuses& previous,
+                   const diagnosis::ClusterStatus& status, const WallAnchor& now,
+                   const std::function<void(const std::string&)>& print) {
+    VerdictLineBuilder formatLine(now);
     // Both are in the order of names.
-    auto before = told.begin();
+    auto before = previous.begin();
     for (std::size_t row = 0; row < status.members.size(); ++row) {
         const diagnosis::MemberStatus& member = status.members[row];
-        while (before != told.end() && *before != member && before->name() < member.name()) {
+        while (before != previous.end() && *before != member && before->name() < member.name()) {
             ++before;
         }
-        if (before != told.end() && *before == member) {
+        if (before != previous.end() && *before == member) {
             ++before;
         } else {
-            status.members[std::min(row + wire::IdentityRef::kAhead, status.members.size() - 1)]
+            status
+                .members[std::min(row + wire::IdentityRef::kPrefetchDistance,
+                                  status.members.size() - 1)]
                 .identity()
-                .fetch();
-            tell(lineOf(member));
+                .prefetch();
+            print(formatLine(member));
         }
     }
 }
@@ -105,7 +109,7 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)
         .add("since", isoTime(now.at(finding.since)))
-        .add("sinceBefore", finding.sinceBefore)
+        .add("sinceBefore", finding.sinceIsUpperBound)
         .add("ageMs", base::toMilliseconds(now.instant - finding.since));
     if (!finding.until) {
         return json.finish();
@@ -124,7 +128,7 @@ std::string changeJson(const diagnosis::Change& change, const WallAnchor& now) {
     if (!change.newcomers.empty()) {
         std::string lines;
         for (const wire::IdentityRef& newcomer : change.newcomers) {
-            lines += changeJson(diagnosis::arrivalOf(*newcomer, change.at), now);
+            lines += changeJson(diagnosis::makeJoinChange(*newcomer, change.at), now);
         }
         return lines;
     }
@@ -132,7 +136,7 @@ std::string changeJson(const diagnosis::Change& change, const WallAnchor& now) {
     json.add("kind", diagnosis::changeName(change.kind))
         .add("happened", isoTime(now.at(change.at)))
         .add("severity", diagnosis::severityName(change.severity));
-    addKnown(json, "node", change.node);
+    addIfNotEmpty(json, "node", change.node);
     return json.add("text", change.text.english()).finish();
 }
 

@@ -31,17 +31,17 @@ std::string countsText(const diagnosis::VerdictCounts& counts) {
            "\n";
 }
 
-std::string verdictText(const diagnosis::Judgement& judgement) {
-    return std::string(diagnosis::verdictName(judgement.verdict)) +
-           (judgement.disputed ? ", disputed" : "") + (judgement.unread ? ", unread" : "");
+std::string verdictText(const diagnosis::NodeVerdict& verdict) {
+    return std::string(diagnosis::verdictName(verdict.verdict)) +
+           (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unread" : "");
 }
 
 /// Where a member stands in the table: what needs a look comes first.
-int rankOf(const diagnosis::Judgement& judgement) {
-    if (judgement.disputed) {
+int sortRank(const diagnosis::NodeVerdict& verdict) {
+    if (verdict.disputed) {
         return 1;
     }
-    switch (judgement.verdict) {
+    switch (verdict.verdict) {
         case diagnosis::Verdict::Dead:
             return 0;
         case diagnosis::Verdict::Suspect:
@@ -49,76 +49,77 @@ int rankOf(const diagnosis::Judgement& judgement) {
         case diagnosis::Verdict::Unknown:
             return 3;
         case diagnosis::Verdict::Alive:
-            return judgement.unread ? 4 : 5;
+            return verdict.indirect ? 4 : 5;
         case diagnosis::Verdict::Left:
             break;
     }
     return 6;
 }
 
-std::vector<std::string> rowOf(const diagnosis::MemberStatus& member, const WallAnchor* now) {
+std::vector<std::string> makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now) {
     return {printableName(member.name()),
             member.address().ip.empty() ? "?" : member.address().toString(),
-            verdictText(member.judgement()),
-            std::to_string(member.agree()) + "/" + std::to_string(member.of()),
-            now ? sinceText(member.since(), member.sinceBefore(), *now) : "",
-            member.recorded() ? metadataText(member.identity()->meta(), member.ring()) : ""};
+            verdictText(member.nodeVerdict()),
+            std::to_string(member.agreeing()) + "/" + std::to_string(member.voters()),
+            now ? sinceText(member.since(), member.sinceIsUpperBound(), *now) : "",
+            member.hasRecord() ? metadataText(member.identity()->meta(), member.ring()) : ""};
 }
 
 /// "c: suspect for a, b; alive for d"; nothing when all that are present say the same.
-std::string opinionsText(const diagnosis::OpinionTable& opinions, std::size_t member) {
+std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t member) {
     std::map<std::string, std::vector<std::string>> sides;
-    for (std::size_t i = 0; i < opinions.observers().size(); ++i) {
-        if (opinions.isPresent(i)) {
-            const watch::Row* row = opinions.row(member, i);
-            sides[row == nullptr ? "not listed" : watch::beliefName(row->belief)].push_back(
-                opinions.observers()[i]);
+    for (std::size_t i = 0; i < views.observers().size(); ++i) {
+        if (views.isResponding(i)) {
+            const watch::ViewRow* row = views.row(member, i);
+            sides[row == nullptr ? "not listed" : watch::reportedStateName(row->state)].push_back(
+                views.observers()[i]);
         }
     }
     if (sides.size() < 2) {
         return {};
     }
     std::string text;
-    for (const auto& [opinion, names] : sides) {
-        text += (text.empty() ? "" : "; ") + opinion + " for " + namesText(names);
+    for (const auto& [state, names] : sides) {
+        text += (text.empty() ? "" : "; ") + state + " for " + namesText(names);
     }
-    return printableName(opinions.members()[member]) + ": " + text + "\n";
+    return printableName(views.members()[member]) + ": " + text + "\n";
 }
 
 }  // namespace
 
-std::string sinceText(base::Instant since, bool sinceBefore, const WallAnchor& now) {
-    return (sinceBefore ? "since before " : "since ") + timeOfDay(now.at(since)).substr(0, 8);
+std::string sinceText(base::Instant since, bool isUpperBound, const WallAnchor& now) {
+    return (isUpperBound ? "since before " : "since ") + timeOfDay(now.at(since)).substr(0, 8);
 }
 
 std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now) {
     std::vector<const diagnosis::MemberStatus*> members;
-    std::string opinions;
+    std::string disagreements;
     std::size_t more = 0;
     for (std::size_t i = 0; i < status.members.size(); ++i) {
         members.push_back(&status.members[i]);
-        const std::string said = opinionsText(status.opinions, i);
-        if (!said.empty() && more++ < kMaxListed) {
-            opinions += said;
+        const std::string line = disagreementText(status.matrix, i);
+        if (!line.empty() && more++ < kMaxListed) {
+            disagreements += line;
         }
     }
     if (more > kMaxListed) {
-        opinions +=
+        disagreements +=
             "and " + std::to_string(more - kMaxListed) + " more that are seen differently\n";
     }
     std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
-        return rankOf(a->judgement()) < rankOf(b->judgement());
+        return sortRank(a->nodeVerdict()) < sortRank(b->nodeVerdict());
     });
     // At the first look everything was so before.
-    const bool anySeen = std::any_of(members.begin(), members.end(),
-                                     [](const auto* member) { return !member->sinceBefore(); });
+    const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
+        return !member->sinceIsUpperBound();
+    });
     std::vector<std::vector<std::string>> rows{
         {"NODE", "ADDRESS", "VERDICT", "AGREE", "SINCE", "TAGS"}};
     for (const diagnosis::MemberStatus* member : members) {
-        rows.push_back(rowOf(*member, anySeen ? &now : nullptr));
+        rows.push_back(makeRow(*member, anyOnsetKnown ? &now : nullptr));
     }
-    return countsText(status.counts) + alignColumns(rows) + (opinions.empty() ? "" : "\n") +
-           opinions;
+    return countsText(status.counts) + alignColumns(rows) + (disagreements.empty() ? "" : "\n") +
+           disagreements;
 }
 
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now) {
@@ -126,7 +127,7 @@ std::string findingsText(std::span<const diagnosis::Finding> findings, const Wal
     for (const diagnosis::Finding& finding : findings) {
         text += std::string(diagnosis::severityName(finding.severity)) + " " +
                 diagnosis::causeName(finding.cause) + " " +
-                sinceText(finding.since, finding.sinceBefore, now) + ": " +
+                sinceText(finding.since, finding.sinceIsUpperBound, now) + ": " +
                 printable(finding.text.english()) + "\n";
         for (const std::string& line : base::english(finding.evidence)) {
             text += "    " + printable(line) + "\n";

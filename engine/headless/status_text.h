@@ -11,7 +11,7 @@
 namespace swimscope::headless {
 
 /// "since 03:12:07", or "since before 03:12:07".
-std::string sinceText(base::Instant since, bool sinceBefore, const WallAnchor& now);
+std::string sinceText(base::Instant since, bool isUpperBound, const WallAnchor& now);
 
 /// How many members there are by verdict, then each with how many agree, the gravest first; then
 /// what is said of those whom not everybody sees alike.

@@ -21,65 +21,64 @@ const std::map<std::string, StudyCommand::Kind> kKinds = {
     {"diagnosis", StudyCommand::Kind::Diagnosis}};
 
 /// What only the study of the diagnosis can be asked for, as typed.
-struct DiagnosisWords {
+struct RawDiagnosisOptions {
     std::size_t incidents = 0;
     std::size_t each = 0;
     std::string cause;
-    std::string contact;
+    std::string mode;
     bool explain = false;
     bool learn = false;
 
-    bool any() const {
-        return incidents + each > 0 || !cause.empty() || !contact.empty() || explain || learn;
+    bool isAnySet() const {
+        return incidents + each > 0 || !cause.empty() || !mode.empty() || explain || learn;
     }
 };
 
-void addDiagnosis(CLI::App& app, DiagnosisWords& words) {
-    app.add_option("--incidents", words.incidents, "diagnosis: so many, of every cause in turn")
+void declareDiagnosis(CLI::App& app, RawDiagnosisOptions& raw) {
+    app.add_option("--incidents", raw.incidents, "diagnosis: so many, of every cause in turn")
         ->type_name("N");
-    app.add_option("--each", words.each, "diagnosis: so many of every cause instead")
-        ->type_name("N");
-    app.add_option("--cause", words.cause,
+    app.add_option("--each", raw.each, "diagnosis: so many of every cause instead")->type_name("N");
+    app.add_option("--cause", raw.cause,
                    "diagnosis: only this one, such as dead or split, or quiet for none")
         ->type_name("CAUSE");
-    app.add_option("--contact", words.contact, "diagnosis: what we may send (peek)")
+    app.add_option("--contact", raw.mode, "diagnosis: what we may send (peek)")
         ->type_name("peek|tap|join");
-    app.add_flag("--explain", words.explain,
+    app.add_flag("--explain", raw.explain,
                  "diagnosis: what happened and what was said, line by line");
-    app.add_flag("--learn", words.learn,
+    app.add_flag("--learn", raw.learn,
                  "diagnosis: writes the table that says how likely a cause brings a symptom");
 }
 
-base::Status readDiagnosis(const DiagnosisWords& words, StudyCommand& command) {
+base::Status readDiagnosis(const RawDiagnosisOptions& raw, StudyCommand& command) {
     sim::DiagnosisStudyOptions& options = command.diagnosis;
     options.seed = command.options.seed;
-    options.each = words.each;
-    options.incidents = words.incidents > 0     ? words.incidents
-                        : words.explain         ? 1
+    options.incidentsPerCause = raw.each;
+    options.incidents = raw.incidents > 0       ? raw.incidents
+                        : raw.explain           ? 1
                         : command.options.quick ? options.incidents / 10
                                                 : options.incidents;
-    command.explain = words.explain;
-    command.learn = words.learn;
-    options.quietOnly = words.cause == "quiet";
-    if (!words.cause.empty() && !options.quietOnly) {
-        options.cause = diagnosis::causeNamed(words.cause);
+    command.explain = raw.explain;
+    command.learn = raw.learn;
+    options.quietOnly = raw.cause == "quiet";
+    if (!raw.cause.empty() && !options.quietOnly) {
+        options.cause = diagnosis::parseCauseCode(raw.cause);
         if (!options.cause) {
-            return base::Error{base::sentence("there is no cause \"{0}\"", words.cause)};
+            return base::Error{base::phrase("there is no cause \"{0}\"", raw.cause)};
         }
     }
-    const auto contact = observe::levelNamed(words.contact.empty() ? "peek" : words.contact);
-    if (!contact) {
-        return base::Error{base::sentence(
-            "there is no contact level \"{0}\"; there are peek, tap, join", words.contact)};
+    const auto mode = observe::parseAccessMode(raw.mode.empty() ? "peek" : raw.mode);
+    if (!mode) {
+        return base::Error{
+            base::phrase("there is no contact level \"{0}\"; there are peek, tap, join", raw.mode)};
     }
-    options.contact = *contact;
+    options.mode = *mode;
     return {};
 }
 
 }  // namespace
 
 ParsedStudyCommand parseStudyCommand(std::vector<std::string> arguments) {
-    CLI::App app(kStudy.meaning, kStudy.program());
+    CLI::App app(kStudy.description, kStudy.program());
     StudyCommand command;
     std::string kind;
     bool json = false;
@@ -93,8 +92,8 @@ ParsedStudyCommand parseStudyCommand(std::vector<std::string> arguments) {
     app.add_flag("--json", json, "Ends with one JSON object on standard output");
     app.add_flag("--csv", csv, "Tables as comma-separated values");
     app.add_option("--svg", command.svgFile, "Draw the charts into this file")->type_name("FILE");
-    DiagnosisWords words;
-    addDiagnosis(app, words);
+    RawDiagnosisOptions raw;
+    declareDiagnosis(app, raw);
     ParsedStudyCommand parsed;
     try {
         std::reverse(arguments.begin(), arguments.end());
@@ -103,30 +102,30 @@ ParsedStudyCommand parseStudyCommand(std::vector<std::string> arguments) {
         parsed.output = app.help();
         return parsed;
     } catch (const CLI::ParseError& error) {
-        return refused<ParsedStudyCommand>(error.what());
+        return usageError<ParsedStudyCommand>(error.what());
     }
     const auto found = kKinds.find(kind);
     if (found == kKinds.end()) {
-        return refused<ParsedStudyCommand>("there is no study \"" + kind +
-                                           "\"; there are swim, spread, lifeguard, diagnosis");
+        return usageError<ParsedStudyCommand>("there is no study \"" + kind +
+                                              "\"; there are swim, spread, lifeguard, diagnosis");
     }
     if (json && csv) {
-        return refused<ParsedStudyCommand>("--json and --csv exclude each other");
+        return usageError<ParsedStudyCommand>("--json and --csv exclude each other");
     }
     command.kind = found->second;
     const bool diagnosis = command.kind == StudyCommand::Kind::Diagnosis;
-    if (diagnosis ? csv || !command.svgFile.empty() : words.any()) {
-        return refused<ParsedStudyCommand>(diagnosis
-                                               ? "the study \"diagnosis\" has no --csv and no --svg"
-                                               : "--incidents, --each, --cause, --contact, "
-                                                 "--explain and --learn belong to \"diagnosis\"");
+    if (diagnosis ? csv || !command.svgFile.empty() : raw.isAnySet()) {
+        return usageError<ParsedStudyCommand>(
+            diagnosis ? "the study \"diagnosis\" has no --csv and no --svg"
+                      : "--incidents, --each, --cause, --contact, "
+                        "--explain and --learn belong to \"diagnosis\"");
     }
-    if (const auto status = readDiagnosis(words, command); !status) {
-        return refused<ParsedStudyCommand>(status.error());
+    if (const auto status = readDiagnosis(raw, command); !status) {
+        return usageError<ParsedStudyCommand>(status.error());
     }
-    command.form = json  ? StudyCommand::Form::Json
-                   : csv ? StudyCommand::Form::Csv
-                         : StudyCommand::Form::Text;
+    command.format = json  ? StudyCommand::Format::Json
+                     : csv ? StudyCommand::Format::Csv
+                           : StudyCommand::Format::Text;
     parsed.command = std::move(command);
     return parsed;
 }

@@ -12,9 +12,9 @@ namespace swimscope::headless {
 
 struct StudyCommand {
     enum class Kind : std::uint8_t { Swim, Spread, Lifeguard, Diagnosis };
-    enum class Form : std::uint8_t { Text, Json, Csv };
+    enum class Format : std::uint8_t { Text, Json, Csv };
     Kind kind = Kind::Swim;
-    Form form = Form::Text;
+    Format format = Format::Text;
     /// Also draws the charts into this file; empty for none.
     std::string svgFile;
     sim::StudyOptions options;

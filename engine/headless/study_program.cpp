@@ -13,21 +13,21 @@ namespace swimscope::headless {
 
 namespace {
 
-sim::StudyResult carryOut(const StudyCommand& command, const sim::StudyProgress& progress) {
+sim::StudyResult runExperiment(const StudyCommand& command, const sim::StudyProgress& progress) {
     switch (command.kind) {
         case StudyCommand::Kind::Swim:
-            return studySwim(command.options, progress);
+            return runSwimStudy(command.options, progress);
         case StudyCommand::Kind::Spread:
-            return studySpread(command.options, progress);
+            return runDisseminationStudy(command.options, progress);
         case StudyCommand::Kind::Lifeguard:
         case StudyCommand::Kind::Diagnosis:
             break;
     }
-    return studyLifeguard(command.options, progress);
+    return runLifeguardStudy(command.options, progress);
 }
 
 /// Of the whole study on one core of a usual computer.
-const char* usualTime(StudyCommand::Kind kind) {
+const char* typicalDuration(StudyCommand::Kind kind) {
     switch (kind) {
         case StudyCommand::Kind::Swim:
             return "about a minute";
@@ -40,31 +40,31 @@ const char* usualTime(StudyCommand::Kind kind) {
     return "about 6 minutes";
 }
 
-std::string inForm(const sim::StudyResult& result, StudyCommand::Form form) {
-    switch (form) {
-        case StudyCommand::Form::Json:
+std::string formatResult(const sim::StudyResult& result, StudyCommand::Format format) {
+    switch (format) {
+        case StudyCommand::Format::Json:
             return studyJson(result);
-        case StudyCommand::Form::Csv:
+        case StudyCommand::Format::Csv:
             return studyCsv(result);
-        case StudyCommand::Form::Text:
+        case StudyCommand::Format::Text:
             break;
     }
     return studyText(result);
 }
 
-int explain(const sim::DiagnosisStudyOptions& options, int output) {
+int explainIncidents(const sim::DiagnosisStudyOptions& options, int output) {
     bool failed = false;
     for (std::size_t i = 0; i < options.incidents; ++i) {
-        std::vector<std::string> story;
+        std::vector<std::string> transcript;
         const sim::IncidentResult result =
-            sim::playIncident({options.cause, options.seed + i, options.contact}, &story);
-        writeText(output, incidentText(result, story));
+            sim::playIncident({options.cause, options.seed + i, options.mode}, &transcript);
+        writeText(output, incidentText(result, transcript));
         failed = failed || result.failed();
     }
     return failed ? 1 : 0;
 }
 
-int learn(const sim::DiagnosisStudyOptions& options, int output, int errors) {
+int learnLikelihoods(const sim::DiagnosisStudyOptions& options, int output, int errors) {
     ProgressBar bar(errors);
     std::vector<sim::SymptomCounts> counts;
     for (const sim::Scenario& scenario : sim::scenarios()) {
@@ -82,20 +82,20 @@ int learn(const sim::DiagnosisStudyOptions& options, int output, int errors) {
 /// wrong.
 int runDiagnosis(const StudyCommand& command, int output, int errors) {
     if (command.explain) {
-        return explain(command.diagnosis, output);
+        return explainIncidents(command.diagnosis, output);
     }
     if (command.learn) {
-        return learn(command.diagnosis, output, errors);
+        return learnLikelihoods(command.diagnosis, output, errors);
     }
     ProgressBar bar(errors);
-    const sim::DiagnosisStudy study =
-        studyDiagnosis(command.diagnosis,
-                       [&bar](double share, const std::string& what) { bar.show(share, what); });
+    const sim::DiagnosisStudy study = runDiagnosisStudy(
+        command.diagnosis,
+        [&bar](double fraction, const std::string& message) { bar.show(fraction, message); });
     bar.finish();
-    const int unwritten =
-        writeText(output, command.form == StudyCommand::Form::Json ? diagnosisJson(study)
-                                                                   : diagnosisText(study));
-    return exitCodeAfter(unwritten, errors,
+    const int writeError =
+        writeText(output, command.format == StudyCommand::Format::Json ? diagnosisJson(study)
+                                                                       : diagnosisText(study));
+    return exitCodeAfter(writeError, errors,
                          study.all.harmfulAdvice + study.all.silentlyHealthy > 0 ? 1 : 0);
 }
 
@@ -105,33 +105,34 @@ int runStudy(const StudyCommand& command, int output, int errors) {
     if (command.kind == StudyCommand::Kind::Diagnosis) {
         return runDiagnosis(command, output, errors);
     }
-    std::ofstream picture;
+    std::ofstream svg;
     if (!command.svgFile.empty()) {
         // Opened first: a study takes its time, and a wrong path should not cost it.
-        picture.open(command.svgFile, std::ios::binary);
-        if (!picture) {
+        svg.open(command.svgFile, std::ios::binary);
+        if (!svg) {
             writeText(errors, "swimscope-node: " + command.svgFile + " cannot be written\n");
             return 2;
         }
     }
     if (!command.options.quick) {
-        writeText(errors, std::string("This takes ") + usualTime(command.kind) +
+        writeText(errors, std::string("This takes ") + typicalDuration(command.kind) +
                               "; --quick gives a small version in seconds.\n");
     }
     ProgressBar bar(errors);
-    const sim::StudyResult result =
-        carryOut(command, [&bar](double share, const std::string& what) { bar.show(share, what); });
+    const sim::StudyResult result = runExperiment(
+        command,
+        [&bar](double fraction, const std::string& message) { bar.show(fraction, message); });
     bar.finish();
-    const int unwritten = writeText(output, inForm(result, command.form));
-    if (picture.is_open()) {
-        picture << studySvg(result);
-        picture.close();
-        if (!picture) {
+    const int writeError = writeText(output, formatResult(result, command.format));
+    if (svg.is_open()) {
+        svg << studySvg(result);
+        svg.close();
+        if (!svg) {
             writeText(errors, "swimscope-node: " + command.svgFile + " cannot be written\n");
             return 1;
         }
     }
-    return exitCodeAfter(unwritten, errors, 0);
+    return exitCodeAfter(writeError, errors, 0);
 }
 
 }  // namespace swimscope::headless

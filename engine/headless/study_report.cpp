@@ -12,7 +12,7 @@ namespace swimscope::headless {
 namespace {
 
 /// A table as words, its header first.
-std::vector<std::vector<std::string>> cellsOf(const sim::StudyTable& table) {
+std::vector<std::vector<std::string>> formatCells(const sim::StudyTable& table) {
     std::vector<std::vector<std::string>> cells{table.columns};
     for (std::size_t row = 0; row < table.rows.size(); ++row) {
         std::vector<std::string> line;
@@ -28,7 +28,7 @@ std::vector<std::vector<std::string>> cellsOf(const sim::StudyTable& table) {
 }
 
 std::string alignedTable(const sim::StudyTable& table) {
-    const auto cells = cellsOf(table);
+    const auto cells = formatCells(table);
     std::vector<std::size_t> widths(table.columns.size());
     for (const auto& line : cells) {
         for (std::size_t i = 0; i < line.size(); ++i) {
@@ -56,13 +56,13 @@ std::string jsonTable(const sim::StudyTable& table) {
         text += (i > 0 ? "," : "") + jsonString(table.columns[i]);
     }
     text += "],\"rows\":[";
-    const auto cells = cellsOf(table);
+    const auto cells = formatCells(table);
     for (std::size_t row = 0; row < table.rows.size(); ++row) {
         text += row > 0 ? ",[" : "[";
         for (std::size_t i = 0; i < cells[row + 1].size(); ++i) {
-            const bool word = i == 0 && !table.labels.empty();
+            const bool isLabel = i == 0 && !table.labels.empty();
             text += i > 0 ? "," : "";
-            text += word ? jsonString(cells[row + 1][i]) : jsonNumber(table.rows[row][i]);
+            text += isLabel ? jsonString(cells[row + 1][i]) : jsonNumber(table.rows[row][i]);
         }
         text += "]";
     }
@@ -102,7 +102,7 @@ std::string studyText(const sim::StudyResult& result) {
         text += "\n" + alignedTable(table);
     }
     text += "\n";
-    for (const auto& [name, value] : result.figures) {
+    for (const auto& [name, value] : result.metrics) {
         text += name + ": " + shortNumber(value) + "\n";
     }
     return text;
@@ -110,7 +110,7 @@ std::string studyText(const sim::StudyResult& result) {
 
 std::string studyJson(const sim::StudyResult& result) {
     std::string text = "{\"study\":" + jsonString(result.name);
-    for (const auto& [name, value] : result.figures) {
+    for (const auto& [name, value] : result.metrics) {
         text += "," + jsonString(name) + ":" + jsonNumber(value);
     }
     text += ",\"settings\":{";
@@ -132,7 +132,7 @@ std::string studyCsv(const sim::StudyResult& result) {
     }
     for (const sim::StudyTable& table : result.tables) {
         text += "# " + table.title + "\n";
-        for (const auto& line : cellsOf(table)) {
+        for (const auto& line : formatCells(table)) {
             for (std::size_t i = 0; i < line.size(); ++i) {
                 text += (i > 0 ? "," : "") + csvField(line[i]);
             }

@@ -17,13 +17,13 @@ constexpr double kLeft = 70;
 constexpr double kRight = 190;
 constexpr double kTop = 66;
 /// Lines of more points are drawn without dots.
-constexpr std::size_t kMostDots = 16;
+constexpr std::size_t kMaxDots = 16;
 constexpr double kBottom = 52;
 /// Told apart by people with any colour vision, on white.
-constexpr std::array kColours = {"#0072b2", "#d55e00", "#009e73", "#cc79a7",
-                                 "#e69f00", "#56b4e9", "#5b5b5b", "#000000"};
+constexpr std::array kColors = {"#0072b2", "#d55e00", "#009e73", "#cc79a7",
+                                "#e69f00", "#56b4e9", "#5b5b5b", "#000000"};
 
-std::string xmlText(const std::string& text) {
+std::string escapeXml(const std::string& text) {
     std::string escaped;
     for (const char c : text) {
         switch (c) {
@@ -54,7 +54,7 @@ class Axis {
 public:
     explicit Axis(bool logarithmic) : m_logarithmic(logarithmic) {}
 
-    void hold(double value) {
+    void include(double value) {
         if (m_logarithmic && value <= 0) {
             return;
         }
@@ -62,7 +62,7 @@ public:
         m_high = std::max(m_high, value);
     }
     /// After all values were held; an axis without any is still one.
-    void settle() {
+    void finalize() {
         if (m_low > m_high) {
             m_low = m_high = 1;
         }
@@ -74,36 +74,36 @@ public:
         m_high = m_high > m_low ? m_high : m_low + 1;
     }
     /// So that the highest line does not lie on the edge.
-    void leaveRoom() {
+    void addHeadroom() {
         m_high = m_logarithmic ? m_high * std::pow(m_high / m_low, 0.08)
                                : m_high + 0.08 * (m_high - m_low);
     }
-    double place(double value) const {
+    double normalize(double value) const {
         if (!m_logarithmic) {
             return (value - m_low) / (m_high - m_low);
         }
-        const double held = std::max(value, m_low);
-        return std::log(held / m_low) / std::log(m_high / m_low);
+        const double clamped = std::max(value, m_low);
+        return std::log(clamped / m_low) / std::log(m_high / m_low);
     }
-    std::vector<double> marks() const {
-        std::vector<double> marks;
+    std::vector<double> ticks() const {
+        std::vector<double> ticks;
         if (m_logarithmic) {
             const double factor = m_high / m_low > 300 ? 10 : 2;
-            double mark = std::pow(factor, std::ceil(std::log(m_low) / std::log(factor) - 1e-9));
-            for (; mark <= m_high * 1.0001; mark *= factor) {
-                marks.push_back(mark);
+            double tick = std::pow(factor, std::ceil(std::log(m_low) / std::log(factor) - 1e-9));
+            for (; tick <= m_high * 1.0001; tick *= factor) {
+                ticks.push_back(tick);
             }
-            return marks;
+            return ticks;
         }
         const double rough = (m_high - m_low) / 6;
         const double power = std::pow(10, std::floor(std::log10(rough)));
         const double step = rough / power > 5   ? 10 * power
                             : rough / power > 2 ? 5 * power
                                                 : 2 * power;
-        for (double mark = std::ceil(m_low / step) * step; mark <= m_high * 1.0001; mark += step) {
-            marks.push_back(mark);
+        for (double tick = std::ceil(m_low / step) * step; tick <= m_high * 1.0001; tick += step) {
+            ticks.push_back(tick);
         }
-        return marks;
+        return ticks;
     }
 
 private:
@@ -115,22 +115,22 @@ private:
 std::string textAt(double x, double y, const std::string& text, const char* anchor,
                    const char* more = "") {
     return "<text x=\"" + pixels(x) + "\" y=\"" + pixels(y) + "\" text-anchor=\"" + anchor + "\"" +
-           more + ">" + xmlText(text) + "</text>\n";
+           more + ">" + escapeXml(text) + "</text>\n";
 }
 
-class ChartDrawing {
+class ChartRenderer {
 public:
-    ChartDrawing(const sim::StudyChart& chart, double top)
+    ChartRenderer(const sim::StudyChart& chart, double top)
         : m_chart(chart), m_top(top), m_x(chart.logarithmicX), m_y(chart.logarithmicY) {
         for (const auto& line : chart.lines) {
             for (const auto& [x, y] : line.points) {
-                m_x.hold(x);
-                m_y.hold(y);
+                m_x.include(x);
+                m_y.include(y);
             }
         }
-        m_x.settle();
-        m_y.settle();
-        m_y.leaveRoom();
+        m_x.finalize();
+        m_y.finalize();
+        m_y.addHeadroom();
     }
 
     std::string draw() const {
@@ -144,24 +144,25 @@ public:
     }
 
 private:
-    double xOf(double value) const {
-        return kLeft + m_x.place(value) * (kChartWidth - kLeft - kRight);
+    double mapX(double value) const {
+        return kLeft + m_x.normalize(value) * (kChartWidth - kLeft - kRight);
     }
-    double yOf(double value) const {
-        return m_top + kChartHeight - kBottom - m_y.place(value) * (kChartHeight - kTop - kBottom);
+    double mapY(double value) const {
+        return m_top + kChartHeight - kBottom -
+               m_y.normalize(value) * (kChartHeight - kTop - kBottom);
     }
 
     std::string axes() const {
         std::string text;
         const double bottom = m_top + kChartHeight - kBottom;
-        for (const double mark : m_y.marks()) {
+        for (const double tick : m_y.ticks()) {
             text += "<line x1=\"" + pixels(kLeft) + "\" x2=\"" + pixels(kChartWidth - kRight) +
-                    "\" y1=\"" + pixels(yOf(mark)) + "\" y2=\"" + pixels(yOf(mark)) +
+                    "\" y1=\"" + pixels(mapY(tick)) + "\" y2=\"" + pixels(mapY(tick)) +
                     "\" stroke=\"#e2e2e2\"/>\n";
-            text += textAt(kLeft - 8, yOf(mark) + 4, shortNumber(mark), "end");
+            text += textAt(kLeft - 8, mapY(tick) + 4, shortNumber(tick), "end");
         }
-        for (const double mark : m_x.marks()) {
-            text += textAt(xOf(mark), bottom + 18, shortNumber(mark), "middle");
+        for (const double tick : m_x.ticks()) {
+            text += textAt(mapX(tick), bottom + 18, shortNumber(tick), "middle");
         }
         text += "<line x1=\"" + pixels(kLeft) + "\" x2=\"" + pixels(kChartWidth - kRight) +
                 "\" y1=\"" + pixels(bottom) + "\" y2=\"" + pixels(bottom) +
@@ -173,19 +174,20 @@ private:
 
     /// What is measured and its theory share a colour when they follow each other.
     std::string line(const sim::StudyChart::Line& line, std::size_t number) const {
-        std::size_t colour = 0;
+        std::size_t color = 0;
         for (std::size_t i = 1; i <= number; ++i) {
-            colour += m_chart.lines[i].expected ? 0 : 1;
+            color += m_chart.lines[i].theoretical ? 0 : 1;
         }
-        const std::string stroke = kColours[colour % kColours.size()];
-        const std::string dash = line.expected ? " stroke-dasharray=\"5 4\" opacity=\"0.7\"" : "";
+        const std::string stroke = kColors[color % kColors.size()];
+        const std::string dash =
+            line.theoretical ? " stroke-dasharray=\"5 4\" opacity=\"0.7\"" : "";
         std::string path;
         std::string dots;
         for (const auto& [x, y] : line.points) {
-            path += (path.empty() ? "" : " ") + pixels(xOf(x)) + "," + pixels(yOf(y));
-            if (!line.expected && line.points.size() <= kMostDots) {
-                dots += "<circle r=\"3\" fill=\"" + stroke + "\" cx=\"" + pixels(xOf(x)) +
-                        "\" cy=\"" + pixels(yOf(y)) + "\"/>\n";
+            path += (path.empty() ? "" : " ") + pixels(mapX(x)) + "," + pixels(mapY(y));
+            if (!line.theoretical && line.points.size() <= kMaxDots) {
+                dots += "<circle r=\"3\" fill=\"" + stroke + "\" cx=\"" + pixels(mapX(x)) +
+                        "\" cy=\"" + pixels(mapY(y)) + "\"/>\n";
             }
         }
         const double y = m_top + kTop + 10 + 18 * static_cast<double>(number);
@@ -214,7 +216,7 @@ std::string studySvg(const sim::StudyResult& result) {
                        "<rect " +
                        size + " fill=\"#ffffff\"/>\n";
     for (std::size_t i = 0; i < result.charts.size(); ++i) {
-        text += ChartDrawing(result.charts[i], kChartHeight * static_cast<double>(i)).draw();
+        text += ChartRenderer(result.charts[i], kChartHeight * static_cast<double>(i)).draw();
     }
     return text + "</svg>\n";
 }

@@ -3,7 +3,7 @@
 namespace swimscope::headless {
 
 /// Where the program reads and writes; tests use pipes.
-struct Surface {
+struct Stdio {
     int input = 0;
     int output = 1;
     int errors = 2;

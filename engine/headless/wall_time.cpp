@@ -9,12 +9,12 @@ namespace swimscope::headless {
 
 namespace {
 
-int millisecondsOf(std::chrono::system_clock::time_point wall) {
+int millisecondPart(std::chrono::system_clock::time_point wall) {
     const auto since = wall - std::chrono::floor<std::chrono::seconds>(wall);
     return static_cast<int>(std::chrono::duration_cast<std::chrono::milliseconds>(since).count());
 }
 
-std::time_t secondsOf(std::chrono::system_clock::time_point wall) {
+std::time_t toTimeT(std::chrono::system_clock::time_point wall) {
     return std::chrono::system_clock::to_time_t(std::chrono::floor<std::chrono::seconds>(wall));
 }
 
@@ -24,20 +24,20 @@ std::string format(const std::tm& parts, const char* pattern) {
     return std::string(buffer.data(), size);
 }
 
-std::string fraction(std::chrono::system_clock::time_point wall) {
+std::string formatFraction(std::chrono::system_clock::time_point wall) {
     std::array<char, 16> buffer{};
-    std::snprintf(buffer.data(), buffer.size(), ".%03d", millisecondsOf(wall));
+    std::snprintf(buffer.data(), buffer.size(), ".%03d", millisecondPart(wall));
     return buffer.data();
 }
 
 }  // namespace
 
-WallAnchor SteadyWall::at(const WallAnchor& read) {
-    constexpr auto kSet = std::chrono::seconds(1);
-    if (!m_first || std::chrono::abs(m_first->at(read.instant) - read.wall) > kSet) {
-        m_first = read;
+WallAnchor WallClockMapper::stabilize(const WallAnchor& reading) {
+    constexpr auto kMinJump = std::chrono::seconds(1);
+    if (!m_first || std::chrono::abs(m_first->at(reading.instant) - reading.wall) > kMinJump) {
+        m_first = reading;
     }
-    return {read.instant, m_first->at(read.instant)};
+    return {reading.instant, m_first->at(reading.instant)};
 }
 
 /// Every line has one, and the C library takes as long for it as for all the rest.
@@ -63,10 +63,10 @@ std::string isoTime(std::chrono::system_clock::time_point wall) {
 }
 
 std::string timeOfDay(std::chrono::system_clock::time_point wall) {
-    const std::time_t seconds = secondsOf(wall);
+    const std::time_t seconds = toTimeT(wall);
     std::tm parts{};
     localtime_r(&seconds, &parts);
-    return format(parts, "%H:%M:%S") + fraction(wall);
+    return format(parts, "%H:%M:%S") + formatFraction(wall);
 }
 
 }  // namespace swimscope::headless

@@ -26,9 +26,9 @@ struct WallAnchor {
 
 /// The two clocks are read one after the other, and a busy machine lets time pass between. The wall
 /// goes on from the first reading until it was set, so that one instant is always told alike.
-class SteadyWall {
+class WallClockMapper {
 public:
-    WallAnchor at(const WallAnchor& read);
+    WallAnchor stabilize(const WallAnchor& reading);
 
 private:
     std::optional<WallAnchor> m_first;

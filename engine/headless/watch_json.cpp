@@ -13,9 +13,9 @@ namespace swimscope::headless {
 
 namespace {
 
-using Wall = std::chrono::system_clock::time_point;
+using WallTime = std::chrono::system_clock::time_point;
 
-JsonLine line(const char* event, Wall wall) {
+JsonLine line(const char* event, WallTime wall) {
     JsonLine line;
     line.add("event", event).add("at", isoTime(wall));
     return line;
@@ -25,15 +25,15 @@ JsonLine& addTime(JsonLine& line, std::string_view key, std::optional<base::Dura
     return time ? line.add(key, base::toMilliseconds(*time)) : line.addNull(key);
 }
 
-std::string memberJson(const watch::View& view, const watch::Row& row, const dialect::Tags& ring,
-                       base::Duration age, Wall wall) {
+std::string memberJson(const watch::MemberView& view, const watch::ViewRow& row,
+                       const dialect::Tags& ring, base::Duration age, WallTime wall) {
     JsonLine json = line("member", wall);
     json.add("observer", view.observer)
         .add("node", row.name())
         .add("address", row.identity->address().toString())
-        .add("state", watch::beliefName(row.belief))
+        .add("state", watch::reportedStateName(row.state))
         .add("incarnation", row.incarnation)
-        .addBytes(dialect::shownMeta(row.identity->meta()), "meta", "metaHex")
+        .addBytes(dialect::displayableMeta(row.identity->meta()), "meta", "metaHex")
         .add("tags", dialect::readTags(row.identity->meta()))
         .add("ageMs", base::toMilliseconds(age));
     if (!ring.empty()) {
@@ -44,8 +44,8 @@ std::string memberJson(const watch::View& view, const watch::Row& row, const dia
 
 /// One line for the state, and one for each thing that it holds.
 struct StateJson {
-    const watch::View& view;
-    Wall wall;
+    const watch::MemberView& view;
+    WallTime wall;
 
     std::string operator()(const std::monostate&) const {
         return view.userState.empty() ? ""
@@ -71,7 +71,7 @@ struct StateJson {
                              .finish();
             }
         }
-        return lines + unreadJson(state.unread);
+        return lines + unreadJson(state.undecoded);
     }
     std::string operator()(const dialect::SerfPushPull& state) const {
         std::string lines = line("state", wall)
@@ -99,19 +99,19 @@ struct StateJson {
                                 .add("observer", view.observer)
                                 .add("dialect", "alertmanager")
                                 .add("product", state.product)
-                                .add("organisations", state.organisations)
+                                .add("organisations", state.organizations)
                                 .add("silences", std::uint64_t{state.silences.size()})
                                 .add("notifications", std::uint64_t{state.notifications.size()})
                                 .finish();
         for (const proto::AlertmanagerSilence& silence : state.silences) {
             lines += silenceJson(silence);
         }
-        return lines + unreadJson(state.unread);
+        return lines + unreadJson(state.undecoded);
     }
 
-    std::string unreadJson(const std::vector<dialect::UnreadPart>& parts) const {
+    std::string unreadJson(const std::vector<dialect::UndecodedPart>& parts) const {
         std::string lines;
-        for (const dialect::UnreadPart& part : parts) {
+        for (const dialect::UndecodedPart& part : parts) {
             lines += line("unreadPart", wall)
                          .add("observer", view.observer)
                          .add("name", part.name)
@@ -132,8 +132,8 @@ struct StateJson {
             .add("matchers", matchers)
             .add("createdBy", silence.createdBy)
             .add("comment", silence.comment);
-        if (!silence.organisation.empty()) {
-            json.add("organisation", silence.organisation);
+        if (!silence.organization.empty()) {
+            json.add("organisation", silence.organization);
         }
         if (silence.startsAt) {
             json.add("startsAt", isoTime(*silence.startsAt));
@@ -160,7 +160,7 @@ const char* gossipName(watch::GossipKind kind) {
 }
 
 /// The words that scripts know from before the causes had their codes, and a cause's own otherwise.
-std::string_view contactWord(const diagnosis::ContactFinding& finding) {
+std::string_view legacyVerdictName(const diagnosis::EndpointDiagnosis& finding) {
     if (finding.healthy()) {
         return "healthy";
     }
@@ -183,37 +183,37 @@ std::string_view contactWord(const diagnosis::ContactFinding& finding) {
     }
 }
 
-std::string_view wayBackWord(diagnosis::WayBack wayBack) {
-    switch (wayBack) {
-        case diagnosis::WayBack::NotAsked:
+std::string_view inboundName(diagnosis::InboundStatus inbound) {
+    switch (inbound) {
+        case diagnosis::InboundStatus::NotRequested:
             return "not asked";
-        case diagnosis::WayBack::NotMeasured:
+        case diagnosis::InboundStatus::NotMeasured:
             return "not measured";
-        case diagnosis::WayBack::Open:
+        case diagnosis::InboundStatus::Open:
             return "yes";
-        case diagnosis::WayBack::Closed:
+        case diagnosis::InboundStatus::Closed:
             break;
     }
     return "no";
 }
 
 /// One line per event; what has lines of its own elsewhere yields nothing.
-struct EventJson {
-    Wall wall;
+struct PollerEventJson {
+    WallTime wall;
 
-    std::string operator()(const watch::Answered&) const { return {}; }
-    std::string operator()(const watch::Examined&) const { return {}; }
-    std::string operator()(const watch::Outcome&) const { return {}; }
-    std::string operator()(const watch::Unanswered& e) const {
+    std::string operator()(const watch::FetchSucceeded&) const { return {}; }
+    std::string operator()(const watch::EndpointChecked&) const { return {}; }
+    std::string operator()(const watch::PollerResult&) const { return {}; }
+    std::string operator()(const watch::FetchFailed& e) const {
         return line("unanswered", wall)
-            .add("address", e.asked.toString())
+            .add("address", e.address.toString())
             .add("node", e.name)
-            .add("reason", e.why)
-            .add("how", watch::noAnswerName(e.how))
-            .add("heldGone", e.heldGone)
+            .add("reason", e.reason)
+            .add("how", watch::fetchErrorName(e.error))
+            .add("heldGone", e.presumedDown)
             .finish();
     }
-    std::string operator()(const watch::SweepProgress& e) const {
+    std::string operator()(const watch::PollProgress& e) const {
         if (!e.done) {
             return {};
         }
@@ -222,13 +222,13 @@ struct EventJson {
             .add("known", std::uint64_t{e.known})
             .add("answered", std::uint64_t{e.answered})
             .add("failed", std::uint64_t{e.failed})
-            .add("leftAlone", std::uint64_t{e.leftAlone})
-            .add("tookMs", base::toMilliseconds(e.took))
+            .add("leftAlone", std::uint64_t{e.skipped})
+            .add("tookMs", base::toMilliseconds(e.elapsed))
             .finish();
     }
-    std::string operator()(const watch::Heard& e) const {
+    std::string operator()(const watch::GossipReceived& e) const {
         JsonLine json = line("rumour", wall);
-        json.add("kind", gossipName(e.kind)).add("teller", e.teller);
+        json.add("kind", gossipName(e.kind)).add("teller", e.sender);
         if (e.kind != watch::GossipKind::User) {
             json.add("node", e.node).add("incarnation", e.incarnation);
         }
@@ -238,12 +238,12 @@ struct EventJson {
         if (!e.bytes.empty()) {
             json.addBytes(e.bytes);
         }
-        return json.add("first", e.first).add("tellers", std::uint64_t{e.tellers}).finish();
+        return json.add("first", e.isFirst).add("tellers", std::uint64_t{e.senderCount}).finish();
     }
-    std::string operator()(const watch::Pinged& e) const {
+    std::string operator()(const watch::PingCompleted& e) const {
         JsonLine json = line("ping", wall);
         json.add("node", e.node).add("address", e.address.toString());
-        json.add("by", e.byStream ? "stream" : "datagram");
+        json.add("by", e.viaTcp ? "stream" : "datagram");
         return addTime(json, "rttMs", e.rtt).finish();
     }
     std::string operator()(const watch::LinkProbed& e) const {
@@ -252,34 +252,34 @@ struct EventJson {
         if (e.verdict == watch::LinkProbed::Verdict::HelperUnresponsive) {
             json.addNull("reachable");
         } else {
-            json.add("reachable", e.verdict == watch::LinkProbed::Verdict::Reaches);
+            json.add("reachable", e.verdict == watch::LinkProbed::Verdict::Reachable);
         }
         addTime(json, "rttMs", e.rtt);
-        if (e.delivers) {
-            json.add("delivers", *e.delivers);
+        if (e.oneWayDelivered) {
+            json.add("delivers", *e.oneWayDelivered);
         }
         if (e.probeTimeout) {
             addTime(json, "probeTimeoutMs", e.probeTimeout);
         }
         return json.finish();
     }
-    std::string operator()(const watch::PulseTaken& e) const {
+    std::string operator()(const watch::ReverseProbeReceived& e) const {
         JsonLine json = line("pulse", wall);
         json.add("node", e.node)
-            .add("claimedName", e.claimedName)
-            .add("claimedAddress", e.claimedAddress.toString())
+            .add("claimedName", e.advertisedName)
+            .add("claimedAddress", e.advertisedAddress.toString())
             .add("source", e.source.toString())
             .add("seqNo", e.seqNo)
             .add("restarted", e.restarted);
-        if (e.probed) {
-            json.add("probesPerSecond", e.probed->perSecond());
+        if (e.probeCount) {
+            json.add("probesPerSecond", e.probeCount->perSecond());
         }
         if (e.probeTimeout) {
             addTime(json, "probeTimeoutMs", e.probeTimeout);
         }
         return json.finish();
     }
-    std::string operator()(const watch::Rejected& e) const {
+    std::string operator()(const watch::InputRejected& e) const {
         return line("rejected", wall)
             .add("address", e.from.toString())
             .add("reason", e.reason)
@@ -289,48 +289,48 @@ struct EventJson {
 
 }  // namespace
 
-std::string answerJson(const watch::View& view, const diagnosis::OpinionTable& opinions,
-                       base::Instant now, std::string_view dialect, Wall wall) {
+std::string memberViewJson(const watch::MemberView& view, const diagnosis::ViewMatrix& views,
+                           base::Instant now, std::string_view app, WallTime wall) {
     JsonLine answer = line("answer", wall);
     answer.add("observer", view.observer)
-        .add("address", view.asked.toString())
-        .add("expected", view.expected)
-        .add("before", view.before)
-        .add("after", view.after)
+        .add("address", view.address.toString())
+        .add("expected", view.expectedName)
+        .add("before", view.nameBefore)
+        .add("after", view.nameAfter)
         .add("members", std::uint64_t{view.rows.size()})
         .add("bytes", std::uint64_t{view.wireBytes})
-        .add("tookMs", base::toMilliseconds(view.took()))
+        .add("tookMs", base::toMilliseconds(view.elapsed()))
         .add("encrypted", view.encrypted)
         .add("compressed", view.compressed)
         .add("tcpOnly", view.tcpOnly)
         .add("partial", view.partial);
-    if (!view.why.empty()) {
-        answer.add("reason", view.why);
+    if (!view.reason.empty()) {
+        answer.add("reason", view.reason);
     }
     std::string lines = answer.finish();
-    const dialect::PeekState state = dialect::readPeekState(view.userState, dialect);
-    const diagnosis::RingPlaces places(view, state);
-    const auto observer = opinions.findObserver(diagnosis::observerOf(view));
-    for (const watch::Row& row : view.rows) {
-        const auto member = observer ? opinions.findMember(row.name()) : std::nullopt;
-        const diagnosis::Opinion before =
-            member ? opinions.opinion(*member, *observer) : diagnosis::Opinion();
+    const dialect::UserState state = dialect::decodeUserState(view.userState, app);
+    const diagnosis::RingMembership rings(view, state);
+    const auto observer = views.findObserver(diagnosis::observerKey(view));
+    for (const watch::ViewRow& row : view.rows) {
+        const auto member = observer ? views.findMember(row.name()) : std::nullopt;
+        const diagnosis::ViewCell before =
+            member ? views.cell(*member, *observer) : diagnosis::ViewCell();
         const bool same =
-            before.listed && before.belief == row.belief && before.incarnation == row.incarnation;
-        const base::Instant since = same ? before.since : view.answeredAt;
-        lines += memberJson(view, row, places.of(row.name()),
+            before.listed && before.state == row.state && before.incarnation == row.incarnation;
+        const base::Instant since = same ? before.since : view.receivedAt;
+        lines += memberJson(view, row, rings.tagsFor(row.name()),
                             std::max(now - since, base::Duration{}), wall);
     }
     return lines + std::visit(StateJson{view, wall}, state);
 }
 
-std::string diagnosisJson(const diagnosis::ContactFinding& finding, Wall wall) {
+std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime wall) {
     std::string evidence;
-    for (const std::string& one : base::english(finding.evidence)) {
-        evidence += one + '\n';
+    for (const std::string& item : base::english(finding.evidence)) {
+        evidence += item + '\n';
     }
     return line("diagnosis", wall)
-        .add("verdict", contactWord(finding))
+        .add("verdict", legacyVerdictName(finding))
         .add("cause", finding.cause ? diagnosis::causeName(*finding.cause) : "")
         .add("address", finding.address.toString())
         .add("node", finding.node)
@@ -338,17 +338,17 @@ std::string diagnosisJson(const diagnosis::ContactFinding& finding, Wall wall) {
         .add("evidence", evidence)
         .add("bytes", base::toHex(finding.bytes))
         .add("advice", finding.advice.english())
-        .add("pingsUs", wayBackWord(finding.wayBack))
-        .add("joining", finding.joining.english())
+        .add("pingsUs", inboundName(finding.inbound))
+        .add("joining", finding.joinAdvice.english())
         .finish();
 }
 
-std::string costJson(const observe::WatchCost& cost, Wall wall) {
+std::string trafficJson(const observe::PollerMetrics& cost, WallTime wall) {
     return line("cost", wall)
-        .add("peeks", cost.peeks)
+        .add("peeks", cost.fetches)
         .add("failed", cost.failed)
         .add("pings", cost.pings)
-        .add("borrowed", cost.borrowed)
+        .add("borrowed", cost.indirectProbes)
         .add("rumours", cost.gossip)
         .add("datagramsSent", cost.datagramsSent)
         .add("bytesSent", cost.bytesSent)
@@ -357,8 +357,8 @@ std::string costJson(const observe::WatchCost& cost, Wall wall) {
         .finish();
 }
 
-std::string watchEventJson(const watch::Event& event, Wall wall) {
-    return std::visit(EventJson{wall}, event);
+std::string pollerEventJson(const watch::PollerEvent& event, WallTime wall) {
+    return std::visit(PollerEventJson{wall}, event);
 }
 
 }  // namespace swimscope::headless

@@ -13,16 +13,18 @@ namespace swimscope::headless {
 
 /// One "answer", a "member" for each of its rows, and a "state" when the application's is known to
 /// `dialect`. How old its beliefs are follows from `opinions`, as they were before this view.
-std::string answerJson(const watch::View& view, const diagnosis::OpinionTable& opinions,
-                       base::Instant now, std::string_view dialect,
-                       std::chrono::system_clock::time_point wall);
+std::string memberViewJson(const watch::MemberView& view, const diagnosis::ViewMatrix& views,
+                           base::Instant now, std::string_view app,
+                           std::chrono::system_clock::time_point wall);
 
-std::string diagnosisJson(const diagnosis::ContactFinding& finding,
+std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding,
                           std::chrono::system_clock::time_point wall);
-std::string costJson(const observe::WatchCost& cost, std::chrono::system_clock::time_point wall);
+std::string trafficJson(const observe::PollerMetrics& cost,
+                        std::chrono::system_clock::time_point wall);
 
 /// The other events of a watcher, one line each. Answers and diagnoses have lines of their own;
 /// progress in the middle of a round and outcomes have none.
-std::string watchEventJson(const watch::Event& event, std::chrono::system_clock::time_point wall);
+std::string pollerEventJson(const watch::PollerEvent& event,
+                            std::chrono::system_clock::time_point wall);
 
 }  // namespace swimscope::headless

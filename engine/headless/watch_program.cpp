@@ -26,38 +26,38 @@ namespace swimscope::headless {
 
 namespace {
 
-constexpr int kFindings = 1;
-constexpr int kUnreachable = 3;
+constexpr int kExitFindings = 1;
+constexpr int kExitUnreachable = 3;
 
 /// What waits for a slow reader before reports wait too.
-constexpr std::size_t kManyBytes = 1u << 20;
+constexpr std::size_t kPollHighWater = 1u << 20;
 /// After a signal, a reader that takes nothing for this long gets no more.
-constexpr std::chrono::seconds kPatience{1};
+constexpr std::chrono::seconds kPollFlushTimeout{1};
 /// Where somebody lives is told, and whether it answers there known, within this.
-constexpr base::Duration kFindsLost = std::chrono::seconds(3);
+constexpr base::Duration kLookupWait = std::chrono::seconds(3);
 /// Tables of members that come later are read while a tap goes on.
-constexpr base::Duration kTapRound = std::chrono::seconds(30);
+constexpr base::Duration kSamplingPollInterval = std::chrono::seconds(30);
 
-using Peeks = std::map<swim::CommandId, std::string>;
+using PendingFetches = std::map<swim::CommandId, std::string>;
 
 /// The one of that address that still waits.
-Peeks::iterator peekAt(Peeks& peeks, const base::Endpoint& place) {
-    return std::find_if(peeks.begin(), peeks.end(), [&place](const auto& entry) {
-        const auto seed = base::parseSeed(entry.second, watch::Options().defaultPort);
-        return seed && seed->ip && base::Endpoint{*seed->ip, seed->port} == place;
+PendingFetches::iterator findFetch(PendingFetches& fetches, const base::Endpoint& endpoint) {
+    return std::find_if(fetches.begin(), fetches.end(), [&endpoint](const auto& entry) {
+        const auto seed = base::parseSeed(entry.second, watch::PollerOptions().defaultPort);
+        return seed && seed->ip && base::Endpoint{*seed->ip, seed->port} == endpoint;
     });
 }
 
 /// One run of a verb that reads: asks, shows what comes, and ends with the verb's exit code. It is
 /// one class because what is asked next, and the end, depend on all that is still open.
-class WatchProgram {
+class PollProgram {
 public:
-    WatchProgram(const WatchOptions& options, const Surface& surface)
+    PollProgram(const PollProgramOptions& options, const Stdio& stdio)
         : m_options(options),
-          m_surface(surface),
-          m_story(options),
-          m_output(surface.output),
-          m_progress(surface.errors) {}
+          m_stdio(stdio),
+          m_printer(options),
+          m_output(stdio.output),
+          m_progress(stdio.errors) {}
 
     int run();
 
@@ -68,133 +68,135 @@ private:
     void begin();
     void beginRound();
     void wait();
-    void act();
-    void hear(const observe::Report& report);
-    void onEvent(const watch::Event& event);
-    void onDiagnosis(const observe::Diagnosed& diagnosed, const observe::Report& report);
-    void onOutcome(const swim::Outcome& outcome, const observe::Report& report);
-    void onSweep(const swim::Outcome& outcome);
-    void afterFirstSweep();
-    void failed(const std::string& address);
-    void endRound(const observe::Report& report);
-    bool looksAgain(const observe::Report& report);
-    bool busy() const {
-        return !m_peeks.empty() || !m_examinations.empty() || m_survey == Survey::Running;
+    void process();
+    void handle(const observe::EventRecord& report);
+    void onEvent(const watch::PollerEvent& event);
+    void onDiagnosis(const observe::EndpointDiagnosed& diagnosed,
+                     const observe::EventRecord& report);
+    void onResult(const swim::CommandResult& result, const observe::EventRecord& report);
+    void onPollResult(const swim::CommandResult& result);
+    void afterFirstPoll();
+    void diagnose(const std::string& address);
+    void endRound(const observe::EventRecord& report);
+    bool scheduleRecheck(const observe::EventRecord& report);
+    bool isBusy() const {
+        return !m_fetches.empty() || !m_checks.empty() || m_measurement == Measurement::Running;
     }
-    void show(const std::string& text);
-    void showProgress(std::size_t over, std::size_t all, const char* what);
+    void print(const std::string& text);
+    void showProgress(std::size_t finished, std::size_t all, const char* unit);
     int timeout() const;
     int exitCode() const;
-    Id submit(watch::Command command) { return m_session->submit(std::move(command)); }
+    Id submit(watch::PollerCommand command) { return m_session->submit(std::move(command)); }
 
-    const WatchOptions& m_options;
-    const Surface m_surface;
-    WatchStory m_story;
+    const PollProgramOptions& m_options;
+    const Stdio m_stdio;
+    PollPrinter m_printer;
     OutputPort m_output;
     ProgressBar m_progress;
     WakeUp m_wakeUp;
     std::unique_ptr<session::Session> m_session;
-    observe::Batch m_batch;
-    std::size_t m_heard = 0;
+    observe::EventBatch m_batch;
+    std::size_t m_handled = 0;
     /// The output was full before all of the batch was heard.
     bool m_interrupted = false;
 
-    Peeks m_peeks;
-    std::set<Id> m_examinations;
-    std::optional<Id> m_sweep;
-    std::optional<Id> m_links;
-    enum class Survey : std::uint8_t { None, Running, Over, Refused };
-    Survey m_survey = Survey::None;
+    PendingFetches m_fetches;
+    std::set<Id> m_checks;
+    std::optional<Id> m_pollId;
+    std::optional<Id> m_measurementId;
+    enum class Measurement : std::uint8_t { None, Running, Done, Refused };
+    Measurement m_measurement = Measurement::None;
     std::size_t m_linksSeen = 0;
     std::size_t m_members = 0;
-    bool m_went = false;
+    bool m_firstPollDone = false;
 
     /// Why everybody is asked once more.
-    struct Again {
+    struct Retry {
         /// What kept somebody from answering is mended.
-        bool mended = false;
+        bool keySwitched = false;
         /// Whoever sweeps once looks twice where once is not enough.
         bool undecided = false;
     };
-    Again m_again;
+    Retry m_retry;
     std::optional<Clock::time_point> m_nextRound;
     std::optional<Clock::time_point> m_end;
     bool m_done = false;
-    bool m_signalled = false;
-    bool m_unread = false;
+    bool m_signaled = false;
+    bool m_readerGone = false;
     /// In the round that goes on, and in the last one that ended.
-    bool m_answeredNow = false;
+    bool m_answeredThisRound = false;
     bool m_answered = false;
     /// Whose present silence has been examined.
-    std::set<std::string> m_examined;
+    std::set<std::string> m_diagnosed;
     /// What the examined contacts came to in this round.
-    diagnosis::ContactFindings m_contacts;
+    diagnosis::EndpointDiagnoses m_diagnoses;
 };
 
-int WatchProgram::run() {
+int PollProgram::run() {
     auto session = session::startLive(m_options.settings, [this] { m_wakeUp.wake(); });
     if (!session) {
-        writeText(m_surface.errors, "swimscope-node: " + session.error() + "\n");
-        return kUnreachable;
+        writeText(m_stdio.errors, "swimscope-node: " + session.error() + "\n");
+        return kExitUnreachable;
     }
     m_session = *std::move(session);
-    if (m_options.lasts) {
-        m_end = Clock::now() + *m_options.lasts;
+    if (m_options.duration) {
+        m_end = Clock::now() + *m_options.duration;
     }
     begin();
     while (!m_done) {
         wait();
-        act();
+        process();
     }
     m_progress.finish();
-    show(m_story.repeated().rest());
-    show(m_story.over(std::chrono::system_clock::now()));
-    if (!m_unread) {
-        m_output.finish(m_surface.signals, m_signalled, kPatience);
+    print(m_printer.repeatFilter().takeAll());
+    print(m_printer.finish(std::chrono::system_clock::now()));
+    if (!m_readerGone) {
+        m_output.finish(m_stdio.signals, m_signaled, kPollFlushTimeout);
     }
-    return exitCodeAfter(m_output.error(), m_surface.errors, exitCode());
+    return exitCodeAfter(m_output.error(), m_stdio.errors, exitCode());
 }
 
-void WatchProgram::begin() {
-    if (m_options.verb == WatchVerb::Peek || m_options.verb == WatchVerb::Doctor) {
+void PollProgram::begin() {
+    if (m_options.subcommand == PollSubcommand::Fetch ||
+        m_options.subcommand == PollSubcommand::Doctor) {
         return beginRound();
     }
-    base::Duration every = m_options.every.value_or(base::Duration{});
-    if (m_options.verb == WatchVerb::Tap && !m_options.every) {
-        every = kTapRound;
+    base::Duration interval = m_options.interval.value_or(base::Duration{});
+    if (m_options.subcommand == PollSubcommand::SampleGossip && !m_options.interval) {
+        interval = kSamplingPollInterval;
     }
-    m_sweep = submit(watch::Sweep{m_options.settings.seeds, every});
+    m_pollId = submit(watch::PollCluster{m_options.settings.seeds, interval});
 }
 
-void WatchProgram::beginRound() {
+void PollProgram::beginRound() {
     m_nextRound.reset();
-    m_contacts.clear();
-    if (m_options.verb == WatchVerb::Sweep) {
-        m_sweep = submit(watch::Sweep{m_options.settings.seeds, base::Duration{}});
+    m_diagnoses.clear();
+    if (m_options.subcommand == PollSubcommand::Poll) {
+        m_pollId = submit(watch::PollCluster{m_options.settings.seeds, base::Duration{}});
         return;
     }
-    m_answeredNow = false;
-    if (m_options.verb == WatchVerb::Links) {
-        m_survey = Survey::Running;
+    m_answeredThisRound = false;
+    if (m_options.subcommand == PollSubcommand::Connectivity) {
+        m_measurement = Measurement::Running;
         m_linksSeen = 0;
-        m_links = submit(watch::MeasureLinks{});
+        m_measurementId = submit(watch::MeasureConnectivity{});
         return;
     }
     for (const std::string& address : m_options.settings.seeds) {
-        if (m_options.verb == WatchVerb::Peek) {
-            m_peeks[submit(watch::Peek{address})] = address;
+        if (m_options.subcommand == PollSubcommand::Fetch) {
+            m_fetches[submit(watch::FetchMembers{address})] = address;
         } else {
-            m_examinations.insert(submit(watch::Diagnose{address, m_options.name, /*back=*/true}));
+            m_checks.insert(submit(watch::CheckEndpoint{address, m_options.name, /*back=*/true}));
         }
     }
 }
 
-int WatchProgram::timeout() const {
-    if (m_interrupted && m_output.pending() < kManyBytes) {
+int PollProgram::timeout() const {
+    if (m_interrupted && m_output.pending() < kPollHighWater) {
         return 0;
     }
     std::optional<Clock::time_point> first = m_nextRound;
-    for (const auto& other : {m_end, m_story.repeated().next()}) {
+    for (const auto& other : {m_end, m_printer.repeatFilter().nextDue()}) {
         if (other && (!first || *other < *first)) {
             first = other;
         }
@@ -206,11 +208,11 @@ int WatchProgram::timeout() const {
     return static_cast<int>(std::clamp<long long>(left.count(), 0, 3'600'000));
 }
 
-void WatchProgram::wait() {
-    const bool behind = m_output.pending() >= kManyBytes;
-    const bool more = m_output.pending() > 0 && !m_unread;
+void PollProgram::wait() {
+    const bool behind = m_output.pending() >= kPollHighWater;
+    const bool more = m_output.pending() > 0 && !m_readerGone;
     std::array<pollfd, 3> fds{{{behind ? -1 : m_wakeUp.fd, POLLIN, 0},
-                               {m_surface.signals, POLLIN, 0},
+                               {m_stdio.signals, POLLIN, 0},
                                {more ? m_output.fd() : -1, POLLOUT, 0}}};
     if (!pollOrThrow(fds, timeout())) {
         return;
@@ -219,12 +221,12 @@ void WatchProgram::wait() {
         m_wakeUp.clear();
     }
     if (fds[1].revents != 0) {
-        m_signalled = true;
+        m_signaled = true;
         m_done = true;
     }
 }
 
-void WatchProgram::act() {
+void PollProgram::process() {
     const auto now = Clock::now();
     if (m_end && now >= *m_end) {
         m_done = true;
@@ -232,51 +234,51 @@ void WatchProgram::act() {
     if (m_nextRound && now >= *m_nextRound) {
         beginRound();
     }
-    show(m_story.repeated().due(now));
-    while (!m_done && m_output.pending() < kManyBytes) {
-        if (m_heard == m_batch.reports.size()) {
-            m_heard = 0;
+    print(m_printer.repeatFilter().takeDue(now));
+    while (!m_done && m_output.pending() < kPollHighWater) {
+        if (m_handled == m_batch.records.size()) {
+            m_handled = 0;
             if (!m_session->take(m_batch)) {
                 break;
             }
         }
-        hear(m_batch.reports[m_heard++]);
+        handle(m_batch.records[m_handled++]);
     }
-    m_interrupted = m_output.pending() >= kManyBytes;
-    if (!m_unread && !m_output.flush()) {
+    m_interrupted = m_output.pending() >= kPollHighWater;
+    if (!m_readerGone && !m_output.flush()) {
         // Nobody reads any more: there is no point in going on.
-        m_unread = true;
+        m_readerGone = true;
         m_done = true;
     }
 }
 
-void WatchProgram::hear(const observe::Report& report) {
-    show(m_story.repeated().pass(report, m_story.hear(report), Clock::now()));
-    if (const auto* event = std::get_if<watch::Event>(&report.event)) {
+void PollProgram::handle(const observe::EventRecord& report) {
+    print(m_printer.repeatFilter().filter(report, m_printer.handle(report), Clock::now()));
+    if (const auto* event = std::get_if<watch::PollerEvent>(&report.event)) {
         onEvent(*event);
-    } else if (const auto* diagnosed = std::get_if<observe::Diagnosed>(&report.event)) {
+    } else if (const auto* diagnosed = std::get_if<observe::EndpointDiagnosed>(&report.event)) {
         onDiagnosis(*diagnosed, report);
-    } else if (const auto* notice = std::get_if<observe::Notice>(&report.event)) {
+    } else if (const auto* notice = std::get_if<observe::SessionNotice>(&report.event)) {
         m_progress.finish();
-        writeText(m_surface.errors, "swimscope-node: " + printable(notice->text) + "\n");
-    } else if (const auto* said = std::get_if<swim::Event>(&report.event)) {
-        if (const auto* outcome = std::get_if<swim::Outcome>(said)) {
-            onOutcome(*outcome, report);
+        writeText(m_stdio.errors, "swimscope-node: " + printable(notice->text) + "\n");
+    } else if (const auto* swimEvent = std::get_if<swim::Event>(&report.event)) {
+        if (const auto* result = std::get_if<swim::CommandResult>(swimEvent)) {
+            onResult(*result, report);
         }
     }
 }
 
-void WatchProgram::onEvent(const watch::Event& event) {
-    if (std::holds_alternative<watch::Answered>(event)) {
-        m_answeredNow = true;
-    } else if (const auto* silent = std::get_if<watch::Unanswered>(&event)) {
+void PollProgram::onEvent(const watch::PollerEvent& event) {
+    if (std::holds_alternative<watch::FetchSucceeded>(event)) {
+        m_answeredThisRound = true;
+    } else if (const auto* silent = std::get_if<watch::FetchFailed>(&event)) {
         // It may answer late: why nothing comes is found out meanwhile.
-        if (const auto peek = peekAt(m_peeks, silent->asked); peek != m_peeks.end()) {
-            failed(peek->second);
+        if (const auto fetch = findFetch(m_fetches, silent->address); fetch != m_fetches.end()) {
+            diagnose(fetch->second);
         }
-    } else if (const auto* sweep = std::get_if<watch::SweepProgress>(&event)) {
-        m_members = sweep->known;
-        showProgress(sweep->answered + sweep->failed, sweep->known, "members");
+    } else if (const auto* progress = std::get_if<watch::PollProgress>(&event)) {
+        m_members = progress->known;
+        showProgress(progress->answered + progress->failed, progress->known, "members");
     } else if (std::holds_alternative<watch::LinkProbed>(event) && m_members > 1) {
         const std::size_t pairs = m_members * (m_members - 1);
         m_linksSeen = std::min(m_linksSeen + 1, pairs);
@@ -284,164 +286,170 @@ void WatchProgram::onEvent(const watch::Event& event) {
     }
 }
 
-void WatchProgram::showProgress(std::size_t over, std::size_t all, const char* what) {
-    m_progress.show(double(over) / double(std::max<std::size_t>(all, 1)),
-                    std::to_string(over) + " of " + std::to_string(all) + " " + what);
+void PollProgram::showProgress(std::size_t finished, std::size_t all, const char* unit) {
+    m_progress.show(double(finished) / double(std::max<std::size_t>(all, 1)),
+                    std::to_string(finished) + " of " + std::to_string(all) + " " + unit);
 }
 
 /// The doctor's own verb answers on the output; elsewhere the verdict explains a failure.
-void WatchProgram::onDiagnosis(const observe::Diagnosed& diagnosed, const observe::Report& report) {
-    if (!m_examinations.contains(diagnosed.id)) {
+void PollProgram::onDiagnosis(const observe::EndpointDiagnosed& diagnosed,
+                              const observe::EventRecord& report) {
+    if (!m_checks.contains(diagnosed.id)) {
         return;
     }
-    if (diagnosed.mended) {
-        m_again.mended = true;
+    if (diagnosed.autoFixed) {
+        m_retry.keySwitched = true;
         return;
     }
-    m_contacts.push_back(*diagnosed.finding);
+    m_diagnoses.push_back(*diagnosed.finding);
     // Somebody else has spoken there: no table will come.
-    if (!diagnosed.finding->answers && !diagnosed.finding->bytes.empty()) {
-        if (const auto peek = peekAt(m_peeks, diagnosed.finding->address); peek != m_peeks.end()) {
-            m_peeks.erase(peek);
+    if (!diagnosed.finding->responds && !diagnosed.finding->bytes.empty()) {
+        if (const auto fetch = findFetch(m_fetches, diagnosed.finding->address);
+            fetch != m_fetches.end()) {
+            m_fetches.erase(fetch);
         }
     }
-    const bool asked = m_options.verb == WatchVerb::Doctor;
-    if (m_options.json || asked) {
-        show(m_story.examined(*diagnosed.finding, report.wall));
+    const bool isDoctor = m_options.subcommand == PollSubcommand::Doctor;
+    if (m_options.json || isDoctor) {
+        print(m_printer.formatDiagnosis(*diagnosed.finding, report.wallTime));
     }
-    if (!asked) {
+    if (!isDoctor) {
         m_progress.finish();
-        writeText(m_surface.errors, diagnosisText(*diagnosed.finding));
+        writeText(m_stdio.errors, diagnosisText(*diagnosed.finding));
     }
 }
 
-void WatchProgram::onOutcome(const swim::Outcome& outcome, const observe::Report& report) {
-    if (m_sweep == outcome.id) {
-        onSweep(outcome);
-        if (m_options.verb == WatchVerb::Links && m_went) {
+void PollProgram::onResult(const swim::CommandResult& result, const observe::EventRecord& report) {
+    if (m_pollId == result.id) {
+        onPollResult(result);
+        if (m_options.subcommand == PollSubcommand::Connectivity && m_firstPollDone) {
             return;
         }
-    } else if (!outcome.final) {  // NOLINT(bugprone-branch-clone): the order of the tests matters.
+    } else if (!result.final) {  // NOLINT(bugprone-branch-clone): the order of the tests matters.
         return;
-    } else if (const auto peek = m_peeks.find(outcome.id); peek != m_peeks.end()) {
-        if (outcome.ok) {
-            m_examined.erase(peek->second);
+    } else if (const auto fetch = m_fetches.find(result.id); fetch != m_fetches.end()) {
+        if (result.ok) {
+            m_diagnosed.erase(fetch->second);
         } else {
-            failed(peek->second);
+            diagnose(fetch->second);
         }
-        m_peeks.erase(peek);
-    } else if (m_links == outcome.id) {
-        m_survey = outcome.ok ? Survey::Over : Survey::Refused;
-        if (!outcome.ok) {
-            writeText(m_surface.errors, "swimscope-node: " + printable(outcome.text) + "\n");
+        m_fetches.erase(fetch);
+    } else if (m_measurementId == result.id) {
+        m_measurement = result.ok ? Measurement::Done : Measurement::Refused;
+        if (!result.ok) {
+            writeText(m_stdio.errors, "swimscope-node: " + printable(result.text) + "\n");
         }
-    } else if (m_examinations.erase(outcome.id) == 0) {
+    } else if (m_checks.erase(result.id) == 0) {
         return;
     }
-    if (!busy()) {
+    if (!isBusy()) {
         endRound(report);
     }
 }
 
-void WatchProgram::onSweep(const swim::Outcome& outcome) {
-    if (!outcome.ok) {
+void PollProgram::onPollResult(const swim::CommandResult& result) {
+    if (!result.ok) {
         for (const std::string& address : m_options.settings.seeds) {
-            failed(address);
+            diagnose(address);
         }
         return;
     }
-    m_examined.clear();
-    if (!std::exchange(m_went, true)) {
-        afterFirstSweep();
+    m_diagnosed.clear();
+    if (!std::exchange(m_firstPollDone, true)) {
+        afterFirstPoll();
     }
 }
 
-void WatchProgram::afterFirstSweep() {
-    if (m_options.verb == WatchVerb::Tap) {
-        submit(watch::Tap{m_options.perSecond});
-        submit(watch::TakePulses{});
-    } else if (m_options.verb == WatchVerb::Links) {
+void PollProgram::afterFirstPoll() {
+    if (m_options.subcommand == PollSubcommand::SampleGossip) {
+        submit(watch::SampleGossip{m_options.perSecond});
+        submit(watch::RunReverseProbes{});
+    } else if (m_options.subcommand == PollSubcommand::Connectivity) {
         m_answered = true;
         beginRound();
     }
 }
 
 /// The doctor is asked why, once until it answers.
-void WatchProgram::failed(const std::string& address) {
-    if (m_examined.insert(address).second) {
-        m_examinations.insert(submit(watch::Diagnose{address, {}}));
+void PollProgram::diagnose(const std::string& address) {
+    if (m_diagnosed.insert(address).second) {
+        m_checks.insert(submit(watch::CheckEndpoint{address, {}}));
     }
 }
 
 /// News may have been on its way while everybody was asked: only what differs after the time that
 /// gossip takes is a finding. Whom only lists remember can be asked once agents said where it is.
-bool WatchProgram::looksAgain(const observe::Report& report) {
-    const bool finds = m_options.settings.findsLost && m_story.anybodyLost();
-    const auto until = finds ? report.instant + kFindsLost : m_story.undecidedUntil();
-    const bool once = m_options.verb == WatchVerb::Sweep && !m_options.every;
-    if (!once || !until || !m_answeredNow || std::exchange(m_again.undecided, true)) {
+bool PollProgram::scheduleRecheck(const observe::EventRecord& report) {
+    const bool awaitsLookup =
+        m_options.settings.lookUpFailed && m_printer.hasMemberWithoutAddress();
+    const auto until = awaitsLookup ? report.instant + kLookupWait : m_printer.undecidedUntil();
+    const bool once = m_options.subcommand == PollSubcommand::Poll && !m_options.interval;
+    if (!once || !until || !m_answeredThisRound || std::exchange(m_retry.undecided, true)) {
         return false;
     }
-    const base::Duration rest = std::max(base::Duration{}, *until - report.instant);
-    m_nextRound = Clock::now() + std::chrono::ceil<std::chrono::milliseconds>(rest);
-    m_story.lookAgain();
-    writeText(m_surface.errors,
-              finds ? "agents are asked where lost members are: asking everybody once more\n"
-                    : "members differ in what may be news on its way: asking once more\n");
+    const base::Duration delay = std::max(base::Duration{}, *until - report.instant);
+    m_nextRound = Clock::now() + std::chrono::ceil<std::chrono::milliseconds>(delay);
+    m_printer.beginRecheck();
+    writeText(m_stdio.errors,
+              awaitsLookup ? "agents are asked where lost members are: asking everybody once more\n"
+                           : "members differ in what may be news on its way: asking once more\n");
     return true;
 }
 
-void WatchProgram::endRound(const observe::Report& report) {
+void PollProgram::endRound(const observe::EventRecord& report) {
     m_progress.finish();
-    if (std::exchange(m_again.mended, false)) {
-        m_examined.clear();
+    if (std::exchange(m_retry.keySwitched, false)) {
+        m_diagnosed.clear();
         return begin();
     }
-    if (looksAgain(report)) {
+    if (scheduleRecheck(report)) {
         return;
     }
-    m_answered = m_options.verb == WatchVerb::Links ? m_went : m_answeredNow;
-    show(m_story.roundOver(report.wall, report.instant));
-    const bool goesOn = m_options.every || (m_options.verb == WatchVerb::Tap && m_answered);
-    m_done = m_done || !goesOn;
-    if (goesOn && m_options.verb != WatchVerb::Sweep && m_options.verb != WatchVerb::Tap &&
-        !(m_options.verb == WatchVerb::Links && !m_went)) {
-        m_nextRound = Clock::now() + *m_options.every;
+    m_answered = m_options.subcommand == PollSubcommand::Connectivity ? m_firstPollDone
+                                                                      : m_answeredThisRound;
+    print(m_printer.finishRound(report.wallTime, report.instant));
+    const bool continues =
+        m_options.interval || (m_options.subcommand == PollSubcommand::SampleGossip && m_answered);
+    m_done = m_done || !continues;
+    if (continues && m_options.subcommand != PollSubcommand::Poll &&
+        m_options.subcommand != PollSubcommand::SampleGossip &&
+        !(m_options.subcommand == PollSubcommand::Connectivity && !m_firstPollDone)) {
+        m_nextRound = Clock::now() + *m_options.interval;
     }
-    m_answeredNow = false;
+    m_answeredThisRound = false;
 }
 
-void WatchProgram::show(const std::string& text) {
-    if (!m_unread && !(m_signalled && m_output.pending() >= kManyBytes)) {
+void PollProgram::print(const std::string& text) {
+    if (!m_readerGone && !(m_signaled && m_output.pending() >= kPollHighWater)) {
         m_output.append(text);
     }
 }
 
-int WatchProgram::exitCode() const {
-    if (m_options.verb == WatchVerb::Doctor) {
-        if (m_contacts.empty()) {
-            return kUnreachable;
+int PollProgram::exitCode() const {
+    if (m_options.subcommand == PollSubcommand::Doctor) {
+        if (m_diagnoses.empty()) {
+            return kExitUnreachable;
         }
-        const bool anybody = std::any_of(m_contacts.begin(), m_contacts.end(),
-                                         [](const auto& contact) { return contact.answers; });
+        const bool anyResponds = std::any_of(m_diagnoses.begin(), m_diagnoses.end(),
+                                             [](const auto& result) { return result.responds; });
         // A dskit node cannot be joined, but that is not a fault.
         const bool healthy =
-            std::all_of(m_contacts.begin(), m_contacts.end(), [](const auto& contact) {
-                return contact.healthy() ||
-                       (contact.answers && contact.cause == diagnosis::CauseCode::OtherTransport);
+            std::all_of(m_diagnoses.begin(), m_diagnoses.end(), [](const auto& result) {
+                return result.healthy() ||
+                       (result.responds && result.cause == diagnosis::CauseCode::OtherTransport);
             });
-        return healthy ? 0 : anybody ? kFindings : kUnreachable;
+        return healthy ? 0 : anyResponds ? kExitFindings : kExitUnreachable;
     }
-    if (!m_answered && !m_answeredNow) {
-        return kUnreachable;
+    if (!m_answered && !m_answeredThisRound) {
+        return kExitUnreachable;
     }
-    return m_story.healthy() && m_survey != Survey::Refused ? 0 : kFindings;
+    return m_printer.isHealthy() && m_measurement != Measurement::Refused ? 0 : kExitFindings;
 }
 
 }  // namespace
 
-int runWatch(const WatchOptions& options, const Surface& surface) {
-    return WatchProgram(options, surface).run();
+int runPoll(const PollProgramOptions& options, const Stdio& stdio) {
+    return PollProgram(options, stdio).run();
 }
 
 }  // namespace swimscope::headless

@@ -12,129 +12,134 @@
 
 namespace swimscope::headless {
 
-WatchStory::WatchStory(const WatchOptions& options)
-    : m_verb(options.verb),
+PollPrinter::PollPrinter(const PollProgramOptions& options)
+    : m_subcommand(options.subcommand),
       m_json(options.json),
-      m_every(options.every.has_value()),
-      m_dialect(options.settings.dialect),
+      m_repeats(options.interval.has_value()),
+      m_app(options.settings.app),
       m_status(std::make_shared<const diagnosis::ClusterStatus>()),
-      m_repeated(options.json) {}
+      m_repeatFilter(options.json) {}
 
-std::string WatchStory::hear(const observe::Report& report) {
-    const WallAnchor now = m_wall.at({report.instant, report.wall});
-    m_heard = now;
-    if (const auto* event = std::get_if<watch::Event>(&report.event)) {
+std::string PollPrinter::handle(const observe::EventRecord& report) {
+    const WallAnchor now = m_wall.stabilize({report.instant, report.wallTime});
+    m_lastEvent = now;
+    if (const auto* event = std::get_if<watch::PollerEvent>(&report.event)) {
         return onEvent(*event, report);
     }
-    if (const auto* concluded = std::get_if<observe::Concluded>(&report.event)) {
-        return onStatus(concluded->status, now);
+    if (const auto* update = std::get_if<observe::StatusUpdated>(&report.event)) {
+        return onStatus(update->status, now);
     }
     if (const auto* change = std::get_if<diagnosis::Change>(&report.event)) {
-        return m_json && live() ? changeJson(*change, now) : "";
+        return m_json && isStreaming() ? changeJson(*change, now) : "";
     }
-    if (const auto* diagnosed = std::get_if<observe::Diagnosed>(&report.event)) {
+    if (const auto* diagnosed = std::get_if<observe::EndpointDiagnosed>(&report.event)) {
         // Why it is silent is told in better words than the first ones.
         m_explained.insert(diagnosed->finding->address);
         return {};
     }
-    if (const auto* cost = std::get_if<observe::WatchCost>(&report.event)) {
-        m_cost = *cost;
-        return m_json && m_verb == WatchVerb::Tap ? costJson(*cost, report.wall) : "";
+    if (const auto* cost = std::get_if<observe::PollerMetrics>(&report.event)) {
+        m_traffic = *cost;
+        return m_json && m_subcommand == PollSubcommand::SampleGossip
+                   ? trafficJson(*cost, report.wallTime)
+                   : "";
     }
     return {};
 }
 
-std::string WatchStory::onEvent(const watch::Event& event, const observe::Report& report) {
-    if (const auto* answered = std::get_if<watch::Answered>(&event)) {
-        return onAnswer(answered->view, report);
+std::string PollPrinter::onEvent(const watch::PollerEvent& event,
+                                 const observe::EventRecord& report) {
+    if (const auto* answered = std::get_if<watch::FetchSucceeded>(&event)) {
+        return onView(answered->view, report);
     }
-    const auto* pinged = std::get_if<watch::Pinged>(&event);
-    if (const auto* silent = std::get_if<watch::Unanswered>(&event)) {
-        m_silent[silent->asked] = *silent;
+    const auto* pinged = std::get_if<watch::PingCompleted>(&event);
+    if (const auto* silent = std::get_if<watch::FetchFailed>(&event)) {
+        m_unanswered[silent->address] = *silent;
     } else if (const auto* link = std::get_if<watch::LinkProbed>(&event)) {
         m_links[{link->from, link->to}] = *link;
     } else if (pinged != nullptr) {
         m_pings[pinged->node] = m_pings[pinged->node] || pinged->rtt;
-    } else if (const auto* sweep = std::get_if<watch::SweepProgress>(&event)) {
-        m_leftAlone = sweep->leftAlone;
+    } else if (const auto* progress = std::get_if<watch::PollProgress>(&event)) {
+        m_skippedCount = progress->skipped;
     }
     if (m_json) {
-        return m_rowsShown ? std::string() : watchEventJson(event, report.wall);
+        return m_rowsPrinted ? std::string() : pollerEventJson(event, report.wallTime);
     }
     // An answered ping is what everybody expects.
-    if (m_verb != WatchVerb::Tap || (pinged != nullptr && pinged->rtt)) {
+    if (m_subcommand != PollSubcommand::SampleGossip || (pinged != nullptr && pinged->rtt)) {
         return {};
     }
-    const std::string line = tapText(event);
-    return line.empty() ? line : timeOfDay(report.wall) + " " + line + "\n";
+    const std::string line = gossipText(event);
+    return line.empty() ? line : timeOfDay(report.wallTime) + " " + line + "\n";
 }
 
-std::string WatchStory::onAnswer(const watch::ViewRef& view, const observe::Report& report) {
-    m_views[view->asked] = view;
-    m_silent.erase(view->asked);
-    return m_json && !m_rowsShown
-               ? answerJson(*view, m_status->opinions, report.instant, m_dialect, report.wall)
+std::string PollPrinter::onView(const watch::MemberViewRef& view,
+                                const observe::EventRecord& report) {
+    m_views[view->address] = view;
+    m_unanswered.erase(view->address);
+    return m_json && !m_rowsPrinted
+               ? memberViewJson(*view, m_status->matrix, report.instant, m_app, report.wallTime)
                : "";
 }
 
-std::string WatchStory::onStatus(const diagnosis::ClusterStatusRef& status, const WallAnchor& now) {
+std::string PollPrinter::onStatus(const diagnosis::ClusterStatusRef& status,
+                                  const WallAnchor& now) {
     const diagnosis::ClusterStatusRef before = std::exchange(m_status, status);
-    return live() && (m_json || m_verb == WatchVerb::Tap)
-               ? findingNews(*before, *m_status, now, m_json)
+    return isStreaming() && (m_json || m_subcommand == PollSubcommand::SampleGossip)
+               ? formatFindingChanges(*before, *m_status, now, m_json)
                : "";
 }
 
-std::string WatchStory::table() const {
+std::string PollPrinter::tableText() const {
     std::string text;
-    if (m_verb == WatchVerb::Peek) {
-        for (const auto& [place, view] : m_views) {
-            text += (text.empty() ? "" : "\n") + viewText(*view, m_dialect);
+    if (m_subcommand == PollSubcommand::Fetch) {
+        for (const auto& [address, view] : m_views) {
+            text += (text.empty() ? "" : "\n") + viewText(*view, m_app);
         }
-    } else if (m_verb == WatchVerb::Sweep && !m_status->members.empty()) {
-        text = membersText(*m_status, *m_heard);
-    } else if (m_verb == WatchVerb::Links && !m_links.empty()) {
-        text = linksText(m_links);
+    } else if (m_subcommand == PollSubcommand::Poll && !m_status->members.empty()) {
+        text = membersText(*m_status, *m_lastEvent);
+    } else if (m_subcommand == PollSubcommand::Connectivity && !m_links.empty()) {
+        text = connectivityText(m_links);
     }
     // A sweep has a finding for members who could not be read.
-    for (const auto& [place, silent] : m_silent) {
-        const bool told =
-            (m_verb == WatchVerb::Sweep && !silent.name.empty()) || m_explained.count(place) > 0;
-        text += told ? "" : tapText(silent) + "\n";
+    for (const auto& [address, silent] : m_unanswered) {
+        const bool explained = (m_subcommand == PollSubcommand::Poll && !silent.name.empty()) ||
+                               m_explained.count(address) > 0;
+        text += explained ? "" : gossipText(silent) + "\n";
     }
     return text;
 }
 
-std::string WatchStory::roundOver(Wall wall, base::Instant now) {
-    m_roundTold = true;
-    m_measured = measured();
+std::string PollPrinter::finishRound(WallTime wall, base::Instant now) {
+    m_roundPrinted = true;
+    m_complete = isComplete();
     std::string text = m_json ? roundJson({now, wall}) : roundText();
     if (!m_json) {
-        if (text == m_shown) {
+        if (text == m_lastText) {
             text.clear();
         } else {
-            m_shown = text;
+            m_lastText = text;
         }
-        if (!text.empty() && m_every) {
+        if (!text.empty() && m_repeats) {
             text = timeOfDay(wall) + "\n" + text + "\n";
         }
     }
     m_views.clear();
-    m_silent.clear();
+    m_unanswered.clear();
     m_explained.clear();
     return text;
 }
 
-std::string WatchStory::roundJson(const WallAnchor& now) const {
+std::string PollPrinter::roundJson(const WallAnchor& now) const {
     std::string text = verdictsJson(*m_status, now);
-    for (std::size_t i = 0; i < m_status->findings.size() && !live(); ++i) {
+    for (std::size_t i = 0; i < m_status->findings.size() && !isStreaming(); ++i) {
         text += findingJson(m_status->findings[i], now);
     }
     return text;
 }
 
 /// The whole cluster in one sentence, what was asked for, what is wrong.
-std::string WatchStory::roundText() const {
-    if (m_verb == WatchVerb::Tap || m_verb == WatchVerb::Doctor) {
+std::string PollPrinter::roundText() const {
+    if (m_subcommand == PollSubcommand::SampleGossip || m_subcommand == PollSubcommand::Doctor) {
         return {};
     }
     // Why nobody is known is told by whoever was asked in vain.
@@ -142,66 +147,71 @@ std::string WatchStory::roundText() const {
                            ? std::string()
                            : printable(m_status->headline.text.english()) + "\n";
     for (const std::string& part :
-         {table(), m_heard ? findingsText(m_status->findings, *m_heard) : ""}) {
+         {tableText(), m_lastEvent ? findingsText(m_status->findings, *m_lastEvent) : ""}) {
         text += (text.empty() || part.empty() ? "" : "\n") + part;
     }
     return text;
 }
 
-std::string WatchStory::over(std::chrono::system_clock::time_point wall) {
+std::string PollPrinter::finish(std::chrono::system_clock::time_point wall) {
     std::string text;
-    if (m_heard && !m_roundTold && m_verb != WatchVerb::Tap && m_verb != WatchVerb::Doctor) {
+    if (m_lastEvent && !m_roundPrinted && m_subcommand != PollSubcommand::SampleGossip &&
+        m_subcommand != PollSubcommand::Doctor) {
         // Time was up within the first round: what is known by now is told.
-        text = roundOver(m_heard->wall, m_heard->instant);
+        text = finishRound(m_lastEvent->wall, m_lastEvent->instant);
     }
     if (m_json) {
-        return text + costJson(m_cost, wall);
+        return text + trafficJson(m_traffic, wall);
     }
-    return m_verb == WatchVerb::Tap ? timeOfDay(wall) + " " + costText(m_cost) + "\n" : text;
+    return m_subcommand == PollSubcommand::SampleGossip
+               ? timeOfDay(wall) + " " + trafficText(m_traffic) + "\n"
+               : text;
 }
 
-std::string WatchStory::examined(const diagnosis::ContactFinding& finding, Wall wall) const {
+std::string PollPrinter::formatDiagnosis(const diagnosis::EndpointDiagnosis& finding,
+                                         WallTime wall) const {
     return m_json ? diagnosisJson(finding, wall) : diagnosisText(finding);
 }
 
 /// Whether each thing that was asked for in this round brought an answer.
-bool WatchStory::measured() const {
-    switch (m_verb) {
-        case WatchVerb::Peek:
-            return m_silent.empty() &&
+bool PollPrinter::isComplete() const {
+    switch (m_subcommand) {
+        case PollSubcommand::Fetch:
+            return m_unanswered.empty() &&
                    std::none_of(m_views.begin(), m_views.end(),
                                 [](const auto& entry) { return entry.second->partial; });
-        case WatchVerb::Links:
+        case PollSubcommand::Connectivity:
             return std::all_of(m_links.begin(), m_links.end(), [](const auto& entry) {
-                return entry.second.verdict == watch::LinkProbed::Verdict::Reaches;
+                return entry.second.verdict == watch::LinkProbed::Verdict::Reachable;
             });
-        case WatchVerb::Tap:
+        case PollSubcommand::SampleGossip:
             return std::all_of(m_pings.begin(), m_pings.end(),
                                [](const auto& entry) { return entry.second; });
-        case WatchVerb::Sweep:
+        case PollSubcommand::Poll:
             // Of members the verdicts tell; an address without one was asked for by itself.
-            return m_leftAlone == 0 &&
-                   std::none_of(m_silent.begin(), m_silent.end(),
+            return m_skippedCount == 0 &&
+                   std::none_of(m_unanswered.begin(), m_unanswered.end(),
                                 [](const auto& entry) { return entry.second.name.empty(); });
-        case WatchVerb::Doctor:
+        case PollSubcommand::Doctor:
             break;
     }
     return true;
 }
 
-bool WatchStory::anybodyLost() const {
+bool PollPrinter::hasMemberWithoutAddress() const {
     const auto& members = m_status->members;
     return std::any_of(members.begin(), members.end(),
-                       [](const auto& member) { return member.lost(); });
+                       [](const auto& member) { return member.isAddressLost(); });
 }
 
-bool WatchStory::healthy() const {
+bool PollPrinter::isHealthy() const {
     const auto& findings = m_status->findings;
-    const bool wrong = std::any_of(findings.begin(), findings.end(), [](const auto& finding) {
+    const bool hasProblem = std::any_of(findings.begin(), findings.end(), [](const auto& finding) {
         return finding.severity != diagnosis::Severity::Info;
     });
     // A peek asks for single tables only, and nobody else's silence is its failure.
-    return !wrong && m_measured && (m_verb == WatchVerb::Peek || m_status->headline.healthy);
+    return !hasProblem && m_complete &&
+           (m_subcommand == PollSubcommand::Fetch || m_status->headline.healthy);
 }
 
 }  // namespace swimscope::headless

@@ -20,39 +20,39 @@ namespace {
 constexpr std::size_t kMaxListedRows = 50;
 constexpr std::size_t kMaxNamesListed = 10;
 
-std::string shortTime(base::Duration duration) {
+std::string formatRtt(base::Duration duration) {
     std::array<char, 48> buffer{};
     std::snprintf(buffer.data(), buffer.size(), "%.1f ms", base::toMilliseconds(duration));
     return buffer.data();
 }
 
-std::string counted(std::size_t count, const std::string& noun) {
+std::string pluralize(std::size_t count, const std::string& noun) {
     return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
 }
 
-std::string observerName(const watch::View& view) {
+std::string observerName(const watch::MemberView& view) {
     return view.observer.empty() ? "somebody" : printableName(view.observer);
 }
 
-std::string unreadText(const std::vector<dialect::UnreadPart>& parts) {
+std::string unreadText(const std::vector<dialect::UndecodedPart>& parts) {
     std::string text;
     for (std::size_t i = 0; i < parts.size(); ++i) {
         if (i == kMaxListedRows) {
             return text + "  ...\n";
         }
-        text += "  not read: " + printable(parts[i].name) + ", " + counted(parts[i].size, "byte") +
-                "\n";
+        text += "  not read: " + printable(parts[i].name) + ", " +
+                pluralize(parts[i].size, "byte") + "\n";
     }
     return text;
 }
 
 struct StateText {
-    const watch::View& view;
+    const watch::MemberView& view;
 
     std::string operator()(const std::monostate&) const {
         return view.userState.empty() ? ""
                                       : "The application's state is not known here: " +
-                                            counted(view.userState.size(), "byte") + "\n";
+                                            pluralize(view.userState.size(), "byte") + "\n";
     }
     std::string operator()(const dialect::RingState& state) const {
         std::string text;
@@ -62,19 +62,19 @@ struct StateText {
                 ++states[instance.state];
             }
             text +=
-                "Ring " + printable(ring.key) + ": " + counted(ring.instances.size(), "instance");
+                "Ring " + printable(ring.key) + ": " + pluralize(ring.instances.size(), "instance");
             for (const auto& [name, count] : states) {
                 text += ", " + std::to_string(count) + " " + name;
             }
             text += "\n";
         }
-        return text + unreadText(state.unread);
+        return text + unreadText(state.undecoded);
     }
     std::string operator()(const dialect::SerfPushPull& state) const {
         std::string text = "Serf: clocks " + std::to_string(state.ltime) + " member, " +
                            std::to_string(state.eventLTime) + " event, " +
                            std::to_string(state.queryLTime) + " query; " +
-                           counted(state.leftMembers.size(), "member") + " left\n";
+                           pluralize(state.leftMembers.size(), "member") + " left\n";
         std::size_t left = kMaxListedRows;
         for (const dialect::SerfEventSlot& slot : dialect::recentEvents(state)) {
             for (const dialect::SerfSlotEvent& event : slot.events) {
@@ -82,18 +82,18 @@ struct StateText {
                     return text + "  ...\n";
                 }
                 text += "  event " + printableName(event.name) + " at " +
-                        std::to_string(slot.ltime) + ", " + counted(event.payload.size(), "byte") +
-                        "\n";
+                        std::to_string(slot.ltime) + ", " +
+                        pluralize(event.payload.size(), "byte") + "\n";
             }
         }
         return text;
     }
     std::string operator()(const dialect::AlertmanagerState& state) const {
         std::string text =
-            std::string(state.product) + ": " + counted(state.silences.size(), "silence") + ", " +
-            counted(state.notifications.size(), "notification") +
-            (state.organisations.empty() ? ""
-                                         : " of organisation " + namesText(state.organisations)) +
+            std::string(state.product) + ": " + pluralize(state.silences.size(), "silence") + ", " +
+            pluralize(state.notifications.size(), "notification") +
+            (state.organizations.empty() ? ""
+                                         : " of organisation " + namesText(state.organizations)) +
             "\n";
         for (std::size_t i = 0; i < state.silences.size(); ++i) {
             if (i == kMaxListedRows) {
@@ -102,25 +102,25 @@ struct StateText {
             }
             const proto::AlertmanagerSilence& silence = state.silences[i];
             text += "  silence " + printable(silence.id) + " by " + printable(silence.createdBy) +
-                    (silence.organisation.empty()
+                    (silence.organization.empty()
                          ? ""
-                         : " in organisation " + printable(silence.organisation)) +
-                    ": " + printable(base::clipped(silence.comment, 80)) + "\n";
+                         : " in organisation " + printable(silence.organization)) +
+                    ": " + printable(base::truncateText(silence.comment, 80)) + "\n";
         }
-        return text + unreadText(state.unread);
+        return text + unreadText(state.undecoded);
     }
 };
 
-struct TapLine {
-    std::string operator()(const watch::Heard& e) const {
-        if (!e.first) {
+struct GossipLine {
+    std::string operator()(const watch::GossipReceived& e) const {
+        if (!e.isFirst) {
             return {};
         }
-        const std::string told = " (told by " + printableName(e.teller) + ")";
+        const std::string via = " (told by " + printableName(e.sender) + ")";
         const bool final =
-            e.kind != watch::GossipKind::Alive && e.incarnation == swim::kLastIncarnation;
+            e.kind != watch::GossipKind::Alive && e.incarnation == swim::kMaxIncarnation;
         const std::string incarnation = ", incarnation " + std::to_string(e.incarnation) +
-                                        (final ? ", which nobody can refute" : "") + told;
+                                        (final ? ", which nobody can refute" : "") + via;
         switch (e.kind) {
             case watch::GossipKind::Alive:
                 return "alive      " + printableName(e.node) + " at " + e.address.toString() +
@@ -134,31 +134,31 @@ struct TapLine {
             case watch::GossipKind::User:
                 break;
         }
-        return "message    " + counted(e.bytes.size(), "byte") + told;
+        return "message    " + pluralize(e.bytes.size(), "byte") + via;
     }
-    std::string operator()(const watch::Pinged& e) const {
+    std::string operator()(const watch::PingCompleted& e) const {
         return "ping       " + printableName(e.node) +
-               (e.rtt ? " " + shortTime(*e.rtt) : " no answer");
+               (e.rtt ? " " + formatRtt(*e.rtt) : " no answer");
     }
-    std::string operator()(const watch::PulseTaken& e) const {
+    std::string operator()(const watch::ReverseProbeReceived& e) const {
         std::string text =
             "pulse      " + printableName(e.node) + " number " + std::to_string(e.seqNo);
         if (e.restarted) {
             text += ", started anew";
-        } else if (e.probed) {
+        } else if (e.probeCount) {
             std::array<char, 48> buffer{};
             std::snprintf(buffer.data(), buffer.size(), ", %.2f probes a second",
-                          e.probed->perSecond());
+                          e.probeCount->perSecond());
             text += buffer.data();
         }
-        return text + ", calls itself " + printableName(e.claimedName) + " at " +
-               e.claimedAddress.toString();
+        return text + ", calls itself " + printableName(e.advertisedName) + " at " +
+               e.advertisedAddress.toString();
     }
-    std::string operator()(const watch::Unanswered& e) const {
-        return "silent     " + (e.name.empty() ? e.asked.toString() : printableName(e.name)) +
-               ": " + printable(e.why);
+    std::string operator()(const watch::FetchFailed& e) const {
+        return "silent     " + (e.name.empty() ? e.address.toString() : printableName(e.name)) +
+               ": " + printable(e.reason);
     }
-    std::string operator()(const watch::Rejected& e) const {
+    std::string operator()(const watch::InputRejected& e) const {
         return "rejected   " + e.from.toString() + ": " + printable(e.reason);
     }
     template <typename Other>
@@ -179,11 +179,11 @@ std::string metadataText(base::BytesView meta, const dialect::Tags& ring) {
     if (!text.empty()) {
         return text;
     }
-    const base::BytesView shown = dialect::shownMeta(meta);
-    if (!base::isPrintableUtf8(shown)) {
-        return counted(shown.size(), "byte");
+    const base::BytesView visible = dialect::displayableMeta(meta);
+    if (!base::isPrintableUtf8(visible)) {
+        return pluralize(visible.size(), "byte");
     }
-    return printable(base::clipped(base::asText(shown), 60));
+    return printable(base::truncateText(base::asText(visible), 60));
 }
 
 std::string namesText(const std::vector<std::string>& names) {
@@ -197,7 +197,7 @@ std::string namesText(const std::vector<std::string>& names) {
     return text;
 }
 
-std::string indented(std::string_view text) {
+std::string indentLines(std::string_view text) {
     std::string out;
     while (!text.empty()) {
         const std::size_t end = text.find('\n');
@@ -207,48 +207,50 @@ std::string indented(std::string_view text) {
     return out;
 }
 
-std::string viewText(const watch::View& view, std::string_view dialect) {
-    std::string text = observerName(view) + " at " + view.asked.toString() + " lists " +
-                       counted(view.rows.size(), "member") + " (" +
-                       counted(view.wireBytes, "byte") + (view.encrypted ? ", encrypted" : "") +
+std::string viewText(const watch::MemberView& view, std::string_view app) {
+    std::string text = observerName(view) + " at " + view.address.toString() + " lists " +
+                       pluralize(view.rows.size(), "member") + " (" +
+                       pluralize(view.wireBytes, "byte") + (view.encrypted ? ", encrypted" : "") +
                        (view.compressed ? ", compressed" : "") +
                        (view.tcpOnly ? ", over TCP only" : "") + ")\n";
     if (view.partial) {
-        text += "The answer is partial: " + printable(view.why) + "\n";
+        text += "The answer is partial: " + printable(view.reason) + "\n";
     }
-    const dialect::PeekState state = dialect::readPeekState(view.userState, dialect);
-    const diagnosis::RingPlaces places(view, state);
+    const dialect::UserState state = dialect::decodeUserState(view.userState, app);
+    const diagnosis::RingMembership rings(view, state);
     std::vector<std::vector<std::string>> rows{{"NODE", "ADDRESS", "STATE", "INCARNATION", "TAGS"}};
-    for (const watch::Row& row : view.rows) {
+    for (const watch::ViewRow& row : view.rows) {
         rows.push_back({printableName(row.name()), row.identity->address().toString(),
-                        watch::beliefName(row.belief), std::to_string(row.incarnation),
-                        metadataText(row.identity->meta(), places.of(row.name()))});
+                        watch::reportedStateName(row.state), std::to_string(row.incarnation),
+                        metadataText(row.identity->meta(), rings.tagsFor(row.name()))});
     }
     return text + alignColumns(rows) + std::visit(StateText{view}, state);
 }
 
-std::string diagnosisText(const diagnosis::ContactFinding& finding) {
+std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding) {
     std::string text = printable(finding.text.english()) + "\n";
     for (const std::string& line : base::english(finding.evidence)) {
-        text += indented(line);
+        text += indentLines(line);
     }
     if (!finding.bytes.empty()) {
         text += "    bytes " + base::toHex(finding.bytes) + "\n";
     }
     text += "    -> " + printable(finding.advice.english()) + "\n";
-    return finding.joining.empty() ? text
-                                   : text + "    joining: " + finding.joining.english() + "\n";
+    return finding.joinAdvice.empty()
+               ? text
+               : text + "    joining: " + finding.joinAdvice.english() + "\n";
 }
 
-std::string costText(const observe::WatchCost& cost) {
-    return "cost       " + counted(cost.peeks, "peek") + ", " + counted(cost.pings, "ping") + ", " +
-           counted(cost.borrowed, "borrowed ping") + "; " + counted(cost.gossip, "retransmission") +
-           " used up; " + counted(cost.bytesSent, "byte") + " sent, " +
-           std::to_string(cost.bytesReceived) + " received";
+std::string trafficText(const observe::PollerMetrics& cost) {
+    return "cost       " + pluralize(cost.fetches, "peek") + ", " + pluralize(cost.pings, "ping") +
+           ", " + pluralize(cost.indirectProbes, "borrowed ping") + "; " +
+           pluralize(cost.gossip, "retransmission") + " used up; " +
+           pluralize(cost.bytesSent, "byte") + " sent, " + std::to_string(cost.bytesReceived) +
+           " received";
 }
 
-std::string tapText(const watch::Event& event) {
-    return std::visit(TapLine(), event);
+std::string gossipText(const watch::PollerEvent& event) {
+    return std::visit(GossipLine(), event);
 }
 
 }  // namespace swimscope::headless

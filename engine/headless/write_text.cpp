@@ -15,8 +15,8 @@ int writeText(int descriptor, std::string_view text) {
         if (wrote > 0) {
             text.remove_prefix(static_cast<std::size_t>(wrote));
         } else if (errno == EAGAIN) {
-            pollfd wanted{descriptor, POLLOUT, 0};
-            ::poll(&wanted, 1, -1);
+            pollfd request{descriptor, POLLOUT, 0};
+            ::poll(&request, 1, -1);
         } else if (errno != EINTR) {
             return errno == EPIPE ? 0 : errno;
         }

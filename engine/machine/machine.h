@@ -19,9 +19,9 @@ namespace swimscope::machine {
 ///
 /// After any input the caller drains takeActions(), then the machine's events, then asks
 /// deadline(). `now` never goes backwards. Early or repeated expire() is harmless. No input throws.
-class Machine {
+class StateMachine {
 public:
-    virtual ~Machine() = default;
+    virtual ~StateMachine() = default;
 
     /// One UDP datagram; the bytes are borrowed for the call.
     virtual void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) = 0;
@@ -47,7 +47,8 @@ public:
 
     /// Answer to Resolve; an empty list comes with a reason.
     virtual void resolved(base::Instant now, ResolveId id,
-                          std::span<const base::Endpoint> addresses, const base::Words& why) = 0;
+                          std::span<const base::Endpoint> addresses,
+                          const base::LocalizedText& reason) = 0;
 
     virtual void expire(base::Instant now) = 0;
     /// When expire() is wanted next; nothing while the machine only waits for input.

@@ -17,7 +17,7 @@ namespace {
 using Link = std::pair<base::Endpoint, base::Endpoint>;
 
 /// Mapped IPv4 leads to the same place as plain IPv4.
-base::Endpoint placeOf(const base::Endpoint& at) {
+base::Endpoint normalize(const base::Endpoint& at) {
     return {at.ip.unmapped(), at.port};
 }
 
@@ -26,28 +26,28 @@ struct Host {
     std::size_t number = 0;
     base::Endpoint address;
     /// Nothing once it is detached.
-    Machine* machine = nullptr;
+    StateMachine* machine = nullptr;
     std::function<void(base::Instant)> onDrained;
     bool draining = false;
     bool frozen = false;
-    std::vector<std::function<void(Machine&)>> kept;
+    std::vector<std::function<void(StateMachine&)>> deferredInputs;
     std::uint64_t lastAccepted = 0;
 };
 
-struct Pending {
+struct ScheduledTask {
     base::Instant when;
     std::uint64_t order = 0;
-    std::shared_ptr<std::function<void()>> what;
-    bool operator<(const Pending& other) const {
+    std::shared_ptr<std::function<void()>> callback;
+    bool operator<(const ScheduledTask& other) const {
         return std::pair(when, order) > std::pair(other.when, other.order);
     }
 };
 
 /// One end of a stream; no host is nobody.
-struct End {
+struct StreamEnd {
     Host* host = nullptr;
     ExchangeId id;
-    bool operator<(const End& other) const {
+    bool operator<(const StreamEnd& other) const {
         return std::pair(host->number, id) < std::pair(other.host->number, other.id);
     }
 };
@@ -55,20 +55,20 @@ struct End {
 }  // namespace
 
 struct MemoryNetwork::Impl {
-    using Input = std::function<void(Machine&)>;
+    using Input = std::function<void(StateMachine&)>;
 
-    Impl(MemoryNetwork& theNetwork, std::uint64_t seed) : network(theNetwork), random(seed) {}
+    Impl(MemoryNetwork& owner, std::uint64_t seed) : network(owner), random(seed) {}
 
-    void later(base::Duration wait, std::function<void()> what) {
-        pending.push(
-            Pending{now + wait, ++order, std::make_shared<std::function<void()>>(std::move(what))});
+    void schedule(base::Duration wait, std::function<void()> callback) {
+        pending.push(ScheduledTask{now + wait, ++order,
+                                   std::make_shared<std::function<void()>>(std::move(callback))});
     }
-    Host* at(const base::Endpoint& address) const {
-        const auto found = places.find(placeOf(address));
-        return found == places.end() ? nullptr : found->second;
+    Host* findHost(const base::Endpoint& address) const {
+        const auto found = hostsByAddress.find(normalize(address));
+        return found == hostsByAddress.end() ? nullptr : found->second;
     }
     void deliver(Host& host, Input input);
-    void settle(Host& host);
+    void drain(Host& host);
     base::Instant nextInstant() const;
     void step();
 
@@ -76,23 +76,23 @@ struct MemoryNetwork::Impl {
     void perform(Host& from, const OpenStream& open);
     void perform(Host& from, SendOnStream& send);
     void perform(Host& from, const CloseStream& close);
-    void perform(Host& from, const Resolve& question);
-    void fail(const End& end, base::Duration after, NetworkError why);
+    void perform(Host& from, const Resolve& request);
+    void fail(const StreamEnd& end, base::Duration after, NetworkError reason);
 
     MemoryNetwork& network;
     base::Random random;
     base::Instant now{std::chrono::hours(1)};
     /// In the order in which they came, which decides who is woken first.
     std::vector<std::unique_ptr<Host>> hosts;
-    std::map<base::Endpoint, Host*> places;
-    std::priority_queue<Pending> pending;
+    std::map<base::Endpoint, Host*> hostsByAddress;
+    std::priority_queue<ScheduledTask> pending;
     std::uint64_t order = 0;
     /// Each open end, with the one at its other side.
-    std::map<End, End> streams;
+    std::map<StreamEnd, StreamEnd> streams;
     std::set<Link> cutDatagrams;
     std::set<Link> cutStreams;
     /// What machines write to whoever is not in the network.
-    std::map<End, base::Bytes> outside;
+    std::map<StreamEnd, base::Bytes> externalOutput;
 };
 
 void MemoryNetwork::Impl::deliver(Host& host, Input input) {
@@ -100,14 +100,14 @@ void MemoryNetwork::Impl::deliver(Host& host, Input input) {
         return;
     }
     if (host.frozen) {
-        host.kept.push_back(std::move(input));
+        host.deferredInputs.push_back(std::move(input));
         return;
     }
     input(*host.machine);
-    settle(host);
+    drain(host);
 }
 
-void MemoryNetwork::Impl::settle(Host& host) {
+void MemoryNetwork::Impl::drain(Host& host) {
     if (std::exchange(host.draining, true)) {
         return;
     }
@@ -118,7 +118,7 @@ void MemoryNetwork::Impl::settle(Host& host) {
             break;
         }
         for (Action& action : actions) {
-            std::visit([&](auto& what) { perform(host, what); }, action);
+            std::visit([&](auto& callback) { perform(host, callback); }, action);
         }
         if (host.onDrained) {
             host.onDrained(now);
@@ -139,125 +139,125 @@ base::Instant MemoryNetwork::Impl::nextInstant() const {
 
 void MemoryNetwork::Impl::step() {
     while (!pending.empty() && pending.top().when <= now) {
-        const auto what = pending.top().what;
+        const auto callback = pending.top().callback;
         pending.pop();
-        (*what)();
+        (*callback)();
     }
     // NOLINTNEXTLINE(modernize-loop-convert): a callback can attach more hosts.
     for (std::size_t i = 0; i < hosts.size(); ++i) {
         Host& host = *hosts[i];
         const auto deadline = host.machine != nullptr ? host.machine->deadline() : std::nullopt;
         if (!host.frozen && deadline && *deadline <= now) {
-            deliver(host, [this](Machine& machine) { machine.expire(now); });
+            deliver(host, [this](StateMachine& machine) { machine.expire(now); });
         }
     }
 }
 
 void MemoryNetwork::Impl::perform(Host& from, SendDatagram& send) {
-    if (network.tap) {
-        network.tap(from.address, send.to, send.bytes);
+    if (network.onPacket) {
+        network.onPacket(from.address, send.to, send.bytes);
     }
-    if (cutDatagrams.contains({from.address, placeOf(send.to)}) ||
+    if (cutDatagrams.contains({from.address, normalize(send.to)}) ||
         random.below(100) < network.lossPercent) {
         return;
     }
-    later(network.delay,
-          [this, source = from.address, to = send.to, bytes = std::move(send.bytes)] {
-              if (Host* host = at(to)) {
-                  deliver(*host, [this, source, bytes](Machine& machine) {
-                      machine.datagram(now, source, bytes);
-                  });
-              }
-          });
+    schedule(network.delay,
+             [this, source = from.address, to = send.to, bytes = std::move(send.bytes)] {
+                 if (Host* host = findHost(to)) {
+                     deliver(*host, [this, source, bytes](StateMachine& machine) {
+                         machine.datagram(now, source, bytes);
+                     });
+                 }
+             });
 }
 
 void MemoryNetwork::Impl::perform(Host& from, const OpenStream& open) {
-    const End end{&from, open.id};
-    Host* to = at(open.to);
-    const bool cutOff = cutStreams.contains({from.address, placeOf(open.to)});
+    const StreamEnd end{&from, open.id};
+    Host* to = findHost(open.to);
+    const bool cutOff = cutStreams.contains({from.address, normalize(open.to)});
     if (to == nullptr || cutOff) {
         streams[end] = {};
         return fail(end, cutOff ? open.timeout : network.delay,
                     cutOff ? NetworkError{Failure::TimedOut, base::verbatim("timed out")}
                            : NetworkError{Failure::Refused, base::verbatim("connection refused")});
     }
-    const End other{to, ExchangeId{to->lastAccepted += 2}};
+    const StreamEnd other{to, ExchangeId{to->lastAccepted += 2}};
     streams[end] = other;
     streams[other] = end;
     // A dialled stream comes from a port of its own.
     const base::Endpoint source{from.address.ip, 40000};
-    later(network.delay, [this, other, source] {
-        deliver(*other.host, [this, other, source](Machine& machine) {
+    schedule(network.delay, [this, other, source] {
+        deliver(*other.host, [this, other, source](StateMachine& machine) {
             machine.streamAccepted(now, other.id, source);
         });
     });
-    later(2 * network.delay, [this, end] {
+    schedule(2 * network.delay, [this, end] {
         if (streams.contains(end)) {
             deliver(*end.host,
-                    [this, end](Machine& machine) { machine.streamOpened(now, end.id); });
+                    [this, end](StateMachine& machine) { machine.streamOpened(now, end.id); });
         }
     });
 }
 
 void MemoryNetwork::Impl::perform(Host& from, SendOnStream& send) {
-    if (const auto heard = outside.find(End{&from, send.id}); heard != outside.end()) {
-        heard->second.insert(heard->second.end(), send.bytes.begin(), send.bytes.end());
+    if (const auto external = externalOutput.find(StreamEnd{&from, send.id});
+        external != externalOutput.end()) {
+        external->second.insert(external->second.end(), send.bytes.begin(), send.bytes.end());
         return;
     }
-    const auto found = streams.find(End{&from, send.id});
+    const auto found = streams.find(StreamEnd{&from, send.id});
     if (found == streams.end() || found->second.host == nullptr) {
         return;
     }
-    later(network.delay,
-          [this, to = found->second, bytes = std::move(send.bytes), payload = send.payload] {
-              if (!streams.contains(to)) {
-                  return;
-              }
-              deliver(*to.host, [this, id = to.id, bytes, payload](Machine& machine) {
-                  if (payload) {
-                      machine.streamPayload(now, id, payload);
-                  } else {
-                      machine.streamData(now, id, bytes);
-                  }
-              });
-          });
+    schedule(network.delay,
+             [this, to = found->second, bytes = std::move(send.bytes), payload = send.payload] {
+                 if (!streams.contains(to)) {
+                     return;
+                 }
+                 deliver(*to.host, [this, id = to.id, bytes, payload](StateMachine& machine) {
+                     if (payload) {
+                         machine.streamPayload(now, id, payload);
+                     } else {
+                         machine.streamData(now, id, bytes);
+                     }
+                 });
+             });
 }
 
 void MemoryNetwork::Impl::perform(Host& from, const CloseStream& close) {
-    const auto found = streams.find(End{&from, close.id});
+    const auto found = streams.find(StreamEnd{&from, close.id});
     if (found == streams.end()) {
         return;
     }
-    const End to = found->second;
+    const StreamEnd to = found->second;
     streams.erase(found);
     if (to.host != nullptr) {
-        later(network.delay, [this, to] {
+        schedule(network.delay, [this, to] {
             if (streams.contains(to)) {
                 deliver(*to.host,
-                        [this, to](Machine& machine) { machine.streamEnded(now, to.id); });
+                        [this, to](StateMachine& machine) { machine.streamEnded(now, to.id); });
             }
         });
     }
 }
 
-void MemoryNetwork::Impl::perform(Host& from, const Resolve& question) {
-    const auto found = network.names.find(question.host);
+void MemoryNetwork::Impl::perform(Host& from, const Resolve& request) {
+    const auto found = network.names.find(request.host);
     const auto addresses =
         found == network.names.end() ? std::vector<base::Endpoint>() : found->second;
-    later(network.delay, [this, &from, id = question.id, addresses] {
-        deliver(from, [this, id, addresses](Machine& machine) {
-            machine.resolved(
-                now, id, addresses,
-                addresses.empty() ? base::verbatim("host not found") : base::Sentence());
+    schedule(network.delay, [this, &from, id = request.id, addresses] {
+        deliver(from, [this, id, addresses](StateMachine& machine) {
+            machine.resolved(now, id, addresses,
+                             addresses.empty() ? base::verbatim("host not found") : base::Phrase());
         });
     });
 }
 
-void MemoryNetwork::Impl::fail(const End& end, base::Duration after, NetworkError why) {
-    later(after, [this, end, why = std::move(why)] {
-        deliver(*end.host, [this, end, why](Machine& machine) {
+void MemoryNetwork::Impl::fail(const StreamEnd& end, base::Duration after, NetworkError reason) {
+    schedule(after, [this, end, reason = std::move(reason)] {
+        deliver(*end.host, [this, end, reason](StateMachine& machine) {
             if (streams.erase(end) > 0) {
-                machine.streamFailed(now, end.id, why);
+                machine.streamFailed(now, end.id, reason);
             }
         });
     });
@@ -271,23 +271,23 @@ base::Instant MemoryNetwork::now() const {
     return m_impl->now;
 }
 
-void MemoryNetwork::attach(const base::Endpoint& at, Machine& machine,
+void MemoryNetwork::attach(const base::Endpoint& at, StateMachine& machine,
                            std::function<void(base::Instant)> onDrained) {
     auto host = std::make_unique<Host>();
     host->number = m_impl->hosts.size();
-    host->address = placeOf(at);
+    host->address = normalize(at);
     host->machine = &machine;
     host->onDrained = std::move(onDrained);
-    m_impl->places[host->address] = host.get();
+    m_impl->hostsByAddress[host->address] = host.get();
     m_impl->hosts.push_back(std::move(host));
 }
 
 void MemoryNetwork::detach(const base::Endpoint& at) {
-    Host* host = m_impl->at(at);
+    Host* host = m_impl->findHost(at);
     if (host == nullptr) {
         return;
     }
-    m_impl->places.erase(host->address);
+    m_impl->hostsByAddress.erase(host->address);
     host->machine = nullptr;
     for (const auto& [end, other] : m_impl->streams) {
         if (end.host == host && other.host != nullptr) {
@@ -298,38 +298,38 @@ void MemoryNetwork::detach(const base::Endpoint& at) {
 }
 
 void MemoryNetwork::flush(const base::Endpoint& at) {
-    if (Host* host = m_impl->at(at)) {
-        m_impl->settle(*host);
+    if (Host* host = m_impl->findHost(at)) {
+        m_impl->drain(*host);
     }
 }
 
 void MemoryNetwork::freeze(const base::Endpoint& at) {
-    if (Host* host = m_impl->at(at)) {
+    if (Host* host = m_impl->findHost(at)) {
         host->frozen = true;
     }
 }
 
 void MemoryNetwork::thaw(const base::Endpoint& at) {
-    Host* host = m_impl->at(at);
+    Host* host = m_impl->findHost(at);
     if (host == nullptr) {
         return;
     }
     host->frozen = false;
-    for (auto& input : std::exchange(host->kept, {})) {
+    for (auto& input : std::exchange(host->deferredInputs, {})) {
         m_impl->deliver(*host, std::move(input));
     }
-    m_impl->deliver(*host, [this](Machine& machine) { machine.expire(now()); });
+    m_impl->deliver(*host, [this](StateMachine& machine) { machine.expire(now()); });
 }
 
 void MemoryNetwork::cutDatagrams(const base::Endpoint& a, const base::Endpoint& b) {
-    m_impl->cutDatagrams.insert({placeOf(a), placeOf(b)});
-    m_impl->cutDatagrams.insert({placeOf(b), placeOf(a)});
+    m_impl->cutDatagrams.insert({normalize(a), normalize(b)});
+    m_impl->cutDatagrams.insert({normalize(b), normalize(a)});
 }
 
 void MemoryNetwork::cut(const base::Endpoint& a, const base::Endpoint& b) {
     cutDatagrams(a, b);
-    m_impl->cutStreams.insert({placeOf(a), placeOf(b)});
-    m_impl->cutStreams.insert({placeOf(b), placeOf(a)});
+    m_impl->cutStreams.insert({normalize(a), normalize(b)});
+    m_impl->cutStreams.insert({normalize(b), normalize(a)});
 }
 
 void MemoryNetwork::heal() {
@@ -339,34 +339,36 @@ void MemoryNetwork::heal() {
 
 void MemoryNetwork::inject(const base::Endpoint& at, const base::Endpoint& from,
                            base::BytesView bytes) {
-    if (Host* host = m_impl->at(at)) {
-        m_impl->deliver(*host, [this, from, bytes = base::toBytes(bytes)](Machine& machine) {
+    if (Host* host = m_impl->findHost(at)) {
+        m_impl->deliver(*host, [this, from, bytes = base::toBytes(bytes)](StateMachine& machine) {
             machine.datagram(now(), from, bytes);
         });
     }
 }
 
-base::Bytes MemoryNetwork::converse(const base::Endpoint& at, const base::Endpoint& from,
+base::Bytes MemoryNetwork::exchange(const base::Endpoint& at, const base::Endpoint& from,
                                     base::BytesView request) {
-    Host* host = m_impl->at(at);
+    Host* host = m_impl->findHost(at);
     if (host == nullptr || host->frozen) {
         return {};
     }
-    const End end{host, ExchangeId{host->lastAccepted += 2}};
-    m_impl->outside[end];
-    m_impl->deliver(*host, [&](Machine& machine) { machine.streamAccepted(now(), end.id, from); });
-    m_impl->deliver(*host, [&](Machine& machine) { machine.streamData(now(), end.id, request); });
-    m_impl->deliver(*host, [&](Machine& machine) { machine.streamEnded(now(), end.id); });
-    return std::move(m_impl->outside.extract(end).mapped());
+    const StreamEnd end{host, ExchangeId{host->lastAccepted += 2}};
+    m_impl->externalOutput[end];
+    m_impl->deliver(*host,
+                    [&](StateMachine& machine) { machine.streamAccepted(now(), end.id, from); });
+    m_impl->deliver(*host,
+                    [&](StateMachine& machine) { machine.streamData(now(), end.id, request); });
+    m_impl->deliver(*host, [&](StateMachine& machine) { machine.streamEnded(now(), end.id); });
+    return std::move(m_impl->externalOutput.extract(end).mapped());
 }
 
 void MemoryNetwork::run(base::Duration duration) {
     runUntil([] { return false; }, duration);
 }
 
-bool MemoryNetwork::runUntil(const std::function<bool()>& done, base::Duration ceiling) {
+bool MemoryNetwork::runUntil(const std::function<bool()>& done, base::Duration timeout) {
     const base::Duration longest = (base::Instant::max() - m_impl->now) / 2;
-    const base::Instant end = m_impl->now + std::clamp(ceiling, base::Duration{}, longest);
+    const base::Instant end = m_impl->now + std::clamp(timeout, base::Duration{}, longest);
     while (!done()) {
         const base::Instant next = m_impl->nextInstant();
         if (next > end) {

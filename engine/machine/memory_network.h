@@ -30,14 +30,15 @@ public:
     /// What host names lead to; others are not found.
     std::map<std::string, std::vector<base::Endpoint>> names;
     /// Sees every datagram that is sent; the bytes are borrowed for the call.
-    std::function<void(const base::Endpoint& from, const base::Endpoint& to, base::BytesView)> tap;
+    std::function<void(const base::Endpoint& from, const base::Endpoint& to, base::BytesView)>
+        onPacket;
 
     base::Instant now() const;
 
     /// Puts a machine at an address that nobody has. `onDrained` is called after every input, with
     /// all actions done, so that the owner can take the events; it may give the machine new work.
     /// The machine must live until it is detached or the network is gone.
-    void attach(const base::Endpoint& at, Machine& machine,
+    void attach(const base::Endpoint& at, StateMachine& machine,
                 std::function<void(base::Instant)> onDrained);
     /// Takes it away as kill -9 does: nothing more is said, and its streams break.
     void detach(const base::Endpoint& at);
@@ -57,12 +58,12 @@ public:
     /// A datagram from somebody who is not in the network.
     void inject(const base::Endpoint& at, const base::Endpoint& from, base::BytesView bytes);
     /// A whole stream from such a one, which ends at once: what the machine wrote back by then.
-    base::Bytes converse(const base::Endpoint& at, const base::Endpoint& from,
+    base::Bytes exchange(const base::Endpoint& at, const base::Endpoint& from,
                          base::BytesView request);
 
     void run(base::Duration duration);
     /// True when `done` came to hold within `ceiling`; it is asked whenever something happened.
-    bool runUntil(const std::function<bool()>& done, base::Duration ceiling);
+    bool runUntil(const std::function<bool()>& done, base::Duration timeout);
 
 private:
     struct Impl;

@@ -15,7 +15,7 @@ std::optional<asio::ip::address> toAsio(const base::IpAddress& ip) {
     if (plain.isV6()) {
         asio::ip::address_v6::bytes_type raw{};
         std::copy(bytes.begin(), bytes.end(), raw.begin());
-        return asio::ip::address_v6(raw, ip.link());
+        return asio::ip::address_v6(raw, ip.scopeId());
     }
     return std::nullopt;
 }
@@ -27,10 +27,10 @@ base::IpAddress fromAsio(const asio::ip::address& address) {
     const asio::ip::address_v6 v6 = address.to_v6();
     return base::IpAddress::fromBytes(v6.to_bytes())
         ->unmapped()
-        .on(static_cast<std::uint32_t>(v6.scope_id()));
+        .withScopeId(static_cast<std::uint32_t>(v6.scope_id()));
 }
 
-std::optional<asio::ip::address> forFamily(const base::IpAddress& ip, bool socketIsV6) {
+std::optional<asio::ip::address> toSocketFamily(const base::IpAddress& ip, bool socketIsV6) {
     auto address = toAsio(ip);
     if (!address) {
         return std::nullopt;

@@ -23,6 +23,6 @@ base::Endpoint fromAsio(const AsioEndpoint& endpoint) {
 
 /// An address for a socket of the given family: IPv4 is mapped for an IPv6 socket. Nothing when the
 /// socket cannot reach it.
-std::optional<asio::ip::address> forFamily(const base::IpAddress& ip, bool socketIsV6);
+std::optional<asio::ip::address> toSocketFamily(const base::IpAddress& ip, bool socketIsV6);
 
 }  // namespace swimscope::net

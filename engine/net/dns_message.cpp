@@ -30,7 +30,7 @@ class Reader {
 public:
     explicit Reader(base::BytesView bytes) : m_bytes(bytes) {}
 
-    bool damaged() const { return m_damaged; }
+    bool failed() const { return m_failed; }
 
     std::uint16_t u16() {
         const base::BytesView two = take(2);
@@ -39,7 +39,7 @@ public:
 
     base::BytesView take(std::size_t count) {
         if (count > m_bytes.size()) {
-            m_damaged = true;
+            m_failed = true;
             m_bytes = {};
             return {};
         }
@@ -50,7 +50,7 @@ public:
 
     /// Names are not followed, only stepped over; a compression pointer ends one.
     void skipName() {
-        while (!m_damaged) {
+        while (!m_failed) {
             const base::BytesView length = take(1);
             if (length.empty() || length[0] == 0) {
                 return;
@@ -65,12 +65,12 @@ public:
 
 private:
     base::BytesView m_bytes;
-    bool m_damaged = false;
+    bool m_failed = false;
 };
 
 /// The name that begins there; "" when it is damaged. A pointer leads to the front and every label
 /// makes the name longer, so that it ends.
-std::string nameAt(base::BytesView message, std::size_t at) {
+std::string readName(base::BytesView message, std::size_t at) {
     std::string name;
     while (at < message.size() && message[at] != 0 && name.size() <= kMaxHostName) {
         const std::size_t length = message[at];
@@ -107,7 +107,7 @@ void readRecord(base::BytesView message, Reader& reader, DnsAnswer& out) {
     if (type == kTypeSrv && data.size() > 6 && out.services.size() < kMaxResolved) {
         const auto at = static_cast<std::size_t>(data.data() - message.data());
         out.services.push_back(
-            {nameAt(message, at + 6), static_cast<std::uint16_t>(data[4] << 8 | data[5])});
+            {readName(message, at + 6), static_cast<std::uint16_t>(data[4] << 8 | data[5])});
     }
 }
 
@@ -118,9 +118,9 @@ base::Result<base::Bytes> encodeQuery(std::uint16_t id, std::string_view name) {
         name.remove_suffix(1);
     }
     if (name.empty() || name.size() > kMaxHostName) {
-        return base::Error{base::sentence("a host name has 1 to 253 characters")};
+        return base::Error{base::phrase("a host name has 1 to 253 characters")};
     }
-    const std::uint16_t type = namesService(name) ? kTypeSrv : kTypeAny;
+    const std::uint16_t type = isServiceName(name) ? kTypeSrv : kTypeAny;
     base::Bytes out;
     putU16(out, id);
     putU16(out, kFlagRecursionDesired);
@@ -130,7 +130,7 @@ base::Result<base::Bytes> encodeQuery(std::uint16_t id, std::string_view name) {
     while (true) {
         const std::string_view label = name.substr(0, name.find('.'));
         if (label.empty() || label.size() > kMaxDnsLabel) {
-            return base::Error{base::sentence("each part of a host name has 1 to 63 characters")};
+            return base::Error{base::phrase("each part of a host name has 1 to 63 characters")};
         }
         out.push_back(static_cast<std::uint8_t>(label.size()));
         out.insert(out.end(), label.begin(), label.end());
@@ -152,23 +152,23 @@ base::Result<DnsAnswer> decodeAnswer(base::BytesView message, std::uint16_t id) 
     const std::uint16_t questions = reader.u16();
     const std::size_t answers = std::min<std::size_t>(reader.u16(), kMaxDnsRecords);
     reader.take(4);
-    if (reader.damaged() || gotId != id || (flags & kFlagResponse) == 0) {
-        return base::Error{base::sentence("the DNS server answered something else")};
+    if (reader.failed() || gotId != id || (flags & kFlagResponse) == 0) {
+        return base::Error{base::phrase("the DNS server answered something else")};
     }
     if ((flags & kMaskFailure) != 0) {
         return base::Error{
-            base::sentence("the DNS server answered with error {0}", flags & kMaskFailure)};
+            base::phrase("the DNS server answered with error {0}", flags & kMaskFailure)};
     }
-    for (std::uint16_t i = 0; i < questions && !reader.damaged(); ++i) {
+    for (std::uint16_t i = 0; i < questions && !reader.failed(); ++i) {
         reader.skipName();
         reader.take(4);
     }
     DnsAnswer answer;
-    for (std::size_t i = 0; i < answers && !reader.damaged(); ++i) {
+    for (std::size_t i = 0; i < answers && !reader.failed(); ++i) {
         readRecord(message, reader, answer);
     }
-    if (reader.damaged()) {
-        return base::Error{base::sentence("the answer of the DNS server is cut off")};
+    if (reader.failed()) {
+        return base::Error{base::phrase("the answer of the DNS server is cut off")};
     }
     return answer;
 }

@@ -15,7 +15,7 @@
 namespace swimscope::net {
 
 /// "_gossip._tcp.example.org" names a service and not a host.
-inline bool namesService(std::string_view name) {
+inline bool isServiceName(std::string_view name) {
     return name.starts_with('_');
 }
 
@@ -24,14 +24,14 @@ inline bool namesService(std::string_view name) {
 base::Result<base::Bytes> encodeQuery(std::uint16_t id, std::string_view name);
 
 /// Where one instance of a service is.
-struct ServicePlace {
+struct SrvTarget {
     std::string host;
     std::uint16_t port = 0;
 };
 
 struct DnsAnswer {
     std::vector<base::IpAddress> addresses;
-    std::vector<ServicePlace> services;
+    std::vector<SrvTarget> services;
 };
 
 /// The A, AAAA and SRV records of the answer section; other records are skipped. An error when the

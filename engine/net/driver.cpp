@@ -15,7 +15,7 @@ namespace swimscope::net {
 
 namespace {
 
-std::vector<asio::ip::tcp::acceptor> acceptorsOf(Sockets& sockets) {
+std::vector<asio::ip::tcp::acceptor> takeAcceptors(Sockets& sockets) {
     std::vector<asio::ip::tcp::acceptor> acceptors;
     for (BoundSocket& bound : sockets.bound()) {
         acceptors.push_back(std::move(bound.acceptor));
@@ -26,16 +26,16 @@ std::vector<asio::ip::tcp::acceptor> acceptorsOf(Sockets& sockets) {
 }  // namespace
 
 struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
-    Impl(Loop& theLoop, std::unique_ptr<Sockets> sockets, machine::Machine& theMachine,
-         std::function<void(base::Instant)> theOnDrained, const std::string& resolvConf)
-        : loop(theLoop),
-          machine(theMachine),
-          onDrained(std::move(theOnDrained)),
-          timer(theLoop.context()),
-          resolver(theLoop, nameServerFrom(resolvConf)),
-          tcpChannel(theLoop, acceptorsOf(*sockets), *this) {
+    Impl(Loop& eventLoop, std::unique_ptr<Sockets> sockets, machine::StateMachine& stateMachine,
+         std::function<void(base::Instant)> drainedCallback, const std::string& resolvConf)
+        : loop(eventLoop),
+          machine(stateMachine),
+          onDrained(std::move(drainedCallback)),
+          timer(eventLoop.context()),
+          resolver(eventLoop, nameServerFrom(resolvConf)),
+          tcpChannel(eventLoop, takeAcceptors(*sockets), *this) {
         for (BoundSocket& bound : sockets->bound()) {
-            onItsLink(bound.local);
+            withScopeId(bound.local);
             udpChannels.push_back(std::make_unique<UdpChannel>(loop, std::move(bound.udp), *this));
         }
     }
@@ -50,27 +50,27 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
 
     /// Peers tell link-local addresses without an interface: it is the one where we last met such
     /// an address.
-    base::Endpoint onItsLink(base::Endpoint at);
-    void settle(base::Instant now);
+    base::Endpoint withScopeId(base::Endpoint at);
+    void drainAndArm(base::Instant now);
     void drain(base::Instant now);
     void perform(base::Instant now, machine::Action& action);
     void send(base::Instant now, const machine::SendDatagram& datagram);
-    void resolve(const machine::Resolve& question);
+    void resolve(const machine::Resolve& request);
     void arm();
     void expire();
-    void interventionSoon();
+    void postDrain();
 
     Loop& loop;
-    machine::Machine& machine;
+    machine::StateMachine& machine;
     std::function<void(base::Instant)> onDrained;
     asio::steady_timer timer;
     std::optional<base::Instant> armed;
-    std::uint64_t armedRound = 0;
+    std::uint64_t timerGeneration = 0;
     Resolver resolver;
     /// The first is the one that datagrams leave by, as long as it can reach their address.
     std::vector<std::unique_ptr<UdpChannel>> udpChannels;
     TcpChannel tcpChannel;
-    std::uint32_t link = 0;
+    std::uint32_t lastScopeId = 0;
     std::vector<machine::Action> actions;
     bool draining = false;
     /// Expires with the driver, for what is still posted then.
@@ -79,7 +79,7 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
 
 void Driver::Impl::onDatagram(base::Instant now, const base::Endpoint& from,
                               base::BytesView bytes) {
-    machine.datagram(now, onItsLink(from), bytes);
+    machine.datagram(now, withScopeId(from), bytes);
     // The timer is armed once for the whole batch.
     drain(now);
 }
@@ -87,42 +87,42 @@ void Driver::Impl::onDatagram(base::Instant now, const base::Endpoint& from,
 void Driver::Impl::onStreamOpened(machine::ExchangeId id) {
     const base::Instant now = loop.now();
     machine.streamOpened(now, id);
-    settle(now);
+    drainAndArm(now);
 }
 
 void Driver::Impl::onStreamAccepted(machine::ExchangeId id, const base::Endpoint& from) {
     const base::Instant now = loop.now();
-    machine.streamAccepted(now, id, onItsLink(from));
-    settle(now);
+    machine.streamAccepted(now, id, withScopeId(from));
+    drainAndArm(now);
 }
 
 void Driver::Impl::onStreamData(machine::ExchangeId id, base::BytesView bytes) {
     const base::Instant now = loop.now();
     machine.streamData(now, id, bytes);
-    settle(now);
+    drainAndArm(now);
 }
 
 void Driver::Impl::onStreamEnded(machine::ExchangeId id) {
     const base::Instant now = loop.now();
     machine.streamEnded(now, id);
-    settle(now);
+    drainAndArm(now);
 }
 
 void Driver::Impl::onStreamFailed(machine::ExchangeId id, const machine::NetworkError& error) {
     const base::Instant now = loop.now();
     machine.streamFailed(now, id, error);
-    settle(now);
+    drainAndArm(now);
 }
 
-base::Endpoint Driver::Impl::onItsLink(base::Endpoint at) {
+base::Endpoint Driver::Impl::withScopeId(base::Endpoint at) {
     if (at.ip.isV6() && at.ip.isLinkLocal()) {
-        link = at.ip.link() != 0 ? at.ip.link() : link;
-        at.ip = at.ip.on(link);
+        lastScopeId = at.ip.scopeId() != 0 ? at.ip.scopeId() : lastScopeId;
+        at.ip = at.ip.withScopeId(lastScopeId);
     }
     return at;
 }
 
-void Driver::Impl::settle(base::Instant now) {
+void Driver::Impl::drainAndArm(base::Instant now) {
     drain(now);
     arm();
 }
@@ -146,7 +146,7 @@ void Driver::Impl::drain(base::Instant now) {
             onDrained(now);
         }
         if (round + 1 == kMaxRounds) {
-            interventionSoon();
+            postDrain();
         }
     }
     draining = false;
@@ -156,37 +156,37 @@ void Driver::Impl::perform(base::Instant now, machine::Action& action) {
     if (auto* datagram = std::get_if<machine::SendDatagram>(&action)) {
         send(now, *datagram);
     } else if (auto* open = std::get_if<machine::OpenStream>(&action)) {
-        tcpChannel.open(open->id, onItsLink(open->to), open->timeout);
+        tcpChannel.open(open->id, withScopeId(open->to), open->timeout);
     } else if (auto* bytes = std::get_if<machine::SendOnStream>(&action)) {
         tcpChannel.send(bytes->id, std::move(bytes->bytes));
     } else if (auto* close = std::get_if<machine::CloseStream>(&action)) {
         tcpChannel.close(close->id);
-    } else if (auto* question = std::get_if<machine::Resolve>(&action)) {
-        resolve(*question);
+    } else if (auto* request = std::get_if<machine::Resolve>(&action)) {
+        resolve(*request);
     }
 }
 
 void Driver::Impl::send(base::Instant now, const machine::SendDatagram& datagram) {
-    UdpChannel* by = udpChannels.front().get();
+    UdpChannel* selected = udpChannels.front().get();
     for (const auto& channel : udpChannels) {
-        if (channel->reaches(datagram.to.ip)) {
-            by = channel.get();
+        if (channel->canReach(datagram.to.ip)) {
+            selected = channel.get();
             break;
         }
     }
-    const auto failure = by->send(onItsLink(datagram.to), datagram.bytes);
+    const auto failure = selected->send(withScopeId(datagram.to), datagram.bytes);
     if (failure) {
         machine.datagramFailed(now, datagram.to, *failure);
     }
 }
 
-void Driver::Impl::resolve(const machine::Resolve& question) {
-    resolver.resolve(question.host, question.port,
-                     [this, id = question.id](const std::vector<base::Endpoint>& addresses,
-                                              const base::Words& why) {
+void Driver::Impl::resolve(const machine::Resolve& request) {
+    resolver.resolve(request.host, request.port,
+                     [this, id = request.id](const std::vector<base::Endpoint>& addresses,
+                                             const base::LocalizedText& reason) {
                          const base::Instant now = loop.now();
-                         machine.resolved(now, id, addresses, why);
-                         settle(now);
+                         machine.resolved(now, id, addresses, reason);
+                         drainAndArm(now);
                      });
 }
 
@@ -196,7 +196,7 @@ void Driver::Impl::arm() {
         return;
     }
     armed = deadline;
-    const std::uint64_t round = ++armedRound;
+    const std::uint64_t round = ++timerGeneration;
     if (!deadline) {
         timer.cancel();
         return;
@@ -205,7 +205,7 @@ void Driver::Impl::arm() {
     timer.async_wait([weak = std::weak_ptr<Impl*>(self), round](const asio::error_code& error) {
         const auto alive = weak.lock();
         // A wait that was already due when it was replaced still comes with success.
-        if (alive && !error && (*alive)->armedRound == round) {
+        if (alive && !error && (*alive)->timerGeneration == round) {
             (*alive)->expire();
         }
     });
@@ -215,19 +215,19 @@ void Driver::Impl::expire() {
     armed.reset();
     const base::Instant now = loop.now();
     machine.expire(now);
-    settle(now);
+    drainAndArm(now);
 }
 
-void Driver::Impl::interventionSoon() {
+void Driver::Impl::postDrain() {
     loop.post([weak = std::weak_ptr<Impl*>(self)] {
         const auto alive = weak.lock();
         if (alive) {
-            (*alive)->settle((*alive)->loop.now());
+            (*alive)->drainAndArm((*alive)->loop.now());
         }
     });
 }
 
-Driver::Driver(Loop& loop, std::unique_ptr<Sockets> sockets, machine::Machine& machine,
+Driver::Driver(Loop& loop, std::unique_ptr<Sockets> sockets, machine::StateMachine& machine,
                std::function<void(base::Instant)> onDrained, const std::string& resolvConf)
     : m_impl(std::make_unique<Impl>(loop, std::move(sockets), machine, std::move(onDrained),
                                     resolvConf)) {}
@@ -243,23 +243,23 @@ void Driver::start() {
 }
 
 void Driver::flush() {
-    m_impl->settle(m_impl->loop.now());
+    m_impl->drainAndArm(m_impl->loop.now());
 }
 
-std::uint64_t Driver::datagramsLost() const {
+std::uint64_t Driver::droppedPackets() const {
     std::uint64_t lost = 0;
     for (const auto& channel : m_impl->udpChannels) {
-        lost += channel->lost();
+        lost += channel->droppedPackets();
     }
     return lost;
 }
 
-bool Driver::dials(const base::Endpoint& from) const {
-    return m_impl->tcpChannel.dials(from);
+bool Driver::hasOutboundFrom(const base::Endpoint& from) const {
+    return m_impl->tcpChannel.hasOutboundFrom(from);
 }
 
-bool Driver::idle() const {
-    return m_impl->tcpChannel.idle();
+bool Driver::isIdle() const {
+    return m_impl->tcpChannel.isIdle();
 }
 
 }  // namespace swimscope::net

@@ -20,7 +20,7 @@ inline constexpr const char* kResolvConf = "/etc/resolv.conf";
 /// does so leaves its parent deaf, and ends with _exit() instead.
 class Driver {
 public:
-    Driver(Loop& loop, std::unique_ptr<Sockets> sockets, machine::Machine& machine,
+    Driver(Loop& loop, std::unique_ptr<Sockets> sockets, machine::StateMachine& machine,
            std::function<void(base::Instant)> onDrained,
            const std::string& resolvConf = kResolvConf);
     ~Driver();
@@ -31,11 +31,11 @@ public:
     void flush();
     /// Whether a stream that was dialled here comes from that address; for whoever accepts it in
     /// the same process.
-    bool dials(const base::Endpoint& from) const;
+    bool hasOutboundFrom(const base::Endpoint& from) const;
     /// True when every byte handed to a stream has left and no stream is open.
-    bool idle() const;
+    bool isIdle() const;
     /// Datagrams that the kernel threw away because we did not take them in time, or could not use.
-    std::uint64_t datagramsLost() const;
+    std::uint64_t droppedPackets() const;
 
 private:
     struct Impl;

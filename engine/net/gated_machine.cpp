@@ -11,11 +11,11 @@ using machine::ExchangeId;
 
 namespace {
 
-base::Bytes copyOf(base::BytesView bytes) {
+base::Bytes copyBytes(base::BytesView bytes) {
     return base::Bytes(bytes.begin(), bytes.end());
 }
 
-void earlier(std::optional<base::Instant>& soonest, std::optional<base::Instant> other) {
+void keepEarliest(std::optional<base::Instant>& soonest, std::optional<base::Instant> other) {
     if (other && (!soonest || *other < *soonest)) {
         soonest = other;
     }
@@ -23,13 +23,15 @@ void earlier(std::optional<base::Instant>& soonest, std::optional<base::Instant>
 
 }  // namespace
 
-GatedMachine::GatedMachine(machine::Machine& inner, TrafficGate& gate)
+GatedMachine::GatedMachine(machine::StateMachine& inner, TrafficGate& gate)
     : m_inner(inner),
       m_gate(gate),
       m_streams(gate, {[this](machine::Action action) { m_passed.push_back(std::move(action)); },
-                       [this](std::size_t bytes, Give give) { enter(bytes, std::move(give)); },
+                       [this](std::size_t bytes, Deliver deliver) {
+                           enqueueInput(bytes, std::move(deliver));
+                       },
                        [this](base::Instant, ExchangeId id, const machine::NetworkError& error) {
-                           enter(0, [this, id, error](base::Instant now) {
+                           enqueueInput(0, [this, id, error](base::Instant now) {
                                m_inner.streamFailed(now, id, error);
                            });
                        }}) {}
@@ -38,7 +40,7 @@ void GatedMachine::setPaused(base::Instant now, bool paused) {
     setNow(now);
     m_paused = paused;
     if (!paused) {
-        serve();
+        deliverReady();
         m_inner.expire(m_now);
     }
 }
@@ -49,32 +51,32 @@ void GatedMachine::setBlocked(base::Instant now, bool blocked) {
     if (blocked) {
         return;
     }
-    std::vector<machine::Action> waited;
-    waited.swap(m_outbox);
-    for (machine::Action& action : waited) {
+    std::vector<machine::Action> deferred;
+    deferred.swap(m_outbox);
+    for (machine::Action& action : deferred) {
         route(action);
     }
-    serve();
+    deliverReady();
 }
 
-void GatedMachine::hurry(base::Instant now) {
+void GatedMachine::clearInputDelay(base::Instant now) {
     setNow(now);
     m_lastReady = base::Instant{};
     for (Input& input : m_inbox) {
         input.readyAt = base::Instant{};
     }
-    serve();
+    deliverReady();
 }
 
-GatedMachine::Held::iterator GatedMachine::find(Held& held, std::uint64_t ticket) {
-    return std::find_if(held.begin(), held.end(),
+GatedMachine::DelayQueue::iterator GatedMachine::find(DelayQueue& queue, std::uint64_t ticket) {
+    return std::find_if(queue.begin(), queue.end(),
                         [ticket](const auto& entry) { return entry.second.ticket == ticket; });
 }
 
 bool GatedMachine::drop(std::uint64_t ticket) {
-    for (Held* held : {&m_leaving, &m_arriving}) {
-        if (const auto found = find(*held, ticket); found != held->end()) {
-            held->erase(found);
+    for (DelayQueue* queue : {&m_outgoing, &m_incoming}) {
+        if (const auto found = find(*queue, ticket); found != queue->end()) {
+            queue->erase(found);
             return true;
         }
     }
@@ -82,48 +84,49 @@ bool GatedMachine::drop(std::uint64_t ticket) {
 }
 
 bool GatedMachine::delay(std::uint64_t ticket, base::Duration by) {
-    for (Held* held : {&m_leaving, &m_arriving}) {
-        if (const auto found = find(*held, ticket); found != held->end()) {
-            auto entry = held->extract(found);
+    for (DelayQueue* queue : {&m_outgoing, &m_incoming}) {
+        if (const auto found = find(*queue, ticket); found != queue->end()) {
+            auto entry = queue->extract(found);
             entry.key() += by;
-            held->insert(std::move(entry));
+            queue->insert(std::move(entry));
             return true;
         }
     }
     return false;
 }
 
-void GatedMachine::hold(Held& held, base::Instant until, Datagram datagram) {
-    if (held.size() >= kMaxHeldDatagrams) {
-        ++m_overflowed;
+void GatedMachine::delayPacket(DelayQueue& queue, base::Instant until, DelayedPacket datagram) {
+    if (queue.size() >= kMaxDelayedPackets) {
+        ++m_overflowCount;
         return;
     }
-    held.emplace(until, std::move(datagram));
+    queue.emplace(until, std::move(datagram));
 }
 
 void GatedMachine::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
     setNow(now);
-    const Passage passage = m_gate.arriving(m_now, from, bytes);
-    if (passage.lost) {
+    const PacketDecision decision = m_gate.filterIncoming(m_now, from, bytes);
+    if (decision.lost) {
         return;
     }
-    if (passage.copy) {
-        hold(m_arriving, m_now + *passage.copy, {passage.ticket, from, copyOf(bytes)});
+    if (decision.duplicateDelay) {
+        delayPacket(m_incoming, m_now + *decision.duplicateDelay,
+                    {decision.ticket, from, copyBytes(bytes)});
     }
-    if (passage.delay > base::Duration{}) {
-        hold(m_arriving, m_now + passage.delay, {passage.ticket, from, copyOf(bytes)});
+    if (decision.delay > base::Duration{}) {
+        delayPacket(m_incoming, m_now + decision.delay, {decision.ticket, from, copyBytes(bytes)});
     } else {
-        enterDatagram(from, copyOf(bytes));
+        enqueuePacket(from, copyBytes(bytes));
     }
 }
 
-void GatedMachine::enterDatagram(const base::Endpoint& from, base::Bytes bytes) {
+void GatedMachine::enqueuePacket(const base::Endpoint& from, base::Bytes bytes) {
     const std::size_t size = bytes.size();
-    if (m_inboxBytes + size > kMaxHeldBytes) {
-        ++m_overflowed;
+    if (m_inboxBytes + size > kMaxBufferedBytes) {
+        ++m_overflowCount;
         return;
     }
-    enter(size, [this, from, bytes = std::move(bytes)](base::Instant now) {
+    enqueueInput(size, [this, from, bytes = std::move(bytes)](base::Instant now) {
         m_inner.datagram(now, from, bytes);
     });
 }
@@ -131,81 +134,84 @@ void GatedMachine::enterDatagram(const base::Endpoint& from, base::Bytes bytes) 
 void GatedMachine::datagramFailed(base::Instant now, const base::Endpoint& to,
                                   const machine::NetworkError& error) {
     setNow(now);
-    enter(0, [this, to, error](base::Instant then) { m_inner.datagramFailed(then, to, error); });
+    enqueueInput(
+        0, [this, to, error](base::Instant time) { m_inner.datagramFailed(time, to, error); });
 }
 
 void GatedMachine::streamOpened(base::Instant now, ExchangeId id) {
     setNow(now);
-    m_streams.input(m_now, id, 0,
-                    [this, id](base::Instant then) { m_inner.streamOpened(then, id); });
+    m_streams.handleInput(m_now, id, 0,
+                          [this, id](base::Instant time) { m_inner.streamOpened(time, id); });
 }
 
 void GatedMachine::streamAccepted(base::Instant now, ExchangeId id, const base::Endpoint& from) {
     setNow(now);
-    m_streams.accepted(m_now, id, from, [this, id, from](base::Instant then) {
-        m_inner.streamAccepted(then, id, from);
+    m_streams.handleAccepted(m_now, id, from, [this, id, from](base::Instant time) {
+        m_inner.streamAccepted(time, id, from);
     });
 }
 
 void GatedMachine::streamData(base::Instant now, ExchangeId id, base::BytesView bytes) {
     setNow(now);
-    if (m_inboxBytes > kMaxHeldStreamBytes) {
-        m_streams.breakOff(m_now, id,
-                           {machine::Failure::Reset, base::sentence("the program does not read")});
+    if (m_inboxBytes > kMaxBufferedStreamBytes) {
+        m_streams.resetStream(m_now, id,
+                              {machine::Failure::Reset, base::phrase("the program does not read")});
         return;
     }
-    m_streams.input(m_now, id, bytes.size(), [this, id, kept = copyOf(bytes)](base::Instant then) {
-        m_inner.streamData(then, id, kept);
-    });
+    m_streams.handleInput(m_now, id, bytes.size(),
+                          [this, id, copied = copyBytes(bytes)](base::Instant time) {
+                              m_inner.streamData(time, id, copied);
+                          });
 }
 
 void GatedMachine::streamEnded(base::Instant now, ExchangeId id) {
     setNow(now);
-    m_streams.input(m_now, id, 0,
-                    [this, id](base::Instant then) { m_inner.streamEnded(then, id); });
+    m_streams.handleInput(m_now, id, 0,
+                          [this, id](base::Instant time) { m_inner.streamEnded(time, id); });
 }
 
 void GatedMachine::streamFailed(base::Instant now, ExchangeId id,
                                 const machine::NetworkError& error) {
     setNow(now);
-    m_streams.gone(m_now, id, [this, id, error](base::Instant then) {
-        m_inner.streamFailed(then, id, error);
+    m_streams.handleSocketClosed(m_now, id, [this, id, error](base::Instant time) {
+        m_inner.streamFailed(time, id, error);
     });
 }
 
 void GatedMachine::resolved(base::Instant now, machine::ResolveId id,
-                            std::span<const base::Endpoint> addresses, const base::Words& why) {
+                            std::span<const base::Endpoint> addresses,
+                            const base::LocalizedText& reason) {
     setNow(now);
-    enter(0, [this, id, kept = std::vector(addresses.begin(), addresses.end()),
-              why](base::Instant then) { m_inner.resolved(then, id, kept, why); });
+    enqueueInput(0, [this, id, copied = std::vector(addresses.begin(), addresses.end()),
+                     reason](base::Instant time) { m_inner.resolved(time, id, copied, reason); });
 }
 
-void GatedMachine::enter(std::size_t bytes, Give give) {
-    const base::Duration late = m_gate.lateness();
-    m_lastReady = std::max(m_lastReady, m_now + late);
+void GatedMachine::enqueueInput(std::size_t bytes, Deliver deliver) {
+    const base::Duration inputDelay = m_gate.inputDelay();
+    m_lastReady = std::max(m_lastReady, m_now + inputDelay);
     m_inboxBytes += bytes;
-    m_inbox.push_back({m_lastReady, bytes, std::move(give)});
-    serve();
+    m_inbox.push_back({m_lastReady, bytes, std::move(deliver)});
+    deliverReady();
 }
 
-void GatedMachine::serve() {
+void GatedMachine::deliverReady() {
     while (!m_paused && !m_blocked && !m_inbox.empty() && m_inbox.front().readyAt <= m_now) {
         const Input input = std::move(m_inbox.front());
         m_inbox.pop_front();
         m_inboxBytes -= input.bytes;
-        input.give(m_now);
+        input.deliver(m_now);
     }
 }
 
 void GatedMachine::releaseDue() {
-    while (!m_leaving.empty() && m_leaving.begin()->first <= m_now) {
-        auto entry = m_leaving.extract(m_leaving.begin());
+    while (!m_outgoing.empty() && m_outgoing.begin()->first <= m_now) {
+        auto entry = m_outgoing.extract(m_outgoing.begin());
         m_passed.emplace_back(
             machine::SendDatagram{entry.mapped().peer, std::move(entry.mapped().bytes)});
     }
-    while (!m_arriving.empty() && m_arriving.begin()->first <= m_now) {
-        auto entry = m_arriving.extract(m_arriving.begin());
-        enterDatagram(entry.mapped().peer, std::move(entry.mapped().bytes));
+    while (!m_incoming.empty() && m_incoming.begin()->first <= m_now) {
+        auto entry = m_incoming.extract(m_incoming.begin());
+        enqueuePacket(entry.mapped().peer, std::move(entry.mapped().bytes));
     }
 }
 
@@ -213,7 +219,7 @@ void GatedMachine::expire(base::Instant now) {
     setNow(now);
     releaseDue();
     m_streams.pump(m_now);
-    serve();
+    deliverReady();
     if (!m_paused) {
         m_inner.expire(m_now);
     }
@@ -221,35 +227,35 @@ void GatedMachine::expire(base::Instant now) {
 
 std::optional<base::Instant> GatedMachine::deadline() const {
     std::optional<base::Instant> soonest = m_paused ? std::nullopt : m_inner.deadline();
-    for (const Held* held : {&m_leaving, &m_arriving}) {
-        if (!held->empty()) {
-            earlier(soonest, held->begin()->first);
+    for (const DelayQueue* queue : {&m_outgoing, &m_incoming}) {
+        if (!queue->empty()) {
+            keepEarliest(soonest, queue->begin()->first);
         }
     }
     if (!m_paused && !m_blocked && !m_inbox.empty()) {
-        earlier(soonest, m_inbox.front().readyAt);
+        keepEarliest(soonest, m_inbox.front().readyAt);
     }
-    earlier(soonest, m_streams.next());
+    keepEarliest(soonest, m_streams.next());
     return soonest;
 }
 
 void GatedMachine::takeActions(std::vector<machine::Action>& out) {
-    m_inner.takeActions(m_fresh);
-    for (machine::Action& action : m_fresh) {
+    m_inner.takeActions(m_innerActions);
+    for (machine::Action& action : m_innerActions) {
         if (m_blocked) {
             m_outbox.push_back(std::move(action));
         } else {
             route(action);
         }
     }
-    m_fresh.clear();
+    m_innerActions.clear();
     out.clear();
     out.swap(m_passed);
 }
 
 void GatedMachine::route(machine::Action& action) {
     if (auto* datagram = std::get_if<machine::SendDatagram>(&action)) {
-        leave(*datagram);
+        sendThroughGate(*datagram);
     } else if (auto* open = std::get_if<machine::OpenStream>(&action)) {
         m_streams.open(m_now, std::move(*open));
     } else if (auto* bytes = std::get_if<machine::SendOnStream>(&action)) {
@@ -261,17 +267,18 @@ void GatedMachine::route(machine::Action& action) {
     }
 }
 
-void GatedMachine::leave(machine::SendDatagram& datagram) {
-    const Passage passage = m_gate.leaving(m_now, datagram.to, datagram.bytes);
-    if (passage.lost) {
+void GatedMachine::sendThroughGate(machine::SendDatagram& datagram) {
+    const PacketDecision decision = m_gate.filterOutgoing(m_now, datagram.to, datagram.bytes);
+    if (decision.lost) {
         return;
     }
-    if (passage.copy) {
-        hold(m_leaving, m_now + *passage.copy, {passage.ticket, datagram.to, datagram.bytes});
+    if (decision.duplicateDelay) {
+        delayPacket(m_outgoing, m_now + *decision.duplicateDelay,
+                    {decision.ticket, datagram.to, datagram.bytes});
     }
-    if (passage.delay > base::Duration{}) {
-        hold(m_leaving, m_now + passage.delay,
-             {passage.ticket, datagram.to, std::move(datagram.bytes)});
+    if (decision.delay > base::Duration{}) {
+        delayPacket(m_outgoing, m_now + decision.delay,
+                    {decision.ticket, datagram.to, std::move(datagram.bytes)});
     } else {
         m_passed.emplace_back(std::move(datagram));
     }

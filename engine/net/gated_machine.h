@@ -18,10 +18,10 @@ namespace swimscope::net {
 /// A machine behind a gate, for the driver a machine like any other: what the gate says happens to
 /// everything that goes in or out, and the machine itself can be stopped. Has no clock and no
 /// socket of its own, so it is the same under a test as on the wire.
-class GatedMachine final : public machine::Machine {
+class GatedMachine final : public machine::StateMachine {
 public:
     /// Both outlive it.
-    GatedMachine(machine::Machine& inner, TrafficGate& gate);
+    GatedMachine(machine::StateMachine& inner, TrafficGate& gate);
 
     /// To be called before the inner machine is spoken to by anybody but the driver.
     void setNow(base::Instant now) { m_now = std::max(m_now, now); }
@@ -32,12 +32,12 @@ public:
     void setBlocked(base::Instant now, bool blocked);
     bool blocked() const { return m_blocked; }
     /// What still waits may be handled at once: the machine is no longer late.
-    void hurry(base::Instant now);
+    void clearInputDelay(base::Instant now);
     /// A datagram that is held will not pass, or later. False when none is held under the ticket.
     bool drop(std::uint64_t ticket);
     bool delay(std::uint64_t ticket, base::Duration by);
     /// Datagrams that had no room while the machine did not take them.
-    std::uint64_t overflowed() const { return m_overflowed; }
+    std::uint64_t overflowCount() const { return m_overflowCount; }
 
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
     void datagramFailed(base::Instant now, const base::Endpoint& to,
@@ -50,48 +50,49 @@ public:
     void streamFailed(base::Instant now, machine::ExchangeId id,
                       const machine::NetworkError& error) override;
     void resolved(base::Instant now, machine::ResolveId id,
-                  std::span<const base::Endpoint> addresses, const base::Words& why) override;
+                  std::span<const base::Endpoint> addresses,
+                  const base::LocalizedText& reason) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
     void takeActions(std::vector<machine::Action>& out) override;
 
 private:
-    using Give = GatedStreams::Give;
-    struct Datagram {
+    using Deliver = GatedStreams::Deliver;
+    struct DelayedPacket {
         std::uint64_t ticket = 0;
         base::Endpoint peer;
         base::Bytes bytes;
     };
-    using Held = std::multimap<base::Instant, Datagram>;
+    using DelayQueue = std::multimap<base::Instant, DelayedPacket>;
     struct Input {
         base::Instant readyAt{};
         std::size_t bytes = 0;
-        Give give;
+        Deliver deliver;
     };
 
-    void hold(Held& held, base::Instant until, Datagram datagram);
-    void enter(std::size_t bytes, Give give);
-    void enterDatagram(const base::Endpoint& from, base::Bytes bytes);
+    void delayPacket(DelayQueue& queue, base::Instant until, DelayedPacket datagram);
+    void enqueueInput(std::size_t bytes, Deliver deliver);
+    void enqueuePacket(const base::Endpoint& from, base::Bytes bytes);
     void route(machine::Action& action);
-    void leave(machine::SendDatagram& datagram);
+    void sendThroughGate(machine::SendDatagram& datagram);
     void releaseDue();
-    void serve();
-    static Held::iterator find(Held& held, std::uint64_t ticket);
+    void deliverReady();
+    static DelayQueue::iterator find(DelayQueue& queue, std::uint64_t ticket);
 
-    machine::Machine& m_inner;
+    machine::StateMachine& m_inner;
     TrafficGate& m_gate;
     GatedStreams m_streams;
     base::Instant m_now{};
     bool m_paused = false;
     bool m_blocked = false;
-    Held m_leaving;
-    Held m_arriving;
+    DelayQueue m_outgoing;
+    DelayQueue m_incoming;
     /// Inputs that have arrived and that the machine has not handled.
     std::deque<Input> m_inbox;
     std::size_t m_inboxBytes = 0;
     base::Instant m_lastReady{};
-    std::uint64_t m_overflowed = 0;
-    std::vector<machine::Action> m_fresh;
+    std::uint64_t m_overflowCount = 0;
+    std::vector<machine::Action> m_innerActions;
     std::vector<machine::Action> m_passed;
     /// Asked for while blocked.
     std::vector<machine::Action> m_outbox;

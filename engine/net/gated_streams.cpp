@@ -12,21 +12,21 @@ using machine::ExchangeId;
 
 void GatedStreams::open(base::Instant now, machine::OpenStream action) {
     Stream& stream = m_streams[action.id];
-    stream.party = m_gate.party(action.to, /*dialled=*/true);
-    stream.dialEnd = now + action.timeout;
+    stream.party = m_gate.identifyPeer(action.to, /*dialed=*/true);
+    stream.dialDeadline = now + action.timeout;
     const ExchangeId id = action.id;
-    add(now, id, /*leaving=*/true, 0, [this, action = std::move(action)](base::Instant) mutable {
-        m_streams[action.id].dialEnd.reset();
-        m_sides.toSockets(std::move(action));
+    add(now, id, /*isOutgoing=*/true, 0, [this, action = std::move(action)](base::Instant) mutable {
+        m_streams[action.id].dialDeadline.reset();
+        m_callbacks.toSockets(std::move(action));
     });
 }
 
 void GatedStreams::send(base::Instant now, machine::SendOnStream action) {
     const ExchangeId id = action.id;
     const std::size_t bytes = action.bytes.size();
-    add(now, id, /*leaving=*/true, bytes,
+    add(now, id, /*isOutgoing=*/true, bytes,
         [this, action = std::move(action)](base::Instant) mutable {
-            m_sides.toSockets(std::move(action));
+            m_callbacks.toSockets(std::move(action));
         });
 }
 
@@ -36,130 +36,135 @@ void GatedStreams::close(base::Instant now, machine::CloseStream action) {
         return;
     }
     found->second.closed = true;
-    found->second.arriving.pieces.clear();
-    moveOn(now, action.id);
+    found->second.incoming.segments.clear();
+    advance(now, action.id);
 }
 
-void GatedStreams::accepted(base::Instant now, ExchangeId id, const base::Endpoint& from,
-                            Give give) {
-    m_streams[id].party = m_gate.party(from, /*dialled=*/false);
-    add(now, id, /*leaving=*/false, 0, std::move(give));
+void GatedStreams::handleAccepted(base::Instant now, ExchangeId id, const base::Endpoint& from,
+                                  Deliver deliver) {
+    m_streams[id].party = m_gate.identifyPeer(from, /*dialed=*/false);
+    add(now, id, /*isOutgoing=*/false, 0, std::move(deliver));
 }
 
-void GatedStreams::input(base::Instant now, ExchangeId id, std::size_t bytes, Give give) {
+void GatedStreams::handleInput(base::Instant now, ExchangeId id, std::size_t bytes,
+                               Deliver deliver) {
     const auto found = m_streams.find(id);
     if (found == m_streams.end()) {
         return;
     }
-    if (found->second.held + bytes > kMaxHeldStreamBytes) {
-        breakOff(now, id,
-                 {machine::Failure::Reset, base::sentence("too much of the stream waits")});
+    if (found->second.bufferedBytes + bytes > kMaxBufferedStreamBytes) {
+        resetStream(now, id,
+                    {machine::Failure::Reset, base::phrase("too much of the stream waits")});
         return;
     }
-    found->second.held += bytes;
-    add(now, id, /*leaving=*/false, bytes, std::move(give));
+    found->second.bufferedBytes += bytes;
+    add(now, id, /*isOutgoing=*/false, bytes, std::move(deliver));
 }
 
-void GatedStreams::breakOff(base::Instant now, ExchangeId id, const machine::NetworkError& error) {
+void GatedStreams::resetStream(base::Instant now, ExchangeId id,
+                               const machine::NetworkError& error) {
     if (m_streams.erase(id) > 0) {
-        m_sides.toSockets(machine::CloseStream{id});
-        m_sides.failed(now, id, error);
+        m_callbacks.toSockets(machine::CloseStream{id});
+        m_callbacks.failed(now, id, error);
     }
 }
 
-void GatedStreams::gone(base::Instant now, ExchangeId id, Give give) {
+void GatedStreams::handleSocketClosed(base::Instant now, ExchangeId id, Deliver deliver) {
     const auto found = m_streams.find(id);
     if (found == m_streams.end()) {
         return;
     }
-    found->second.gone = true;
-    found->second.leaving.pieces.clear();
-    add(now, id, /*leaving=*/false, 0, std::move(give));
+    found->second.socketClosed = true;
+    found->second.outgoing.segments.clear();
+    add(now, id, /*isOutgoing=*/false, 0, std::move(deliver));
 }
 
-void GatedStreams::add(base::Instant now, ExchangeId id, bool leaving, std::size_t bytes,
-                       Give give) {
+void GatedStreams::add(base::Instant now, ExchangeId id, bool isOutgoing, std::size_t bytes,
+                       Deliver deliver) {
     const auto found = m_streams.find(id);
-    if (found == m_streams.end() || found->second.closed || (leaving && found->second.gone)) {
+    if (found == m_streams.end() || found->second.closed ||
+        (isOutgoing && found->second.socketClosed)) {
         if (found != m_streams.end()) {
-            moveOn(now, id);
+            advance(now, id);
         }
         return;
     }
-    Way& way = leaving ? found->second.leaving : found->second.arriving;
-    way.pieces.push_back({bytes, std::nullopt, std::move(give)});
-    moveOn(now, id);
+    Direction& direction = isOutgoing ? found->second.outgoing : found->second.incoming;
+    direction.segments.push_back({bytes, std::nullopt, std::move(deliver)});
+    advance(now, id);
 }
 
 /// Asks the gate about what it has not let through yet, in order.
-void GatedStreams::clear(base::Instant now, StreamParty party, Way& way, bool leaving) {
-    for (Piece& piece : way.pieces) {
-        if (piece.readyAt) {
+void GatedStreams::scheduleSegments(base::Instant now, StreamPeerId party, Direction& direction,
+                                    bool isOutgoing) {
+    for (Segment& segment : direction.segments) {
+        if (segment.readyAt) {
             continue;
         }
-        if (now < way.retryAt) {
+        if (now < direction.retryAt) {
             return;
         }
-        const auto delay = m_gate.piece(now, party, leaving, piece.bytes);
+        const auto delay = m_gate.segmentDelay(now, party, isOutgoing, segment.bytes);
         if (!delay) {
-            way.retryAt = now + kGateRetry;
+            direction.retryAt = now + kGateRetry;
             return;
         }
-        way.lastReady = std::max(way.lastReady, now + *delay);
-        piece.readyAt = way.lastReady;
+        direction.lastReady = std::max(direction.lastReady, now + *delay);
+        segment.readyAt = direction.lastReady;
     }
 }
 
-void GatedStreams::moveOn(base::Instant now, ExchangeId id) {
+void GatedStreams::advance(base::Instant now, ExchangeId id) {
     Stream& stream = m_streams[id];
-    clear(now, stream.party, stream.leaving, /*leaving=*/true);
-    clear(now, stream.party, stream.arriving, /*leaving=*/false);
-    moveOut(now, id, stream);
-    moveIn(now, stream);
-    if (over(now, id, stream)) {
+    scheduleSegments(now, stream.party, stream.outgoing, /*isOutgoing=*/true);
+    scheduleSegments(now, stream.party, stream.incoming, /*isOutgoing=*/false);
+    flushOutgoing(now, id, stream);
+    flushIncoming(now, stream);
+    if (checkFinished(now, id, stream)) {
         m_streams.erase(id);
     }
 }
 
-void GatedStreams::moveOut(base::Instant now, ExchangeId id, Stream& stream) {
-    auto& pieces = stream.leaving.pieces;
-    while (!pieces.empty() && pieces.front().readyAt && *pieces.front().readyAt <= now) {
-        const Give give = std::move(pieces.front().give);
-        pieces.pop_front();
-        give(now);
+void GatedStreams::flushOutgoing(base::Instant now, ExchangeId id, Stream& stream) {
+    auto& segments = stream.outgoing.segments;
+    while (!segments.empty() && segments.front().readyAt && *segments.front().readyAt <= now) {
+        const Deliver deliver = std::move(segments.front().deliver);
+        segments.pop_front();
+        deliver(now);
     }
     if (!stream.closed) {
         return;
     }
     // What cannot get through when the machine gives the stream up never will.
-    if (!pieces.empty() && !pieces.front().readyAt) {
-        pieces.clear();
+    if (!segments.empty() && !segments.front().readyAt) {
+        segments.clear();
     }
-    if (pieces.empty() && !stream.gone && !stream.dialEnd) {
-        stream.gone = true;
-        m_sides.toSockets(machine::CloseStream{id});
-    }
-}
-
-void GatedStreams::moveIn(base::Instant now, Stream& stream) {
-    auto& pieces = stream.arriving.pieces;
-    while (!pieces.empty() && pieces.front().readyAt && *pieces.front().readyAt <= now) {
-        Piece piece = std::move(pieces.front());
-        pieces.pop_front();
-        stream.held -= piece.bytes;
-        m_sides.toMachine(piece.bytes, std::move(piece.give));
+    if (segments.empty() && !stream.socketClosed && !stream.dialDeadline) {
+        stream.socketClosed = true;
+        m_callbacks.toSockets(machine::CloseStream{id});
     }
 }
 
-bool GatedStreams::over(base::Instant now, ExchangeId id, Stream& stream) {
-    if (stream.dialEnd && !stream.closed && *stream.dialEnd <= now) {
-        m_sides.failed(now, id,
-                       {machine::Failure::TimedOut,
-                        base::sentence("the connection was not answered in time")});
+void GatedStreams::flushIncoming(base::Instant now, Stream& stream) {
+    auto& segments = stream.incoming.segments;
+    while (!segments.empty() && segments.front().readyAt && *segments.front().readyAt <= now) {
+        Segment segment = std::move(segments.front());
+        segments.pop_front();
+        stream.bufferedBytes -= segment.bytes;
+        m_callbacks.toMachine(segment.bytes, std::move(segment.deliver));
+    }
+}
+
+bool GatedStreams::checkFinished(base::Instant now, ExchangeId id, Stream& stream) {
+    if (stream.dialDeadline && !stream.closed && *stream.dialDeadline <= now) {
+        m_callbacks.failed(
+            now, id,
+            {machine::Failure::TimedOut, base::phrase("the connection was not answered in time")});
         return true;
     }
-    const bool undialled = stream.dialEnd && stream.closed && stream.leaving.pieces.empty();
-    return undialled || (stream.gone && stream.arriving.pieces.empty());
+    const bool closedBeforeDial =
+        stream.dialDeadline && stream.closed && stream.outgoing.segments.empty();
+    return closedBeforeDial || (stream.socketClosed && stream.incoming.segments.empty());
 }
 
 void GatedStreams::pump(base::Instant now) {
@@ -169,7 +174,7 @@ void GatedStreams::pump(base::Instant now) {
     }
     for (const ExchangeId id : ids) {
         if (m_streams.contains(id)) {
-            moveOn(now, id);
+            advance(now, id);
         }
     }
 }
@@ -177,12 +182,13 @@ void GatedStreams::pump(base::Instant now) {
 std::optional<base::Instant> GatedStreams::next() const {
     base::Instant soonest = base::Instant::max();
     for (const auto& [id, stream] : m_streams) {
-        for (const Way* way : {&stream.leaving, &stream.arriving}) {
-            if (!way->pieces.empty()) {
-                soonest = std::min(soonest, way->pieces.front().readyAt.value_or(way->retryAt));
+        for (const Direction* direction : {&stream.outgoing, &stream.incoming}) {
+            if (!direction->segments.empty()) {
+                soonest = std::min(
+                    soonest, direction->segments.front().readyAt.value_or(direction->retryAt));
             }
         }
-        soonest = std::min(soonest, stream.dialEnd.value_or(base::Instant::max()));
+        soonest = std::min(soonest, stream.dialDeadline.value_or(base::Instant::max()));
     }
     return soonest == base::Instant::max() ? std::nullopt : std::optional(soonest);
 }

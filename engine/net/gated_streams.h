@@ -16,19 +16,20 @@ namespace swimscope::net {
 /// waits and is tried again, as TCP does, until whoever waits for it gives up.
 class GatedStreams {
 public:
-    using Give = std::function<void(base::Instant now)>;
+    using Deliver = std::function<void(base::Instant now)>;
     /// Where things go when they have passed.
-    struct Sides {
+    struct Callbacks {
         std::function<void(machine::Action action)> toSockets;
         /// An input of so many bytes for the machine, about this stream.
-        std::function<void(std::size_t bytes, Give give)> toMachine;
+        std::function<void(std::size_t bytes, Deliver deliver)> toMachine;
         /// Dialling was not answered in time.
         std::function<void(base::Instant now, machine::ExchangeId id,
                            const machine::NetworkError& error)>
             failed;
     };
 
-    GatedStreams(TrafficGate& gate, Sides sides) : m_gate(gate), m_sides(std::move(sides)) {}
+    GatedStreams(TrafficGate& gate, Callbacks callbacks)
+        : m_gate(gate), m_callbacks(std::move(callbacks)) {}
 
     // What the machine asks for.
     void open(base::Instant now, machine::OpenStream action);
@@ -36,12 +37,13 @@ public:
     void close(base::Instant now, machine::CloseStream action);
 
     // What the sockets tell.
-    void accepted(base::Instant now, machine::ExchangeId id, const base::Endpoint& from, Give give);
-    void input(base::Instant now, machine::ExchangeId id, std::size_t bytes, Give give);
+    void handleAccepted(base::Instant now, machine::ExchangeId id, const base::Endpoint& from,
+                        Deliver deliver);
+    void handleInput(base::Instant now, machine::ExchangeId id, std::size_t bytes, Deliver deliver);
     /// Breaks it off at our end, and tells the machine why.
-    void breakOff(base::Instant now, machine::ExchangeId id, const machine::NetworkError& error);
+    void resetStream(base::Instant now, machine::ExchangeId id, const machine::NetworkError& error);
     /// The socket is gone; what has arrived before is still handed on.
-    void gone(base::Instant now, machine::ExchangeId id, Give give);
+    void handleSocketClosed(base::Instant now, machine::ExchangeId id, Deliver deliver);
 
     /// Moves on what is due.
     void pump(base::Instant now);
@@ -50,40 +52,42 @@ public:
     std::size_t size() const { return m_streams.size(); }
 
 private:
-    struct Piece {
+    struct Segment {
         std::size_t bytes = 0;
         /// Nothing: the gate has not let it through yet.
         std::optional<base::Instant> readyAt;
-        Give give;
+        Deliver deliver;
     };
-    struct Way {
-        std::deque<Piece> pieces;
+    struct Direction {
+        std::deque<Segment> segments;
         base::Instant lastReady{};
         base::Instant retryAt{};
     };
     struct Stream {
-        StreamParty party = 0;
-        Way leaving;
-        Way arriving;
+        StreamPeerId party = 0;
+        Direction outgoing;
+        Direction incoming;
         /// The sockets have not been asked to dial yet; after this it has failed.
-        std::optional<base::Instant> dialEnd;
+        std::optional<base::Instant> dialDeadline;
         /// That have arrived and wait.
-        std::size_t held = 0;
+        std::size_t bufferedBytes = 0;
         /// The machine has closed it and hears no more.
         bool closed = false;
         /// The socket has gone.
-        bool gone = false;
+        bool socketClosed = false;
     };
 
-    void add(base::Instant now, machine::ExchangeId id, bool leaving, std::size_t bytes, Give give);
-    void clear(base::Instant now, StreamParty party, Way& way, bool leaving);
-    void moveOn(base::Instant now, machine::ExchangeId id);
-    void moveOut(base::Instant now, machine::ExchangeId id, Stream& stream);
-    void moveIn(base::Instant now, Stream& stream);
-    bool over(base::Instant now, machine::ExchangeId id, Stream& stream);
+    void add(base::Instant now, machine::ExchangeId id, bool isOutgoing, std::size_t bytes,
+             Deliver deliver);
+    void scheduleSegments(base::Instant now, StreamPeerId party, Direction& direction,
+                          bool isOutgoing);
+    void advance(base::Instant now, machine::ExchangeId id);
+    void flushOutgoing(base::Instant now, machine::ExchangeId id, Stream& stream);
+    void flushIncoming(base::Instant now, Stream& stream);
+    bool checkFinished(base::Instant now, machine::ExchangeId id, Stream& stream);
 
     TrafficGate& m_gate;
-    Sides m_sides;
+    Callbacks m_callbacks;
     std::map<machine::ExchangeId, Stream> m_streams;
 };
 

@@ -23,7 +23,7 @@ inline constexpr int kUdpKernelBufferMin = 64 << 10;
 inline constexpr std::size_t kMaxAccepted = 512;
 /// A connection counts as busy for so long after it was accepted or heard: whoever dials hundreds
 /// at once speaks on none before it has dialled all.
-inline constexpr base::Duration kTimeToSpeak = std::chrono::milliseconds(500);
+inline constexpr base::Duration kIdleGracePeriod = std::chrono::milliseconds(500);
 inline constexpr base::Duration kAcceptBackoffMin = std::chrono::milliseconds(5);
 inline constexpr base::Duration kAcceptBackoffMax = std::chrono::seconds(1);
 /// Unsent bytes of one stream; above every legal message, below what a slow reader could cost us.
@@ -54,10 +54,10 @@ inline constexpr std::size_t kMaxHostName = 253;
 
 /// What a gate keeps back in each direction of one machine, and what waits for a machine that does
 /// not take it; datagrams beyond are lost.
-inline constexpr std::size_t kMaxHeldDatagrams = 8192;
-inline constexpr std::size_t kMaxHeldBytes = 4u << 20;
+inline constexpr std::size_t kMaxDelayedPackets = 8192;
+inline constexpr std::size_t kMaxBufferedBytes = 4u << 20;
 /// Of one stream, or of all that waits for such a machine; a stream beyond is broken off.
-inline constexpr std::size_t kMaxHeldStreamBytes = 32u << 20;
+inline constexpr std::size_t kMaxBufferedStreamBytes = 32u << 20;
 /// A piece of a stream that could not pass a gate is tried again after this.
 inline constexpr base::Duration kGateRetry = std::chrono::milliseconds(200);
 

@@ -15,7 +15,7 @@ namespace swimscope::net {
 namespace {
 
 /// Where threads that outlive the loop find out that it has gone.
-struct Door {
+struct ContextHandle {
     std::mutex mutex;
     asio::io_context* context = nullptr;
 };
@@ -24,7 +24,7 @@ struct Door {
 
 struct Loop::Impl {
     Impl() {
-        door->context = &context;
+        handle->context = &context;
         // Asio opens its descriptors for the first timer or socket and throws on failure. The
         // creator of the loop can handle that exception; the engine thread cannot.
         const asio::steady_timer first(context);
@@ -35,14 +35,14 @@ struct Loop::Impl {
     asio::executor_work_guard<asio::io_context::executor_type> work =
         asio::make_work_guard(context);
     const std::chrono::steady_clock::time_point start = std::chrono::steady_clock::now();
-    const std::shared_ptr<Door> door = std::make_shared<Door>();
+    const std::shared_ptr<ContextHandle> handle = std::make_shared<ContextHandle>();
 };
 
 Loop::Loop() : m_impl(std::make_unique<Impl>()) {}
 
 Loop::~Loop() {
-    const std::lock_guard lock(m_impl->door->mutex);
-    m_impl->door->context = nullptr;
+    const std::lock_guard lock(m_impl->handle->mutex);
+    m_impl->handle->context = nullptr;
 }
 
 void Loop::run() {
@@ -65,11 +65,11 @@ void Loop::post(std::function<void()> work) {
 
 bool Loop::offload(std::function<std::function<void()>()> work) {
     try {
-        std::thread([door = m_impl->door, work = std::move(work)] {
-            auto then = work();
-            const std::lock_guard lock(door->mutex);
-            if (door->context != nullptr) {
-                asio::post(*door->context, std::move(then));
+        std::thread([handle = m_impl->handle, work = std::move(work)] {
+            auto completion = work();
+            const std::lock_guard lock(handle->mutex);
+            if (handle->context != nullptr) {
+                asio::post(*handle->context, std::move(completion));
             }
         }).detach();
     } catch (const std::system_error&) {

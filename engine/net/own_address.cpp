@@ -15,14 +15,15 @@ namespace swimscope::net {
 
 namespace {
 
-std::optional<base::IpAddress> addressOf(const sockaddr* address) {
+std::optional<base::IpAddress> fromSockaddr(const sockaddr* address) {
     if (address && address->sa_family == AF_INET) {
         const auto& in = reinterpret_cast<const sockaddr_in*>(address)->sin_addr;
         return base::IpAddress::fromBytes({reinterpret_cast<const std::uint8_t*>(&in), 4});
     }
     if (address && address->sa_family == AF_INET6) {
         const auto& in6 = *reinterpret_cast<const sockaddr_in6*>(address);
-        return base::IpAddress::fromBytes({in6.sin6_addr.s6_addr, 16})->on(in6.sin6_scope_id);
+        return base::IpAddress::fromBytes({in6.sin6_addr.s6_addr, 16})
+            ->withScopeId(in6.sin6_scope_id);
     }
     return std::nullopt;
 }
@@ -46,14 +47,14 @@ bool isPrivate(const base::IpAddress& given) {
     return ip.isLinkLocal() || (ip.isV6() && (b[0] & 0xfe) == 0xfc);
 }
 
-std::vector<InterfaceAddress> namedAddresses() {
+std::vector<InterfaceAddress> listInterfaceAddresses() {
     std::vector<InterfaceAddress> found;
     ifaddrs* list = nullptr;
     if (getifaddrs(&list) != 0) {
         return found;
     }
     for (const ifaddrs* entry = list; entry; entry = entry->ifa_next) {
-        const auto ip = addressOf(entry->ifa_addr);
+        const auto ip = fromSockaddr(entry->ifa_addr);
         if (ip && (entry->ifa_flags & IFF_UP) != 0) {
             found.push_back({*ip, entry->ifa_name});
         }
@@ -65,9 +66,9 @@ std::vector<InterfaceAddress> namedAddresses() {
 }
 
 base::IpAddress pickInterface(const std::vector<base::IpAddress>& interfaces, bool onlyV4,
-                              const std::optional<base::IpAddress>& towards) {
-    const bool onlyV6 = towards && !towards->isV4();
-    const base::IpAddress* open = nullptr;
+                              const std::optional<base::IpAddress>& destination) {
+    const bool onlyV6 = destination && !destination->isV4();
+    const base::IpAddress* firstPublic = nullptr;
     for (const base::IpAddress& ip : interfaces) {
         // A link-local address means nothing to a peer that does not know the interface.
         if (ip.isLoopback() || ip.isLinkLocal() || (onlyV4 && !ip.isV4()) ||
@@ -77,14 +78,14 @@ base::IpAddress pickInterface(const std::vector<base::IpAddress>& interfaces, bo
         if (isPrivate(ip)) {
             return ip;
         }
-        open = open ? open : &ip;
+        firstPublic = firstPublic ? firstPublic : &ip;
     }
-    return open     ? *open
-           : onlyV6 ? *base::IpAddress::parse("::1")
-                    : base::IpAddress::v4(127, 0, 0, 1);
+    return firstPublic ? *firstPublic
+           : onlyV6    ? *base::IpAddress::parse("::1")
+                       : base::IpAddress::v4(127, 0, 0, 1);
 }
 
-std::optional<base::IpAddress> sourceTowards(const base::IpAddress& peer) {
+std::optional<base::IpAddress> sourceAddressFor(const base::IpAddress& peer) {
     constexpr std::uint16_t kAnyPort = 9;
     const auto address = toAsio(peer);
     if (!address) {
@@ -104,22 +105,22 @@ std::optional<base::IpAddress> sourceTowards(const base::IpAddress& peer) {
     return found ? std::optional(fromAsio(from.address())) : std::nullopt;
 }
 
-base::IpAddress reachableAddress(const base::IpAddress& bound,
-                                 const std::optional<base::IpAddress>& peer) {
+base::IpAddress chooseAdvertiseAddress(const base::IpAddress& bound,
+                                       const std::optional<base::IpAddress>& peer) {
     // Addresses of documentation (RFC 5737, RFC 3849): no route but the default one leads there.
-    const bool four = bound.isV4();
-    const auto world = base::IpAddress::parse(four ? "192.0.2.1" : "2001:db8::1");
-    for (const auto& towards : {peer, world}) {
-        const auto source = towards ? sourceTowards(*towards) : std::nullopt;
-        if (source && !source->isLoopback() && (source->isV4() || !four)) {
+    const bool wantsV4 = bound.isV4();
+    const auto defaultRouteProbe = base::IpAddress::parse(wantsV4 ? "192.0.2.1" : "2001:db8::1");
+    for (const auto& destination : {peer, defaultRouteProbe}) {
+        const auto source = destination ? sourceAddressFor(*destination) : std::nullopt;
+        if (source && !source->isLoopback() && (source->isV4() || !wantsV4)) {
             return *source;
         }
     }
     std::vector<base::IpAddress> interfaces;
-    for (const InterfaceAddress& own : namedAddresses()) {
-        interfaces.push_back(own.ip);
+    for (const InterfaceAddress& entry : listInterfaceAddresses()) {
+        interfaces.push_back(entry.ip);
     }
-    return pickInterface(interfaces, four, four ? std::nullopt : peer);
+    return pickInterface(interfaces, wantsV4, wantsV4 ? std::nullopt : peer);
 }
 
 }  // namespace swimscope::net

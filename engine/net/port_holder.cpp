@@ -10,7 +10,7 @@ namespace swimscope::net {
 using asio::ip::tcp;
 
 struct PortHolder::Socket {
-    tcp::socket held;
+    tcp::socket socket;
 };
 
 PortHolder::PortHolder(Loop& loop, const base::Endpoint& at)
@@ -20,12 +20,12 @@ PortHolder::PortHolder(Loop& loop, const base::Endpoint& at)
         return;
     }
     const tcp::endpoint where(*address, at.port);
-    asio::error_code ignored = openSocket(m_socket->held, where.protocol());
+    asio::error_code ignored = openSocket(m_socket->socket, where.protocol());
     // Connections of the closed sockets may still be remembered, and must not hinder the binding.
     // Afterwards the address is not shared: whoever wants to listen there is refused.
-    m_socket->held.set_option(tcp::socket::reuse_address(true), ignored);
-    m_socket->held.bind(where, ignored);
-    m_socket->held.set_option(tcp::socket::reuse_address(false), ignored);
+    m_socket->socket.set_option(tcp::socket::reuse_address(true), ignored);
+    m_socket->socket.bind(where, ignored);
+    m_socket->socket.set_option(tcp::socket::reuse_address(false), ignored);
 }
 
 PortHolder::~PortHolder() = default;

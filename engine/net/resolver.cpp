@@ -39,10 +39,10 @@ std::optional<base::Endpoint> firstNameServer(const std::string& resolvConf) {
     std::istringstream lines(resolvConf);
     std::string line;
     while (std::getline(lines, line)) {
-        std::istringstream words(line);
+        std::istringstream fields(line);
         std::string keyword;
         std::string address;
-        if (words >> keyword >> address && keyword == "nameserver") {
+        if (fields >> keyword >> address && keyword == "nameserver") {
             const auto ip = base::IpAddress::parse(address);
             if (ip) {
                 return base::Endpoint{*ip, kDnsPort};
@@ -55,44 +55,44 @@ std::optional<base::Endpoint> firstNameServer(const std::string& resolvConf) {
 /// Belongs to the loop's thread. Threads that look names up know it weakly and by numbers, so what
 /// belongs to the loop never ends on one of them.
 struct Resolver::State : std::enable_shared_from_this<State> {
-    State(Loop& theLoop, ServerChoice theServer, Lookup theLookup)
-        : loop(theLoop), server(std::move(theServer)), lookup(std::move(theLookup)) {}
+    State(Loop& eventLoop, ServerProvider serverProvider, Lookup systemFunction)
+        : loop(eventLoop), server(std::move(serverProvider)), lookup(std::move(systemFunction)) {}
 
     void resolve(const std::string& host, std::uint16_t port, Done done);
-    void askSystem(std::shared_ptr<Question> question);
+    void querySystem(std::shared_ptr<Request> request);
     void startLookups();
-    void lookedUp(std::uint64_t id, const LookupAnswer& answer);
+    void handleLookup(std::uint64_t id, const LookupResult& answer);
 
     Loop& loop;
-    ServerChoice server;
+    ServerProvider server;
     Lookup lookup;
-    std::deque<std::shared_ptr<Question>> waiting;
-    std::map<std::uint64_t, std::shared_ptr<Question>> asked;
+    std::deque<std::shared_ptr<Request>> waiting;
+    std::map<std::uint64_t, std::shared_ptr<Request>> inFlight;
     std::uint64_t lastId = 0;
-    bool gone = false;
+    bool destroyed = false;
 };
 
 /// One name on its way: the ANY question over TCP, then the system's resolver.
-struct Resolver::Question : std::enable_shared_from_this<Question> {
-    Question(std::shared_ptr<State> theState, std::string theHost, std::uint16_t thePort,
-             Done theDone)
-        : state(std::move(theState)),
-          host(std::move(theHost)),
-          port(thePort),
-          done(std::move(theDone)),
+struct Resolver::Request : std::enable_shared_from_this<Request> {
+    Request(std::shared_ptr<State> sharedState, std::string hostName, std::uint16_t defaultPort,
+            Done callback)
+        : state(std::move(sharedState)),
+          host(std::move(hostName)),
+          port(defaultPort),
+          done(std::move(callback)),
           socket(state->loop.context()),
           timer(state->loop.context()) {}
 
-    void askDns(const base::Endpoint& server);
+    void queryDns(const base::Endpoint& server);
     void fallBack();
-    void askFor(const std::vector<ServicePlace>& places);
-    void answer(std::vector<base::Endpoint> addresses, base::Words why) {
+    void resolveSrvTargets(const std::vector<SrvTarget>& targets);
+    void complete(std::vector<base::Endpoint> addresses, base::LocalizedText reason) {
         // The IPv4-mapped form of an address must not count as a second address.
         for (base::Endpoint& address : addresses) {
             address.ip = address.ip.unmapped();
         }
-        if (!state->gone) {
-            done(std::move(addresses), std::move(why));
+        if (!state->destroyed) {
+            done(std::move(addresses), std::move(reason));
         }
     }
 
@@ -116,7 +116,7 @@ private:
     static constexpr std::uint16_t kQueryId = 1;
 };
 
-void Resolver::Question::askDns(const base::Endpoint& server) {
+void Resolver::Request::queryDns(const base::Endpoint& server) {
     const auto message = encodeQuery(kQueryId, host);
     const auto address = toAsio(server.ip);
     if (!message || !address) {
@@ -142,21 +142,21 @@ void Resolver::Question::askDns(const base::Endpoint& server) {
     });
 }
 
-void Resolver::Question::sendQuery() {
+void Resolver::Request::sendQuery() {
     asio::async_write(socket, asio::buffer(query),
                       [self = shared_from_this()](const asio::error_code& error, std::size_t) {
                           error ? self->fallBack() : self->readLength();
                       });
 }
 
-void Resolver::Question::readLength() {
+void Resolver::Request::readLength() {
     asio::async_read(socket, asio::buffer(length),
                      [self = shared_from_this()](const asio::error_code& error, std::size_t) {
                          error ? self->fallBack() : self->readReply();
                      });
 }
 
-void Resolver::Question::readReply() {
+void Resolver::Request::readReply() {
     reply.resize(static_cast<std::size_t>(length[0] << 8 | length[1]));
     asio::async_read(socket, asio::buffer(reply),
                      [self = shared_from_this()](const asio::error_code& error, std::size_t) {
@@ -164,9 +164,9 @@ void Resolver::Question::readReply() {
                      });
 }
 
-void Resolver::Question::readAnswer() {
+void Resolver::Request::readAnswer() {
     const auto found = decodeAnswer(reply, kQueryId);
-    const bool service = namesService(host);
+    const bool service = isServiceName(host);
     if (fellBack || !found || (service ? found->services.empty() : found->addresses.empty())) {
         fallBack();
         return;
@@ -174,135 +174,136 @@ void Resolver::Question::readAnswer() {
     fellBack = true;
     timer.cancel();
     if (service) {
-        return askFor(found->services);
+        return resolveSrvTargets(found->services);
     }
     std::vector<base::Endpoint> addresses;
     for (const base::IpAddress& ip : found->addresses) {
         addUnique(addresses, {ip, port});
     }
-    answer(std::move(addresses), {});
+    complete(std::move(addresses), {});
 }
 
 /// All of them together are the answer. A service is no host: it would lead on for ever.
-void Resolver::Question::askFor(const std::vector<ServicePlace>& places) {
-    struct Found {
-        std::size_t open;
+void Resolver::Request::resolveSrvTargets(const std::vector<SrvTarget>& targets) {
+    struct Aggregate {
+        std::size_t pending;
         std::vector<base::Endpoint> addresses;
-        base::Words why;
+        base::LocalizedText reason;
     };
-    const auto found = std::make_shared<Found>(Found{places.size(), {}, {}});
-    for (const ServicePlace& place : places) {
-        state->resolve(namesService(place.host) ? std::string() : place.host, place.port,
-                       [self = shared_from_this(), found](
-                           const std::vector<base::Endpoint>& addresses, const base::Words& why) {
-                           for (const base::Endpoint& address : addresses) {
-                               addUnique(found->addresses, address);
-                           }
-                           found->why = why.empty() ? found->why : why;
-                           if (--found->open == 0) {
-                               self->answer(found->addresses,
-                                            found->addresses.empty() ? found->why : base::Words());
-                           }
-                       });
+    const auto found = std::make_shared<Aggregate>(Aggregate{targets.size(), {}, {}});
+    for (const SrvTarget& target : targets) {
+        state->resolve(
+            isServiceName(target.host) ? std::string() : target.host, target.port,
+            [self = shared_from_this(), found](const std::vector<base::Endpoint>& addresses,
+                                               const base::LocalizedText& reason) {
+                for (const base::Endpoint& address : addresses) {
+                    addUnique(found->addresses, address);
+                }
+                found->reason = reason.empty() ? found->reason : reason;
+                if (--found->pending == 0) {
+                    self->complete(found->addresses, found->addresses.empty()
+                                                         ? found->reason
+                                                         : base::LocalizedText());
+                }
+            });
     }
 }
 
-void Resolver::Question::fallBack() {
+void Resolver::Request::fallBack() {
     if (std::exchange(fellBack, true)) {
         return;
     }
     asio::error_code ignored;
     timer.cancel();
     socket.close(ignored);
-    state->askSystem(shared_from_this());
+    state->querySystem(shared_from_this());
 }
 
 void Resolver::State::resolve(const std::string& host, std::uint16_t port, Done done) {
-    auto question = std::make_shared<Question>(shared_from_this(), host, port, std::move(done));
+    auto request = std::make_shared<Request>(shared_from_this(), host, port, std::move(done));
     if (const auto ip = base::IpAddress::parse(host)) {
-        loop.post([question, ip = *ip] {
-            question->answer({base::Endpoint{ip, question->port}}, {});
+        loop.post([request, ip = *ip] {
+            request->complete({base::Endpoint{ip, request->port}}, {});
         });
         return;
     }
     if (host.empty() || host.size() > kMaxHostName) {
-        loop.post([question] {
-            question->answer({}, base::sentence("a host name has 1 to 253 characters"));
+        loop.post([request] {
+            request->complete({}, base::phrase("a host name has 1 to 253 characters"));
         });
         return;
     }
-    const auto by = host.find('.') == std::string::npos ? std::nullopt : server();
-    if (by) {
-        question->askDns(*by);
+    const auto nameServer = host.find('.') == std::string::npos ? std::nullopt : server();
+    if (nameServer) {
+        request->queryDns(*nameServer);
     } else {
-        askSystem(question);
+        querySystem(request);
     }
 }
 
-void Resolver::State::askSystem(std::shared_ptr<Question> question) {
-    if (!gone) {
-        waiting.push_back(std::move(question));
+void Resolver::State::querySystem(std::shared_ptr<Request> request) {
+    if (!destroyed) {
+        waiting.push_back(std::move(request));
         startLookups();
     }
 }
 
 void Resolver::State::startLookups() {
-    while (!waiting.empty() && asked.size() < kMaxLookups) {
+    while (!waiting.empty() && inFlight.size() < kMaxLookups) {
         const std::uint64_t id = ++lastId;
         const std::string host = waiting.front()->host;
-        asked.emplace(id, std::move(waiting.front()));
+        inFlight.emplace(id, std::move(waiting.front()));
         waiting.pop_front();
-        const auto answered = [weak = weak_from_this(), id](const LookupAnswer& answer) {
+        const auto onResult = [weak = weak_from_this(), id](const LookupResult& answer) {
             if (const auto state = weak.lock()) {
-                state->lookedUp(id, answer);
+                state->handleLookup(id, answer);
             }
         };
-        const bool started = loop.offload([look = lookup, host, answered] {
-            return [answered, answer = look(host)] { answered(answer); };
+        const bool started = loop.offload([lookupFunction = lookup, host, onResult] {
+            return [onResult, answer = lookupFunction(host)] { onResult(answer); };
         });
         if (!started) {
-            loop.post([answered] {
-                answered({{}, base::sentence("there is no thread to ask on")});
-            });
+            loop.post([onResult] { onResult({{}, base::phrase("there is no thread to ask on")}); });
         }
     }
 }
 
-void Resolver::State::lookedUp(std::uint64_t id, const LookupAnswer& answer) {
-    const auto found = asked.find(id);
-    if (found == asked.end()) {
+void Resolver::State::handleLookup(std::uint64_t id, const LookupResult& answer) {
+    const auto found = inFlight.find(id);
+    if (found == inFlight.end()) {
         return;
     }
-    const std::shared_ptr<Question> question = std::move(found->second);
-    asked.erase(found);
+    const std::shared_ptr<Request> request = std::move(found->second);
+    inFlight.erase(found);
     startLookups();
     std::vector<base::Endpoint> addresses;
     for (const base::IpAddress& ip : answer.ips) {
-        addUnique(addresses, {ip, question->port});
+        addUnique(addresses, {ip, request->port});
     }
-    base::Words why;
+    base::LocalizedText reason;
     if (addresses.empty()) {
-        why = answer.why.empty() ? base::sentence("the name {0} could not be found", question->host)
-                                 : base::sentence("the name {0} could not be found: {1}",
-                                                  question->host, answer.why);
+        reason = answer.reason.empty()
+                     ? base::phrase("the name {0} could not be found", request->host)
+                     : base::phrase("the name {0} could not be found: {1}", request->host,
+                                    answer.reason);
     }
-    question->answer(std::move(addresses), std::move(why));
+    request->complete(std::move(addresses), std::move(reason));
 }
 
-Resolver::ServerChoice nameServerFrom(std::string resolvConf) {
+Resolver::ServerProvider nameServerFrom(std::string resolvConf) {
     return [path = std::move(resolvConf)] {
         const auto text = base::readTextFile(path, kMaxResolvConf);
         return firstNameServer(text ? *text : std::string());
     };
 }
 
-Resolver::Resolver(Loop& loop, ServerChoice server, Lookup lookup)
+Resolver::Resolver(Loop& loop, ServerProvider server, Lookup lookup)
     : m_state(std::make_shared<State>(loop, std::move(server), std::move(lookup))) {}
 
 Resolver::~Resolver() {
-    m_state->gone = true;
+    m_state->destroyed = true;
     m_state->waiting.clear();
-    m_state->asked.clear();
+    m_state->inFlight.clear();
 }
 
 void Resolver::resolve(const std::string& host, std::uint16_t port, Done done) {

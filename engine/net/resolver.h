@@ -23,14 +23,15 @@ std::optional<base::Endpoint> firstNameServer(const std::string& resolvConf);
 class Resolver {
 public:
     /// An empty list comes with a reason. Never called from inside resolve().
-    using Done = std::function<void(std::vector<base::Endpoint> addresses, base::Words why)>;
+    using Done =
+        std::function<void(std::vector<base::Endpoint> addresses, base::LocalizedText reason)>;
     /// Where to ask the ANY question; asked anew for every name.
-    using ServerChoice = std::function<std::optional<base::Endpoint>()>;
+    using ServerProvider = std::function<std::optional<base::Endpoint>()>;
 
     /// Asks the system and may block; called on threads of its own.
-    using Lookup = std::function<LookupAnswer(const std::string& host)>;
+    using Lookup = std::function<LookupResult(const std::string& host)>;
 
-    Resolver(Loop& loop, ServerChoice server, Lookup lookup = systemLookup);
+    Resolver(Loop& loop, ServerProvider server, Lookup lookup = systemLookup);
     /// Answers that are still out never come.
     ~Resolver();
 
@@ -38,12 +39,12 @@ public:
 
 private:
     struct State;
-    struct Question;
+    struct Request;
 
     std::shared_ptr<State> m_state;
 };
 
 /// The first name server of that file, read anew for every name.
-Resolver::ServerChoice nameServerFrom(std::string resolvConf);
+Resolver::ServerProvider nameServerFrom(std::string resolvConf);
 
 }  // namespace swimscope::net

@@ -51,7 +51,7 @@ asio::error_code bindUdp(udp::socket& socket, const udp::endpoint& at) {
     return error;
 }
 
-void askForBuffer(udp::socket& socket) {
+void growReceiveBuffer(udp::socket& socket) {
     asio::error_code error;
     for (int size = kUdpKernelBuffer; size >= kUdpKernelBufferMin; size /= 2) {
         socket.set_option(asio::socket_base::receive_buffer_size(size), error);
@@ -75,24 +75,24 @@ asio::error_code bindBoth(BoundSocket& bound, const asio::ip::address& address,
     return bindUdp(bound.udp, {address, local.port()});
 }
 
-base::Sentence bindFailure(const base::Endpoint& at, const asio::error_code& error) {
+base::Phrase describeBindError(const base::Endpoint& at, const asio::error_code& error) {
     if (error == asio::error::address_in_use) {
-        return base::sentence("{0} is in use by another program", at.toString());
+        return base::phrase("{0} is in use by another program", at.toString());
     }
     if (error == asio::error_code(EADDRNOTAVAIL, asio::system_category())) {
-        return base::sentence("{0} is not an address of this computer", at.ip.toString());
+        return base::phrase("{0} is not an address of this computer", at.ip.toString());
     }
     if (error == asio::error::access_denied) {
-        return base::sentence("port {0} needs more privileges than this program has", at.port);
+        return base::phrase("port {0} needs more privileges than this program has", at.port);
     }
-    return base::sentence("{0} cannot be listened on: {1}", at.toString(), systemWords(error));
+    return base::phrase("{0} cannot be listened on: {1}", at.toString(), describeError(error));
 }
 
 base::Result<BoundSocket> bindOne(Loop& loop, const base::Endpoint& at) {
     const auto address = toAsio(at.ip);
     if (!address) {
         return base::Error{
-            base::sentence("{0} is not an address that can be listened on", at.toString())};
+            base::phrase("{0} is not an address that can be listened on", at.toString())};
     }
     BoundSocket bound{tcp::acceptor(loop.context()), udp::socket(loop.context()), {}};
     asio::error_code error;
@@ -103,9 +103,9 @@ base::Result<BoundSocket> bindOne(Loop& loop, const base::Endpoint& at) {
         }
     }
     if (error) {
-        return base::Error{bindFailure(at, error)};
+        return base::Error{describeBindError(at, error)};
     }
-    askForBuffer(bound.udp);
+    growReceiveBuffer(bound.udp);
     return bound;
 }
 
@@ -121,14 +121,14 @@ base::Result<std::unique_ptr<Sockets>> Sockets::bind(Loop& loop, const base::End
 base::Result<std::unique_ptr<Sockets>> Sockets::bind(Loop& loop,
                                                      std::span<const base::Endpoint> at) {
     if (at.empty() || at.size() > kMaxBound) {
-        return base::Error{base::sentence("a node listens on 1 to {0} addresses", kMaxBound)};
+        return base::Error{base::phrase("a node listens on 1 to {0} addresses", kMaxBound)};
     }
     std::unique_ptr<Sockets> sockets(new Sockets());
-    for (base::Endpoint one : at) {
-        if (one.port == 0 && !sockets->m_bound.empty()) {
-            one.port = sockets->local().port;
+    for (base::Endpoint endpoint : at) {
+        if (endpoint.port == 0 && !sockets->m_bound.empty()) {
+            endpoint.port = sockets->local().port;
         }
-        auto bound = bindOne(loop, one);
+        auto bound = bindOne(loop, endpoint);
         if (!bound) {
             return base::Error{bound.error()};
         }
@@ -141,7 +141,7 @@ base::Endpoint Sockets::local() const {
     return m_bound.front().local;
 }
 
-std::vector<base::Endpoint> Sockets::locals() const {
+std::vector<base::Endpoint> Sockets::localAddresses() const {
     std::vector<base::Endpoint> all;
     for (const BoundSocket& bound : m_bound) {
         all.push_back(bound.local);

@@ -27,7 +27,7 @@ public:
 
     /// Of the first.
     base::Endpoint local() const;
-    std::vector<base::Endpoint> locals() const;
+    std::vector<base::Endpoint> localAddresses() const;
     /// Bytes that the kernel keeps for datagrams nobody has taken yet, as it says (Linux counts its
     /// own overhead in); of the first.
     int receiveBuffer() const;

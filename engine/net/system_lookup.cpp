@@ -13,7 +13,7 @@ namespace swimscope::net {
 
 namespace {
 
-base::IpAddress addressOf(const addrinfo& info) {
+base::IpAddress fromAddrInfo(const addrinfo& info) {
     const auto bytesAt = [](const void* bytes, std::size_t size) {
         return *base::IpAddress::fromBytes({static_cast<const std::uint8_t*>(bytes), size});
     };
@@ -22,25 +22,25 @@ base::IpAddress addressOf(const addrinfo& info) {
     }
     if (info.ai_family == AF_INET6) {
         const auto* address = reinterpret_cast<const sockaddr_in6*>(info.ai_addr);
-        return bytesAt(&address->sin6_addr, 16).unmapped().on(address->sin6_scope_id);
+        return bytesAt(&address->sin6_addr, 16).unmapped().withScopeId(address->sin6_scope_id);
     }
     return {};
 }
 
 }  // namespace
 
-LookupAnswer systemLookup(const std::string& host) {
+LookupResult systemLookup(const std::string& host) {
     addrinfo hints{};
     hints.ai_socktype = SOCK_STREAM;
     addrinfo* found = nullptr;
-    LookupAnswer answer;
+    LookupResult answer;
     if (const int error = getaddrinfo(host.c_str(), nullptr, &hints, &found); error != 0) {
-        answer.why = base::verbatim(gai_strerror(error));
+        answer.reason = base::verbatim(gai_strerror(error));
         return answer;
     }
     const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> list(found, &freeaddrinfo);
     for (const addrinfo* info = found; info != nullptr; info = info->ai_next) {
-        const base::IpAddress ip = addressOf(*info);
+        const base::IpAddress ip = fromAddrInfo(*info);
         const bool known = std::find(answer.ips.begin(), answer.ips.end(), ip) != answer.ips.end();
         if (!ip.empty() && !known && answer.ips.size() < kMaxResolved) {
             answer.ips.push_back(ip);

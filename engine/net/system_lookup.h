@@ -8,13 +8,13 @@
 
 namespace swimscope::net {
 
-struct LookupAnswer {
+struct LookupResult {
     std::vector<base::IpAddress> ips;
     /// Why there are none, in the system's words; may be empty.
-    base::Words why;
+    base::LocalizedText reason;
 };
 
 /// Asks the system's resolver and waits as long as that takes: seconds, when no server answers.
-LookupAnswer systemLookup(const std::string& host);
+LookupResult systemLookup(const std::string& host);
 
 }  // namespace swimscope::net

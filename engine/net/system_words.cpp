@@ -9,7 +9,7 @@ namespace swimscope::net {
 namespace {
 
 /// Asio keeps the system's errors in a category of its own, which equals none of std::errc.
-std::error_code standard(const std::error_code& error) {
+std::error_code toSystemCategory(const std::error_code& error) {
     return error.category() == asio::error::get_system_category()
                ? std::error_code(error.value(), std::system_category())
                : error;
@@ -17,49 +17,49 @@ std::error_code standard(const std::error_code& error) {
 
 }  // namespace
 
-base::Sentence systemWords(const std::error_code& given) {
-    const std::error_code error = standard(given);
+base::Phrase describeError(const std::error_code& original) {
+    const std::error_code error = toSystemCategory(original);
     if (error == std::errc::connection_refused) {
-        return base::sentence("Connection refused");
+        return base::phrase("Connection refused");
     }
     if (error == std::errc::timed_out) {
-        return base::sentence("Connection timed out");
+        return base::phrase("Connection timed out");
     }
     if (error == std::errc::connection_reset) {
-        return base::sentence("Connection reset by peer");
+        return base::phrase("Connection reset by peer");
     }
     if (error == std::errc::broken_pipe) {
-        return base::sentence("Broken pipe");
+        return base::phrase("Broken pipe");
     }
     if (error == std::errc::host_unreachable) {
-        return base::sentence("No route to host");
+        return base::phrase("No route to host");
     }
     if (error == std::errc::network_unreachable) {
-        return base::sentence("Network is unreachable");
+        return base::phrase("Network is unreachable");
     }
     if (error == std::errc::permission_denied) {
-        return base::sentence("Permission denied");
+        return base::phrase("Permission denied");
     }
     if (error == std::errc::operation_not_permitted) {
-        return base::sentence("Operation not permitted");
+        return base::phrase("Operation not permitted");
     }
     if (error == std::errc::invalid_argument) {
-        return base::sentence(
+        return base::phrase(
             "Invalid address; one that begins with fe80 needs its interface, as in fe80::1%eth0");
     }
     if (error == std::errc::message_size) {
-        return base::sentence("Message too long");
+        return base::phrase("Message too long");
     }
     return base::verbatim(error.message());
 }
 
 namespace {
 
-machine::Failure failureOf(const std::error_code& given) {
-    const std::error_code error = standard(given);
+machine::Failure classifyError(const std::error_code& original) {
+    const std::error_code error = toSystemCategory(original);
     using machine::Failure;
     using std::errc;
-    constexpr std::pair<errc, Failure> kMeanings[] = {
+    constexpr std::pair<errc, Failure> kFailures[] = {
         {errc::connection_refused, Failure::Refused},
         {errc::host_unreachable, Failure::Unreachable},
         {errc::network_unreachable, Failure::NoNetwork},
@@ -70,9 +70,9 @@ machine::Failure failureOf(const std::error_code& given) {
         {errc::connection_reset, Failure::Reset},
         {errc::connection_aborted, Failure::Reset},
         {errc::broken_pipe, Failure::Reset},
-        {errc::address_not_available, Failure::AddressGone},
+        {errc::address_not_available, Failure::AddressUnavailable},
     };
-    for (const auto& [code, failure] : kMeanings) {
+    for (const auto& [code, failure] : kFailures) {
         if (error == code) {
             return failure;
         }
@@ -82,8 +82,8 @@ machine::Failure failureOf(const std::error_code& given) {
 
 }  // namespace
 
-machine::NetworkError networkError(const std::error_code& error) {
-    return {failureOf(error), systemWords(error)};
+machine::NetworkError toNetworkError(const std::error_code& error) {
+    return {classifyError(error), describeError(error)};
 }
 
 }  // namespace swimscope::net

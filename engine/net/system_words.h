@@ -9,9 +9,9 @@ namespace swimscope::net {
 
 /// What the system says went wrong: what operators meet every day in the window's language, the
 /// rest in the system's own words.
-base::Sentence systemWords(const std::error_code& error);
+base::Phrase describeError(const std::error_code& error);
 
 /// The same, with what it means for whoever wanted to send.
-machine::NetworkError networkError(const std::error_code& error);
+machine::NetworkError toNetworkError(const std::error_code& error);
 
 }  // namespace swimscope::net

@@ -29,8 +29,8 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
         bool accepting = false;
     };
 
-    State(Loop& theLoop, std::vector<tcp::acceptor> acceptors, TcpChannel::Owner& theOwner)
-        : loop(theLoop), owner(&theOwner) {
+    State(Loop& eventLoop, std::vector<tcp::acceptor> acceptors, TcpChannel::Owner& channelOwner)
+        : loop(eventLoop), owner(&channelOwner) {
         for (tcp::acceptor& acceptor : acceptors) {
             asio::error_code ignored;
             acceptor.non_blocking(true, ignored);
@@ -40,14 +40,14 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
 
     void streamOpened(TcpStream& stream) override { owner->onStreamOpened(stream.id()); }
     void streamData(TcpStream& stream, base::BytesView bytes) override {
-        stream.setSilence({/*spokeBefore=*/true, loop.now()});
+        stream.setActivity({/*hasReceivedData=*/true, loop.now()});
         owner->onStreamData(stream.id(), bytes);
     }
     void streamEnded(TcpStream& stream) override { owner->onStreamEnded(stream.id()); }
     void streamFailed(TcpStream& stream, const machine::NetworkError& error) override {
         owner->onStreamFailed(stream.id(), error);
     }
-    void streamGone(TcpStream& stream) override;
+    void streamClosed(TcpStream& stream) override;
     std::span<std::uint8_t> readBuffer() override { return buffer; }
 
     void acceptAll() {
@@ -57,8 +57,8 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
     }
     void accept(std::size_t listener);
     void retryAccept(std::size_t listener);
-    bool makeRoom();
-    void take(tcp::socket socket);
+    bool ensureAcceptCapacity();
+    void addAccepted(tcp::socket socket);
     std::shared_ptr<TcpStream> find(ExchangeId id) const;
 
     Loop& loop;
@@ -93,7 +93,7 @@ void TcpChannel::State::accept(std::size_t listener) {
             if (!self->owner) {
                 return;
             }
-            if (error || !self->makeRoom()) {
+            if (error || !self->ensureAcceptCapacity()) {
                 self->retryAccept(listener);
                 return;
             }
@@ -105,7 +105,7 @@ void TcpChannel::State::accept(std::size_t listener) {
             }
             ready.backoff = kAcceptBackoffMin;
             if (!error) {
-                self->take(std::move(socket));
+                self->addAccepted(std::move(socket));
             }
             self->accept(listener);
         });
@@ -114,21 +114,21 @@ void TcpChannel::State::accept(std::size_t listener) {
 /// Strangers that connect and say nothing must not keep out those who have something to say: where
 /// there are too many, whoever has been silent the longest goes, and first those that have not said
 /// a byte. False when all are busy.
-bool TcpChannel::State::makeRoom() {
+bool TcpChannel::State::ensureAcceptCapacity() {
     if (acceptedOpen < kMaxAccepted) {
         return true;
     }
-    std::shared_ptr<TcpStream> silent;
+    std::shared_ptr<TcpStream> idlest;
     for (const auto& [id, stream] : streams) {
-        if (isAccepted(id) && (!silent || stream->silence() < silent->silence()) &&
-            stream->quiet()) {
-            silent = stream;
+        if (isAccepted(id) && (!idlest || stream->activity() < idlest->activity()) &&
+            stream->isIdle()) {
+            idlest = stream;
         }
     }
-    if (!silent || loop.now() < silent->silence().since + kTimeToSpeak) {
+    if (!idlest || loop.now() < idlest->activity().since + kIdleGracePeriod) {
         return false;
     }
-    silent->reset({Failure::Other, base::sentence("stream closed: too many are open")});
+    idlest->reset({Failure::Other, base::phrase("stream closed: too many are open")});
     return true;
 }
 
@@ -144,7 +144,7 @@ void TcpChannel::State::retryAccept(std::size_t listener) {
         });
 }
 
-void TcpChannel::State::take(tcp::socket socket) {
+void TcpChannel::State::addAccepted(tcp::socket socket) {
     asio::error_code error;
     const tcp::endpoint from = socket.remote_endpoint(error);
     if (error) {
@@ -154,16 +154,16 @@ void TcpChannel::State::take(tcp::socket socket) {
     const ExchangeId id{lastAccepted};
     const auto stream = std::make_shared<TcpStream>(*this, id, std::move(socket));
     stream->adopt();
-    stream->setSilence({/*spokeBefore=*/false, loop.now()});
+    stream->setActivity({/*hasReceivedData=*/false, loop.now()});
     streams.emplace(id, stream);
     ++acceptedOpen;
     owner->onStreamAccepted(id, fromAsio(from));
-    if (!stream->dead()) {
+    if (!stream->isClosed()) {
         stream->startReading();
     }
 }
 
-void TcpChannel::State::streamGone(TcpStream& stream) {
+void TcpChannel::State::streamClosed(TcpStream& stream) {
     const bool wasAccepted = isAccepted(stream.id());
     if (streams.erase(stream.id()) > 0 && wasAccepted) {
         --acceptedOpen;
@@ -178,7 +178,7 @@ std::shared_ptr<TcpStream> TcpChannel::State::find(ExchangeId id) const {
 
 namespace {
 
-std::vector<tcp::acceptor> only(tcp::acceptor acceptor) {
+std::vector<tcp::acceptor> toVector(tcp::acceptor acceptor) {
     std::vector<tcp::acceptor> acceptors;
     acceptors.push_back(std::move(acceptor));
     return acceptors;
@@ -187,7 +187,7 @@ std::vector<tcp::acceptor> only(tcp::acceptor acceptor) {
 }  // namespace
 
 TcpChannel::TcpChannel(Loop& loop, tcp::acceptor acceptor, Owner& owner)
-    : TcpChannel(loop, only(std::move(acceptor)), owner) {}
+    : TcpChannel(loop, toVector(std::move(acceptor)), owner) {}
 
 TcpChannel::TcpChannel(Loop& loop, std::vector<tcp::acceptor> acceptors, Owner& owner)
     : m_state(std::make_shared<State>(loop, std::move(acceptors), owner)) {}
@@ -201,7 +201,7 @@ TcpChannel::~TcpChannel() {
     }
     while (!m_state->streams.empty()) {
         const std::shared_ptr<TcpStream> stream = m_state->streams.begin()->second;
-        stream->die();
+        stream->closeNow();
     }
 }
 
@@ -218,7 +218,7 @@ void TcpChannel::open(ExchangeId id, const base::Endpoint& to, base::Duration ti
     if (!address) {
         stream->failLater(
             {Failure::Unreachable,
-             base::sentence("{0} is not an address that can be dialled", to.toString())});
+             base::phrase("{0} is not an address that can be dialled", to.toString())});
         return;
     }
     stream->dial({*address, to.port}, timeout);
@@ -236,13 +236,13 @@ void TcpChannel::close(ExchangeId id) {
     }
 }
 
-bool TcpChannel::dials(const base::Endpoint& from) const {
+bool TcpChannel::hasOutboundFrom(const base::Endpoint& from) const {
     return std::any_of(m_state->streams.begin(), m_state->streams.end(), [&](const auto& entry) {
         return !isAccepted(entry.first) && fromAsio(entry.second->local()) == from;
     });
 }
 
-bool TcpChannel::idle() const {
+bool TcpChannel::isIdle() const {
     return m_state->streams.empty();
 }
 

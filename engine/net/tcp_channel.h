@@ -45,9 +45,9 @@ public:
     /// Flushes, ends our direction, waits briefly for the peer's end, closes.
     void close(machine::ExchangeId id);
     /// Whether one of the streams that it dialled has this end.
-    bool dials(const base::Endpoint& from) const;
+    bool hasOutboundFrom(const base::Endpoint& from) const;
     /// True when no stream is open, flushing or lingering.
-    bool idle() const;
+    bool isIdle() const;
 
 private:
     struct State;

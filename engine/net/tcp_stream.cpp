@@ -20,27 +20,27 @@ tcp::endpoint TcpStream::local() const {
     return m_socket.local_endpoint(ignored);
 }
 
-bool TcpStream::quiet() const {
+bool TcpStream::isIdle() const {
     asio::error_code ignored;
     return m_open && m_queue.empty() && m_socket.available(ignored) == 0;
 }
 
 void TcpStream::dial(const tcp::endpoint& to, base::Duration timeout) {
     if (const asio::error_code error = openSocket(m_socket, to.protocol())) {
-        return failLater(networkError(error));
+        return failLater(toNetworkError(error));
     }
     expireAfter(timeout, {machine::Failure::TimedOut,
-                          base::sentence("the connection was not answered in time")});
+                          base::phrase("the connection was not answered in time")});
     m_socket.async_connect(to, [self = shared_from_this()](const asio::error_code& error) {
-        if (self->m_dead) {
+        if (self->m_closed) {
             return;
         }
         self->m_timer.cancel();
-        ++self->m_timerRound;
+        ++self->m_timerGeneration;
         if (error) {
-            self->fail(networkError(error));
+            self->fail(toNetworkError(error));
         } else {
-            self->opened();
+            self->handleConnected();
         }
     });
 }
@@ -52,14 +52,14 @@ void TcpStream::adopt() {
     m_socket.non_blocking(true, ignored);
 }
 
-void TcpStream::opened() {
+void TcpStream::handleConnected() {
     adopt();
     if (m_closing) {
         expireAfter(kFlushTimeout, {});
     } else {
         m_owner.streamOpened(*this);
     }
-    if (!m_dead) {
+    if (!m_closed) {
         startReading();
         flush();
     }
@@ -68,7 +68,7 @@ void TcpStream::opened() {
 void TcpStream::startReading() {
     m_socket.async_wait(tcp::socket::wait_read,
                         [self = shared_from_this()](const asio::error_code& error) {
-                            if (!self->m_dead && !error) {
+                            if (!self->m_closed && !error) {
                                 self->read();
                             }
                         });
@@ -102,14 +102,14 @@ bool TcpStream::readOnce() {
         return false;
     }
     if (error) {
-        fail(networkError(error));
+        fail(toNetworkError(error));
         return false;
     }
     // After our close the peer's bytes only have to be taken away.
     if (!m_closing) {
         m_owner.streamData(*this, bytes.first(size));
     }
-    return !m_dead;
+    return !m_closed;
 }
 
 void TcpStream::append(base::Bytes bytes) {
@@ -117,7 +117,7 @@ void TcpStream::append(base::Bytes bytes) {
         return;
     }
     if (m_queuedBytes + bytes.size() > kMaxQueuedPerStream) {
-        failLater({machine::Failure::Other, base::sentence("the peer reads too slowly")});
+        failLater({machine::Failure::Other, base::phrase("the peer reads too slowly")});
         return;
     }
     m_queuedBytes += bytes.size();
@@ -126,7 +126,7 @@ void TcpStream::append(base::Bytes bytes) {
 }
 
 void TcpStream::flush() {
-    if (!m_open || m_writing || m_dead) {
+    if (!m_open || m_writing || m_closed) {
         return;
     }
     if (m_queue.empty()) {
@@ -136,9 +136,9 @@ void TcpStream::flush() {
         return;
     }
     m_gather.clear();
-    for (const base::Bytes& piece : m_queue) {
-        const std::size_t skip = m_gather.empty() ? m_sentOfFirst : 0;
-        m_gather.emplace_back(piece.data() + skip, piece.size() - skip);
+    for (const base::Bytes& chunk : m_queue) {
+        const std::size_t skip = m_gather.empty() ? m_frontOffset : 0;
+        m_gather.emplace_back(chunk.data() + skip, chunk.size() - skip);
         if (m_gather.size() == kMaxGather) {
             break;
         }
@@ -146,29 +146,29 @@ void TcpStream::flush() {
     m_writing = true;
     m_socket.async_write_some(
         m_gather, [self = shared_from_this()](const asio::error_code& error, std::size_t count) {
-            if (self->m_dead) {
+            if (self->m_closed) {
                 return;
             }
             self->m_writing = false;
             if (error) {
-                self->fail(networkError(error));
+                self->fail(toNetworkError(error));
                 return;
             }
-            self->takeSent(count);
+            self->consumeSent(count);
             self->flush();
         });
 }
 
-void TcpStream::takeSent(std::size_t count) {
+void TcpStream::consumeSent(std::size_t count) {
     m_queuedBytes -= count;
     while (count > 0) {
-        const std::size_t left = m_queue.front().size() - m_sentOfFirst;
-        if (count < left) {
-            m_sentOfFirst += count;
+        const std::size_t remaining = m_queue.front().size() - m_frontOffset;
+        if (count < remaining) {
+            m_frontOffset += count;
             return;
         }
-        count -= left;
-        m_sentOfFirst = 0;
+        count -= remaining;
+        m_frontOffset = 0;
         m_queue.pop_front();
     }
 }
@@ -181,7 +181,7 @@ void TcpStream::close() {
     if (!m_open) {
         // Nothing to deliver: no reason to go on dialling.
         if (m_queue.empty()) {
-            die();
+            closeNow();
         }
         return;
     }
@@ -197,7 +197,7 @@ void TcpStream::finishClose() {
     asio::error_code error;
     m_socket.shutdown(tcp::socket::shutdown_send, error);
     if (error || m_peerEnded) {
-        die();
+        closeNow();
         return;
     }
     expireAfter(kLinger, {});
@@ -207,19 +207,19 @@ void TcpStream::expireAfter(base::Duration delay, machine::NetworkError reason) 
     m_timer.expires_after(delay);
     // A wait that was already due when it was replaced still comes with success: its round is over.
     m_timer.async_wait([self = shared_from_this(), reason = std::move(reason),
-                        round = ++m_timerRound](const asio::error_code& error) {
-        if (!error && !self->m_dead && round == self->m_timerRound) {
+                        round = ++m_timerGeneration](const asio::error_code& error) {
+        if (!error && !self->m_closed && round == self->m_timerGeneration) {
             self->fail(reason);
         }
     });
 }
 
 void TcpStream::fail(const machine::NetworkError& error) {
-    if (m_dead) {
+    if (m_closed) {
         return;
     }
     const auto self = shared_from_this();
-    die();
+    closeNow();
     if (!m_closing) {
         m_owner.streamFailed(*this, error);
     }
@@ -236,16 +236,16 @@ void TcpStream::failLater(machine::NetworkError error) {
                [self = shared_from_this(), error = std::move(error)] { self->fail(error); });
 }
 
-void TcpStream::die() {
-    if (m_dead) {
+void TcpStream::closeNow() {
+    if (m_closed) {
         return;
     }
     const auto self = shared_from_this();
-    m_dead = true;
+    m_closed = true;
     asio::error_code ignored;
     m_timer.cancel();
     m_socket.close(ignored);
-    m_owner.streamGone(*this);
+    m_owner.streamClosed(*this);
 }
 
 }  // namespace swimscope::net

@@ -31,7 +31,7 @@ public:
         /// Comes after streamGone, and not for a stream that was already closing.
         virtual void streamFailed(TcpStream& stream, const machine::NetworkError& error) = 0;
         /// The socket is closed; said exactly once.
-        virtual void streamGone(TcpStream& stream) = 0;
+        virtual void streamClosed(TcpStream& stream) = 0;
         /// Where the next read goes; free again after streamData.
         virtual std::span<std::uint8_t> readBuffer() = 0;
     };
@@ -39,18 +39,18 @@ public:
     TcpStream(Owner& owner, machine::ExchangeId id, asio::ip::tcp::socket socket);
 
     machine::ExchangeId id() const { return m_id; }
-    bool dead() const { return m_dead; }
+    bool isClosed() const { return m_closed; }
     /// Whether nothing is on its way in either direction, as far as this computer knows.
-    bool quiet() const;
+    bool isIdle() const;
     /// Of the peer, as the owner notes it; the longest of those who never spoke is the least.
-    struct Silence {
-        bool spokeBefore = false;
+    struct Activity {
+        bool hasReceivedData = false;
         base::Instant since{};
 
-        auto operator<=>(const Silence&) const = default;
+        auto operator<=>(const Activity&) const = default;
     };
-    const Silence& silence() const { return m_silence; }
-    void setSilence(const Silence& silence) { m_silence = silence; }
+    const Activity& activity() const { return m_activity; }
+    void setActivity(const Activity& activity) { m_activity = activity; }
     /// Our end of it.
     asio::ip::tcp::endpoint local() const;
 
@@ -71,14 +71,14 @@ public:
     /// As fail(), but not from inside the caller.
     void failLater(machine::NetworkError error);
     /// Closes the socket at once, without streamFailed.
-    void die();
+    void closeNow();
 
 private:
-    void opened();
+    void handleConnected();
     void read();
     bool readOnce();
     void flush();
-    void takeSent(std::size_t count);
+    void consumeSent(std::size_t count);
     void finishClose();
     void expireAfter(base::Duration delay, machine::NetworkError error);
 
@@ -87,18 +87,18 @@ private:
     asio::ip::tcp::socket m_socket;
     asio::steady_timer m_timer;
     /// Counts what the timer was set for, so that an old expiry is told from a new one.
-    std::uint64_t m_timerRound = 0;
+    std::uint64_t m_timerGeneration = 0;
     std::deque<base::Bytes> m_queue;
     std::vector<asio::const_buffer> m_gather;
     /// Bytes of the first queue entry that have left.
-    std::size_t m_sentOfFirst = 0;
+    std::size_t m_frontOffset = 0;
     std::size_t m_queuedBytes = 0;
-    Silence m_silence;
+    Activity m_activity;
     bool m_open = false;
     bool m_writing = false;
     bool m_peerEnded = false;
     bool m_closing = false;
-    bool m_dead = false;
+    bool m_closed = false;
 };
 
 }  // namespace swimscope::net

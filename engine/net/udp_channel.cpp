@@ -14,8 +14,8 @@ namespace swimscope::net {
 
 // Shared with the pending wait, which may be delivered after the channel is gone.
 struct UdpChannel::State {
-    State(Loop& theLoop, asio::ip::udp::socket theSocket, Owner& theOwner)
-        : loop(theLoop), socket(std::move(theSocket)), owner(&theOwner) {}
+    State(Loop& eventLoop, asio::ip::udp::socket udpSocket, Owner& channelOwner)
+        : loop(eventLoop), socket(std::move(udpSocket)), owner(&channelOwner) {}
 
     Loop& loop;
     asio::ip::udp::socket socket;
@@ -46,29 +46,28 @@ void UdpChannel::start() {
     wait(m_state);
 }
 
-bool UdpChannel::reaches(const base::IpAddress& ip) const {
+bool UdpChannel::canReach(const base::IpAddress& ip) const {
     return ip.isV4() ? !m_state->v6 || m_state->dualStack : ip.isV6() && m_state->v6;
 }
 
-std::uint64_t UdpChannel::lost() const {
-    std::array<std::uint32_t, SK_MEMINFO_VARS> figures{};
-    socklen_t size = sizeof figures;
-    if (::getsockopt(m_state->socket.native_handle(), SOL_SOCKET, SO_MEMINFO, figures.data(),
+std::uint64_t UdpChannel::droppedPackets() const {
+    std::array<std::uint32_t, SK_MEMINFO_VARS> memInfo{};
+    socklen_t size = sizeof memInfo;
+    if (::getsockopt(m_state->socket.native_handle(), SOL_SOCKET, SO_MEMINFO, memInfo.data(),
                      &size) != 0 ||
-        size <= SK_MEMINFO_DROPS * sizeof figures[0]) {
+        size <= SK_MEMINFO_DROPS * sizeof memInfo[0]) {
         return 0;
     }
-    return figures[SK_MEMINFO_DROPS];
+    return memInfo[SK_MEMINFO_DROPS];
 }
 
 std::optional<machine::NetworkError> UdpChannel::send(const base::Endpoint& to,
                                                       base::BytesView bytes) {
-    const auto address = forFamily(to.ip, m_state->v6);
+    const auto address = toSocketFamily(to.ip, m_state->v6);
     if (!address) {
         return machine::NetworkError{
             machine::Failure::NoNetwork,
-            base::sentence("{0} cannot be reached from an address of another family",
-                           to.toString())};
+            base::phrase("{0} cannot be reached from an address of another family", to.toString())};
     }
     asio::error_code error;
     m_state->socket.send_to(asio::buffer(bytes.data(), bytes.size()), {*address, to.port}, 0,
@@ -78,9 +77,9 @@ std::optional<machine::NetworkError> UdpChannel::send(const base::Endpoint& to,
     }
     if (error == asio::error::would_block) {
         return machine::NetworkError{machine::Failure::Other,
-                                     base::sentence("the send buffer is full")};
+                                     base::phrase("the send buffer is full")};
     }
-    return networkError(error);
+    return toNetworkError(error);
 }
 
 void UdpChannel::wait(const std::shared_ptr<State>& state) {
@@ -93,7 +92,7 @@ void UdpChannel::wait(const std::shared_ptr<State>& state) {
 }
 
 void UdpChannel::receive(const std::shared_ptr<State>& state) {
-    for (int taken = 0; taken < kDatagramsPerWakeUp; ++taken) {
+    for (int count = 0; count < kDatagramsPerWakeUp; ++count) {
         asio::ip::udp::endpoint from;
         asio::error_code error;
         const std::size_t size =

@@ -35,10 +35,10 @@ public:
 
     void start();
     /// Whether a socket of this family gets to that address.
-    bool reaches(const base::IpAddress& ip) const;
+    bool canReach(const base::IpAddress& ip) const;
     /// Datagrams for this socket that the kernel threw away since it was opened: its buffer was
     /// full or their checksum wrong. Always 0 where the kernel does not tell.
-    std::uint64_t lost() const;
+    std::uint64_t droppedPackets() const;
     /// Never blocks. Why it could not be sent, or nothing.
     std::optional<machine::NetworkError> send(const base::Endpoint& to, base::BytesView bytes);
 

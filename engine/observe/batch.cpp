@@ -7,42 +7,42 @@ namespace swimscope::observe {
 
 namespace {
 
-const diagnosis::Change* newcomersIn(const Report& report) {
-    const auto* change = std::get_if<diagnosis::Change>(&report.event);
+const diagnosis::Change* asBulkJoinChange(const EventRecord& record) {
+    const auto* change = std::get_if<diagnosis::Change>(&record.event);
     return change != nullptr && !change->newcomers.empty() ? change : nullptr;
 }
 
 }  // namespace
 
-const swim::Arrived* arrivedIn(const Report& report) {
-    return std::get_if<swim::Arrived>(std::get_if<swim::Event>(&report.event));
+const swim::JoinedBatch* asBulkJoin(const EventRecord& record) {
+    return std::get_if<swim::JoinedBatch>(std::get_if<swim::Event>(&record.event));
 }
 
-void tellOneByOne(std::vector<Report>& reports) {
-    const auto isBulk = [](const Report& report) {
-        return arrivedIn(report) || newcomersIn(report);
+void expandBulkJoins(std::vector<EventRecord>& records) {
+    const auto isBulk = [](const EventRecord& record) {
+        return asBulkJoin(record) || asBulkJoinChange(record);
     };
-    if (std::none_of(reports.begin(), reports.end(), isBulk)) {
+    if (std::none_of(records.begin(), records.end(), isBulk)) {
         return;
     }
-    std::vector<Report> all;
-    for (Report& report : reports) {
-        const auto tell = [&](Event event) {
-            all.push_back({report.observer, report.instant, report.wall, std::move(event)});
+    std::vector<EventRecord> all;
+    for (EventRecord& record : records) {
+        const auto append = [&](SessionEvent event) {
+            all.push_back({record.observer, record.instant, record.wallTime, std::move(event)});
         };
-        if (const swim::Arrived* arrived = arrivedIn(report)) {
+        if (const swim::JoinedBatch* arrived = asBulkJoin(record)) {
             for (const swim::Member& member : arrived->members) {
-                tell(swim::Event(swim::Joined{member}));
+                append(swim::Event(swim::Joined{member}));
             }
-        } else if (const diagnosis::Change* change = newcomersIn(report)) {
+        } else if (const diagnosis::Change* change = asBulkJoinChange(record)) {
             for (const wire::IdentityRef& newcomer : change->newcomers) {
-                tell(diagnosis::arrivalOf(*newcomer, change->at));
+                append(diagnosis::makeJoinChange(*newcomer, change->at));
             }
         } else {
-            all.push_back(std::move(report));
+            all.push_back(std::move(record));
         }
     }
-    reports = std::move(all);
+    records = std::move(all);
 }
 
 }  // namespace swimscope::observe

@@ -6,24 +6,24 @@ namespace swimscope::observe {
 
 namespace {
 
-constexpr std::array kContacts{"peek", "tap", "join"};
+constexpr std::array kModeNames{"peek", "tap", "join"};
 
 }  // namespace
 
-const char* levelName(ContactLevel contact) {
-    return kContacts[static_cast<std::size_t>(contact)];
+const char* accessModeName(AccessMode mode) {
+    return kModeNames[static_cast<std::size_t>(mode)];
 }
 
-std::optional<ContactLevel> levelNamed(std::string_view name) {
-    for (std::size_t i = 0; i < kContacts.size(); ++i) {
-        if (name == kContacts[i]) {
-            return static_cast<ContactLevel>(i);
+std::optional<AccessMode> parseAccessMode(std::string_view name) {
+    for (std::size_t i = 0; i < kModeNames.size(); ++i) {
+        if (name == kModeNames[i]) {
+            return static_cast<AccessMode>(i);
         }
     }
     return std::nullopt;
 }
 
-const char* contactStateName(ContactState::Kind kind) {
+const char* connectionStateName(ConnectionState::Kind kind) {
     constexpr std::array kNames{"reading", "looking", "joining", "joined", "refused",
                                 "alone",   "offline", "leaving", "left"};
     return kNames[static_cast<std::size_t>(kind)];

@@ -14,43 +14,43 @@ namespace swimscope::observe {
 /// not answer; Tap pings everybody, and each of its pings uses up one retransmission of each
 /// broadcast that rides on the answer. Neither announces anything. Join is a member that the others
 /// list and probe.
-enum class ContactLevel : std::uint8_t { Peek, Tap, Join };
+enum class AccessMode : std::uint8_t { ObserveTcp, Observe, Join };
 /// "peek", "tap", "join".
-const char* levelName(ContactLevel contact);
-std::optional<ContactLevel> levelNamed(std::string_view name);
+const char* accessModeName(AccessMode mode);
+std::optional<AccessMode> parseAccessMode(std::string_view name);
 
 /// Where we stand, whenever that changes.
-struct ContactState {
+struct ConnectionState {
     enum class Kind : std::uint8_t {
-        Reading,  ///< below Join: nothing is announced
-        Looking,  ///< no member has answered yet
-        Joining,  ///< a member has answered, and nobody's table lists us yet
-        Joined,   ///< others list us as alive
-        Refused,  ///< others answer, and go on not listing us
-        Alone,    ///< we are a member, and nobody else is alive
-        Offline,  ///< this computer has no network
+        Observing,   ///< below Join: nothing is announced
+        Connecting,  ///< no member has answered yet
+        Joining,     ///< a member has answered, and nobody's table lists us yet
+        Joined,      ///< others list us as alive
+        Refused,     ///< others answer, and go on not listing us
+        Alone,       ///< we are a member, and nobody else is alive
+        Offline,     ///< this computer has no network
         Leaving,
         Left,
     };
-    ContactLevel level = ContactLevel::Peek;
-    Kind kind = Kind::Reading;
+    AccessMode mode = AccessMode::ObserveTcp;
+    Kind kind = Kind::Observing;
     base::Instant since{};
     /// Present members that list us as alive, of all that were read; 0 of 0 when none was.
     std::uint32_t listedBy = 0;
-    std::uint32_t of = 0;
+    std::uint32_t observerCount = 0;
     /// Below Join: members whose links are measured for us at this moment.
-    std::uint32_t measured = 0;
+    std::uint32_t measuredNodes = 0;
     /// Why, and what happens next; one or two sentences.
-    base::Sentence text;
+    base::Phrase text;
 
-    bool operator==(const ContactState&) const = default;
+    bool operator==(const ConnectionState&) const = default;
 };
 /// What measuring the links between so many members takes of us when all answer: a ping to each,
 /// and each is asked to ping each other one.
-constexpr std::uint64_t datagramsForLinks(std::uint64_t members) {
+constexpr std::uint64_t connectivityPacketCount(std::uint64_t members) {
     return members * members;
 }
 /// "reading", "looking", ...: stable, for scripts.
-const char* contactStateName(ContactState::Kind kind);
+const char* connectionStateName(ConnectionState::Kind kind);
 
 }  // namespace swimscope::observe

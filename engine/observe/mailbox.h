@@ -14,45 +14,45 @@ namespace swimscope::observe {
 /// The one queue between the engine thread and whoever watches, and the one mutex. Bounded, in
 /// reports and in bytes: transitions, messages and outcomes are kept; RTT samples of one node merge
 /// into the latest, samples and rejections go first; payloads beyond the budget of bytes are cut to
-/// kKeptPayload; if what must be kept would still overflow, everything becomes one resync Roster
-/// and the loss is counted.
-class Mailbox {
+/// kTruncatedPayloadSize; if what must be kept would still overflow, everything becomes one resync
+/// Roster and the loss is counted.
+class EventQueue {
 public:
-    using Snapshot = std::function<Roster()>;
+    using Snapshot = std::function<MemberListing()>;
 
     /// What is left of a payload for which there is no room.
-    static constexpr std::size_t kKeptPayload = 512;
+    static constexpr std::size_t kTruncatedPayloadSize = 512;
 
     /// `capacity` reports of `maxBytes`; `snapshot` makes the resync roster on the engine thread
     /// and must not call back; `onWake` is called at most once per drained batch, on the putting
     /// thread, and must only wake a loop.
-    Mailbox(std::size_t capacity, std::size_t maxBytes, Snapshot snapshot,
-            std::function<void()> onWake);
+    EventQueue(std::size_t capacity, std::size_t maxBytes, Snapshot snapshot,
+               std::function<void()> onWake);
 
     /// Engine thread.
-    void put(Report report);
+    void put(EventRecord record);
     /// Any one thread: swaps the waiting reports into `batch`; false when there are none.
-    bool take(Batch& batch);
+    bool take(EventBatch& batch);
     /// All reports ever dropped. Any thread.
     std::uint64_t dropped();
 
 private:
     using SampleKey = std::pair<ObserverId, std::string>;
 
-    void store(Report report);
-    bool merge(Report& report);
-    bool replaceStatus(Report& report);
-    void cut(Report& report) const;
-    bool full(std::size_t coming) const;
+    void store(EventRecord record);
+    bool merge(EventRecord& record);
+    bool replaceStatus(EventRecord& record);
+    void truncatePayload(EventRecord& record) const;
+    bool isFull(std::size_t incomingBytes) const;
     void dropSamples();
-    void overflow(const Report& last);
+    void overflow(const EventRecord& last);
 
     const std::size_t m_capacity;
     const std::size_t m_maxBytes;
     Snapshot m_snapshot;
     std::function<void()> m_onWake;
     std::mutex m_mutex;
-    Batch m_waiting;
+    EventBatch m_pending;
     /// Of the waiting reports, as sizeOf() counts.
     std::size_t m_bytes = 0;
     /// Where the waiting RTT sample of a node is, once the queue is half full.
@@ -60,7 +60,7 @@ private:
     /// Where the status waits that the next one replaces.
     std::optional<std::size_t> m_status;
     std::uint64_t m_droppedBefore = 0;
-    bool m_awake = false;
+    bool m_wakePending = false;
 };
 
 }  // namespace swimscope::observe

@@ -37,24 +37,24 @@ struct PayloadLimitsByKind {
 };
 
 /// The session is up: who we are and where others find us.
-struct Started {
+struct SessionStarted {
     std::string name;
     base::Endpoint address;
-    std::string dialect;
+    std::string app;
     std::string label;
     bool encrypted = false;
     PayloadLimitsByKind payloadLimits{};
 };
 /// A sentence about the session itself: a seed that is retried, a warning about an address.
-struct Notice {
+struct SessionNotice {
     enum class Severity : std::uint8_t { Info, Warning, Error };
     Severity severity = Severity::Info;
-    base::Words text;
+    base::LocalizedText text;
     /// A successful join does not resolve this warning; it applies until the session ends.
     bool persistent = false;
 };
 /// About once a second while anything changes, and as the answer to the health command.
-struct NodeFigures {
+struct NodeMetrics {
     base::Shared<swim::Counters> counters;
     /// Packets the mailbox dropped because nobody took them.
     std::uint64_t dropped = 0;
@@ -69,7 +69,7 @@ struct NodeFigures {
     PayloadLimitsByKind payloadLimits{};
 };
 /// The whole table; answers the members command and repairs a mailbox that overflowed.
-struct Roster {
+struct MemberListing {
     std::vector<swim::Member> members;
     swim::CommandId id = 0;
     /// True when it replaces whatever was known of the table.
@@ -79,8 +79,8 @@ struct Roster {
 };
 /// A lab is seen from elsewhere or stands at another instant; the whole table follows.
 struct ViewpointChanged {
-    enum class Why : std::uint8_t { OtherView, Jump };
-    Why why = Why::OtherView;
+    enum class Reason : std::uint8_t { OtherView, Jump };
+    Reason reason = Reason::OtherView;
     /// Who tells from here on; empty when everybody does, each under its own number.
     std::string name;
     base::Endpoint address;
@@ -96,28 +96,28 @@ struct DemoNode {
     bool running = false;
 };
 /// The session has ended, after a leave or a failure.
-struct Ended {
-    base::Words reason;
+struct SessionEnded {
+    base::LocalizedText reason;
 };
 
 /// What is known of the cluster now, whenever that has changed; of several that wait only the last
 /// one is kept.
-struct Concluded {
+struct StatusUpdated {
     diagnosis::ClusterStatusRef status;
 };
 /// What the examination of a contact led to; `id` is that of the command that asked.
-struct Diagnosed {
-    watch::CommandId id = 0;
-    base::Shared<diagnosis::ContactFinding> finding;
+struct EndpointDiagnosed {
+    watch::PollerCommandId id = 0;
+    base::Shared<diagnosis::EndpointDiagnosis> finding;
     /// The session goes on without what was wrong, and says how.
-    bool mended = false;
+    bool autoFixed = false;
 };
 /// What watching has cost so far; about once a second while anything changes.
-struct WatchCost {
-    std::uint64_t peeks = 0;
+struct PollerMetrics {
+    std::uint64_t fetches = 0;
     std::uint64_t failed = 0;
     std::uint64_t pings = 0;
-    std::uint64_t borrowed = 0;
+    std::uint64_t indirectProbes = 0;
     std::uint64_t gossip = 0;
     std::uint64_t datagramsSent = 0;
     std::uint64_t bytesSent = 0;
@@ -125,20 +125,21 @@ struct WatchCost {
     std::uint64_t rejected = 0;
 };
 
-using Event =
-    std::variant<swim::Event, dialect::Event, Started, Notice, NodeFigures, Roster, DemoNode, Ended,
-                 watch::Event, Concluded, diagnosis::Change, diagnosis::Accused, Diagnosed,
-                 WatchCost, ViewpointChanged, ContactState>;
+using SessionEvent =
+    std::variant<swim::Event, dialect::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
+                 MemberListing, DemoNode, SessionEnded, watch::PollerEvent, StatusUpdated,
+                 diagnosis::Change, diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics,
+                 ViewpointChanged, ConnectionState>;
 
 /// One thing that one observer learned at one moment. Thousands may wait for a reader: what is
 /// large and rare stands elsewhere (base::Shared).
-struct Report {
+struct EventRecord {
     ObserverId observer = 0;
     base::Instant instant{};
     /// The same moment on the wall.
-    std::chrono::system_clock::time_point wall;
-    Event event;
+    std::chrono::system_clock::time_point wallTime;
+    SessionEvent event;
 };
-static_assert(sizeof(Report) <= 256);
+static_assert(sizeof(EventRecord) <= 256);
 
 }  // namespace swimscope::observe

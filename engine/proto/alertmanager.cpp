@@ -28,23 +28,23 @@ std::optional<WallTime> wallTime(bool present, const alertmanager::TimePb& time)
     return WallTime(std::chrono::duration_cast<WallTime::duration>(since));
 }
 
-const char* relationOf(int kind) {
+const char* matcherOperator(int kind) {
     constexpr const char* kRelations[] = {"=", "=~", "!=", "!~"};
     return kind >= 0 && kind < 4 ? kRelations[kind] : "?";
 }
 
 template <typename Pb, typename T>
-base::Result<std::vector<T>> decodeRecords(base::BytesView data, std::size_t most,
+base::Result<std::vector<T>> decodeRecords(base::BytesView data, std::size_t limit,
                                            T (*convert)(const Pb&)) {
     std::vector<T> records;
-    while (!data.empty() && records.size() < most) {
+    while (!data.empty() && records.size() < limit) {
         const auto length = base::takeVarint(data);
         if (!length || *length > data.size()) {
-            return base::Error{base::sentence("an Alertmanager record is cut off")};
+            return base::Error{base::phrase("an Alertmanager record is cut off")};
         }
         Pb pb;
         if (!parse(pb, data.first(*length))) {
-            return base::Error{base::sentence("an Alertmanager record is damaged")};
+            return base::Error{base::phrase("an Alertmanager record is damaged")};
         }
         records.push_back(convert(pb));
         data = data.subspan(*length);
@@ -57,7 +57,8 @@ AlertmanagerSilence toSilence(const alertmanager::MeshSilencePb& pb) {
     AlertmanagerSilence silence;
     silence.id = from.id();
     for (const auto& matcher : from.matchers()) {
-        silence.matchers.push_back({matcher.name(), relationOf(matcher.kind()), matcher.pattern()});
+        silence.matchers.push_back(
+            {matcher.name(), matcherOperator(matcher.kind()), matcher.pattern()});
     }
     silence.startsAt = wallTime(from.has_starts_at(), from.starts_at());
     silence.endsAt = wallTime(from.has_ends_at(), from.ends_at());
@@ -91,21 +92,21 @@ AlertmanagerPart toPart(const alertmanager::PartPb& pb) {
 
 }  // namespace
 
-std::optional<AlertmanagerKey> readPartKey(std::string_view key) {
-    using Holds = AlertmanagerKey::Holds;
+std::optional<AlertmanagerKey> parsePartKey(std::string_view key) {
+    using Kind = AlertmanagerKey::Kind;
     if (key == "nfl" || key == "sil") {
-        return AlertmanagerKey{key == "nfl" ? Holds::Notifications : Holds::Silences, {}};
+        return AlertmanagerKey{key == "nfl" ? Kind::Notifications : Kind::Silences, {}};
     }
-    constexpr std::pair<std::string_view, Holds> kGrafana[] = {
-        {"notificationlog:", Holds::Notifications},
-        {"silences:", Holds::Silences},
-        {"flushlog:", Holds::Flushes}};
-    for (const auto& [prefix, holds] : kGrafana) {
-        const std::string_view organisation =
+    constexpr std::pair<std::string_view, Kind> kGrafana[] = {
+        {"notificationlog:", Kind::Notifications},
+        {"silences:", Kind::Silences},
+        {"flushlog:", Kind::Flushes}};
+    for (const auto& [prefix, kind] : kGrafana) {
+        const std::string_view organization =
             key.starts_with(prefix) ? key.substr(prefix.size()) : std::string_view();
-        if (!organisation.empty() &&
-            organisation.find_first_not_of("0123456789") == std::string_view::npos) {
-            return AlertmanagerKey{holds, std::string(organisation)};
+        if (!organization.empty() &&
+            organization.find_first_not_of("0123456789") == std::string_view::npos) {
+            return AlertmanagerKey{kind, std::string(organization)};
         }
     }
     return std::nullopt;
@@ -127,8 +128,8 @@ base::Bytes encodeFullState(const std::vector<AlertmanagerPart>& parts) {
 
 base::Result<AlertmanagerPart> decodePart(base::BytesView bytes) {
     alertmanager::PartPb pb;
-    if (!parse(pb, bytes) || !readPartKey(pb.key())) {
-        return base::Error{base::sentence("the message is no Alertmanager part")};
+    if (!parse(pb, bytes) || !parsePartKey(pb.key())) {
+        return base::Error{base::phrase("the message is no Alertmanager part")};
     }
     return toPart(pb);
 }
@@ -136,12 +137,12 @@ base::Result<AlertmanagerPart> decodePart(base::BytesView bytes) {
 base::Result<std::vector<AlertmanagerPart>> decodeFullState(base::BytesView bytes) {
     alertmanager::FullStatePb pb;
     if (!parse(pb, bytes)) {
-        return base::Error{base::sentence("the state is no Alertmanager state")};
+        return base::Error{base::phrase("the state is no Alertmanager state")};
     }
     std::vector<AlertmanagerPart> parts;
     for (const auto& part : pb.parts()) {
         if (parts.size() == kMaxAlertmanagerParts) {
-            return base::Error{base::sentence("the Alertmanager state has too many parts")};
+            return base::Error{base::phrase("the Alertmanager state has too many parts")};
         }
         parts.push_back(toPart(part));
     }
@@ -149,13 +150,13 @@ base::Result<std::vector<AlertmanagerPart>> decodeFullState(base::BytesView byte
 }
 
 base::Result<std::vector<AlertmanagerSilence>> decodeSilences(base::BytesView data,
-                                                              std::size_t most) {
-    return decodeRecords<alertmanager::MeshSilencePb>(data, most, toSilence);
+                                                              std::size_t limit) {
+    return decodeRecords<alertmanager::MeshSilencePb>(data, limit, toSilence);
 }
 
 base::Result<std::vector<AlertmanagerNotification>> decodeNotifications(base::BytesView data,
-                                                                        std::size_t most) {
-    return decodeRecords<alertmanager::MeshEntryPb>(data, most, toNotification);
+                                                                        std::size_t limit) {
+    return decodeRecords<alertmanager::MeshEntryPb>(data, limit, toNotification);
 }
 
 }  // namespace swimscope::proto

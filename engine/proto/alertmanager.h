@@ -16,22 +16,22 @@ namespace swimscope::proto {
 
 /// One user message, or one element of a push/pull state.
 struct AlertmanagerPart {
-    /// See readPartKey().
+    /// See parsePartKey().
     std::string key;
     base::Bytes data;
 };
 
 /// What the key of a part says.
 struct AlertmanagerKey {
-    enum class Holds : std::uint8_t { Notifications, Silences, Flushes };
-    Holds holds = Holds::Notifications;
+    enum class Kind : std::uint8_t { Notifications, Silences, Flushes };
+    Kind kind = Kind::Notifications;
     /// Number of Grafana's organisation; "" in Alertmanager, which has none.
-    std::string organisation;
+    std::string organization;
 };
 /// "nfl" and "sil" are Alertmanager's; "notificationlog:1", "silences:1" and "flushlog:1"
 /// Grafana's, with the organisation (grafana/alerting, notify/grafana_alertmanager.go). Nothing for
 /// any other.
-std::optional<AlertmanagerKey> readPartKey(std::string_view key);
+std::optional<AlertmanagerKey> parsePartKey(std::string_view key);
 
 struct AlertmanagerMatcher {
     std::string name;
@@ -51,7 +51,7 @@ struct AlertmanagerSilence {
     std::string createdBy;
     std::string comment;
     /// As in the key of its part, which decodeSilences() does not see.
-    std::string organisation;
+    std::string organization;
 };
 
 struct AlertmanagerNotification {
@@ -63,7 +63,7 @@ struct AlertmanagerNotification {
     std::size_t firing = 0;
     std::size_t resolved = 0;
     /// As in the key of its part, which decodeNotifications() does not see.
-    std::string organisation;
+    std::string organization;
 };
 
 base::Bytes encode(const AlertmanagerPart& part);
@@ -77,8 +77,8 @@ base::Result<std::vector<AlertmanagerPart>> decodeFullState(base::BytesView byte
 
 /// The first `most` records of a part's data. An error at the first damaged one.
 base::Result<std::vector<AlertmanagerSilence>> decodeSilences(
-    base::BytesView data, std::size_t most = kMaxAlertmanagerRecords);
+    base::BytesView data, std::size_t limit = kMaxAlertmanagerRecords);
 base::Result<std::vector<AlertmanagerNotification>> decodeNotifications(
-    base::BytesView data, std::size_t most = kMaxAlertmanagerRecords);
+    base::BytesView data, std::size_t limit = kMaxAlertmanagerRecords);
 
 }  // namespace swimscope::proto

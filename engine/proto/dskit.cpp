@@ -53,14 +53,14 @@ std::vector<DskitPair> decodeDskitState(base::BytesView bytes) {
 
 /// A ring is a map and nothing else, so it is read entry by entry: an empty entry of two bytes
 /// would take fifty times as much in a message of all.
-std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t most) {
+std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit) {
     constexpr std::uint8_t kEntry = 0x0a;
-    const auto inflated = base::snappyInflated(value, kMaxProtobuf);
+    const auto inflated = base::snappyDecompress(value, kMaxProtobuf);
     if (!inflated) {
         return std::nullopt;
     }
     std::vector<RingInstance> instances;
-    for (base::BytesView rest = *inflated; !rest.empty() && instances.size() < most;) {
+    for (base::BytesView rest = *inflated; !rest.empty() && instances.size() < limit;) {
         const bool isEntry = rest.front() == kEntry;
         rest = rest.subspan(1);
         const auto length = base::takeVarint(rest);

@@ -41,6 +41,6 @@ struct RingInstance {
 std::vector<DskitPair> decodeDskitState(base::BytesView bytes);
 
 /// The first `most` instances of a ring; nothing when it is damaged.
-std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t most);
+std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit);
 
 }  // namespace swimscope::proto

@@ -31,38 +31,39 @@ base::Bytes encode(const Envelope& envelope) {
     assign(*pb.mutable_sender(), envelope.sender);
     pb.set_sent_at_us(duration_cast<microseconds>(envelope.sentAt.time_since_epoch()).count());
     assign(*pb.mutable_content_type(), envelope.contentType);
-    pb.set_spread(envelope.spread);
+    pb.set_spread(envelope.rebroadcast);
     assign(*pb.mutable_payload(), envelope.bytes);
     base::Bytes out(pb.ByteSizeLong());
     pb.SerializeWithCachedSizesToArray(out.data());
     return out;
 }
 
-bool looksLikeEnvelope(base::BytesView bytes) {
+bool hasEnvelopeMarker(base::BytesView bytes) {
     return bytes.size() >= kMarker.size() &&
            std::equal(kMarker.begin(), kMarker.end(), bytes.begin());
 }
 
 base::Result<Envelope> decodeEnvelope(base::BytesView bytes) {
-    if (!looksLikeEnvelope(bytes)) {
-        return base::Error{base::sentence("the message has no Swimscope marker")};
+    if (!hasEnvelopeMarker(bytes)) {
+        return base::Error{base::phrase("the message has no Swimscope marker")};
     }
     EnvelopePb pb;
     if (bytes.size() > kMaxProtobuf ||
         !pb.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) || pb.magic() != kMagic) {
-        return base::Error{base::sentence("the Swimscope envelope is damaged")};
+        return base::Error{base::phrase("the Swimscope envelope is damaged")};
     }
     using std::chrono::system_clock;
     Envelope envelope;
     envelope.id = base::toBytes(std::string_view(pb.id()));
     envelope.sender = pb.sender();
     // A peer may claim any number; the clock's own range is narrower, and overflow is undefined.
-    constexpr std::int64_t kFarthest = 4'000'000'000'000'000;
-    const std::int64_t sentAt = std::clamp<std::int64_t>(pb.sent_at_us(), -kFarthest, kFarthest);
+    constexpr std::int64_t kMaxTimestampMicros = 4'000'000'000'000'000;
+    const std::int64_t sentAt =
+        std::clamp<std::int64_t>(pb.sent_at_us(), -kMaxTimestampMicros, kMaxTimestampMicros);
     envelope.sentAt = system_clock::time_point(
         std::chrono::duration_cast<system_clock::duration>(std::chrono::microseconds(sentAt)));
     envelope.contentType = pb.content_type();
-    envelope.spread = pb.spread();
+    envelope.rebroadcast = pb.spread();
     envelope.bytes = base::toBytes(std::string_view(pb.payload()));
     return envelope;
 }

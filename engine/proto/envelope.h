@@ -17,14 +17,14 @@ struct Envelope {
     std::chrono::system_clock::time_point sentAt;
     std::string contentType;
     /// Whoever hears it first is asked to gossip it on.
-    bool spread = false;
+    bool rebroadcast = false;
     base::Bytes bytes;
 };
 
 base::Bytes encode(const Envelope& envelope);
 
 /// True when the bytes start with our marker; cheap, and false for any other program's message.
-bool looksLikeEnvelope(base::BytesView bytes);
+bool hasEnvelopeMarker(base::BytesView bytes);
 /// An error when the marker is missing or the rest is damaged.
 base::Result<Envelope> decodeEnvelope(base::BytesView bytes);
 

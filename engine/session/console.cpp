@@ -17,7 +17,7 @@ namespace {
 
 using Parsed = base::Result<ConsoleLine>;
 
-ConsoleLine line(Command command) {
+ConsoleLine line(SessionCommand command) {
     return ConsoleLine(std::move(command));
 }
 
@@ -28,7 +28,7 @@ base::Result<base::Bytes> readPayload(Arguments& arguments, bool hex) {
     }
     base::Bytes bytes;
     if (!base::fromHex(text, bytes)) {
-        return base::Error{base::sentence("--hex wants pairs of hexadecimal digits")};
+        return base::Error{base::phrase("--hex wants pairs of hexadecimal digits")};
     }
     return bytes;
 }
@@ -41,15 +41,15 @@ struct SendOptions {
 };
 
 /// Keeps a mistyped option from being sent as part of the message.
-base::Error rejectOption(Arguments& arguments) {
-    return {base::sentence("Invalid option {0}: run help for the options, or quote the text.",
-                           base::clipped(arguments.take(), kMaxShownWord))};
+base::Error makeOptionError(Arguments& arguments) {
+    return {base::phrase("Invalid option {0}: run help for the options, or quote the text.",
+                         base::truncateText(arguments.take(), kMaxQuotedLength))};
 }
 
-SendOptions takeOptions(Arguments& arguments, bool single) {
+SendOptions takeOptions(Arguments& arguments, bool isUnicast) {
     SendOptions options;
     while (true) {
-        if (single && arguments.takeIf("--best-effort")) {
+        if (isUnicast && arguments.takeIf("--best-effort")) {
             options.bestEffort = true;
         } else if (arguments.takeIf("--envelope")) {
             options.envelope = true;
@@ -63,48 +63,49 @@ SendOptions takeOptions(Arguments& arguments, bool single) {
 
 Parsed parseMembers(Arguments& arguments) {
     if (!arguments.empty()) {
-        return base::Error{base::sentence("members takes no arguments")};
+        return base::Error{base::phrase("members takes no arguments")};
     }
-    return line(Members{});
+    return line(MembersCommand{});
 }
 
 Parsed parseJoin(Arguments& arguments) {
     if (arguments.empty()) {
-        return base::Error{base::sentence(
-            "join wants at least one address: join [--merge] [NAME/]HOST[:PORT] ...")};
+        return base::Error{
+            base::phrase("join wants at least one address: join [--merge] [NAME/]HOST[:PORT] ...")};
     }
-    const bool merges = arguments.takeIf("--merge");
-    return line(Join{base::splitAddresses(arguments.takeAll()), merges});
+    const bool allowMerge = arguments.takeIf("--merge");
+    return line(JoinCommand{base::splitAddresses(arguments.takeAll()), allowMerge});
 }
 
 Parsed parseLeave(Arguments& arguments) {
     if (!arguments.empty()) {
-        return base::Error{base::sentence("leave takes no arguments")};
+        return base::Error{base::phrase("leave takes no arguments")};
     }
-    return line(Leave{});
+    return line(LeaveCommand{});
 }
 
-Parsed parseContact(Arguments& arguments) {
+Parsed parseMode(Arguments& arguments) {
     if (arguments.empty()) {
-        return line(SetContact{});
+        return line(SetModeCommand{});
     }
-    const auto level = arguments.left() == 1 ? observe::levelNamed(arguments.take()) : std::nullopt;
-    if (!level) {
-        return base::Error{base::sentence("contact is peek, tap or join")};
+    const auto mode =
+        arguments.remaining() == 1 ? observe::parseAccessMode(arguments.take()) : std::nullopt;
+    if (!mode) {
+        return base::Error{base::phrase("contact is peek, tap or join")};
     }
-    return line(SetContact{*level});
+    return line(SetModeCommand{*mode});
 }
 
 Parsed parseSend(Arguments& arguments) {
-    const SendOptions options = takeOptions(arguments, /*single=*/true);
+    const SendOptions options = takeOptions(arguments, /*isUnicast=*/true);
     if (arguments.isAtOption()) {
-        return rejectOption(arguments);
+        return makeOptionError(arguments);
     }
-    if (arguments.left() < 2) {
+    if (arguments.remaining() < 2) {
         return base::Error{
-            base::sentence("send wants a node and a text: send [--best-effort] NODE TEXT")};
+            base::phrase("send wants a node and a text: send [--best-effort] NODE TEXT")};
     }
-    Send send;
+    SendCommand send;
     send.node = arguments.take();
     auto payload = readPayload(arguments, options.hex);
     if (!payload) {
@@ -118,18 +119,18 @@ Parsed parseSend(Arguments& arguments) {
 }
 
 Parsed parseBroadcast(Arguments& arguments) {
-    const SendOptions options = takeOptions(arguments, /*single=*/false);
+    const SendOptions options = takeOptions(arguments, /*isUnicast=*/false);
     if (arguments.isAtOption()) {
-        return rejectOption(arguments);
+        return makeOptionError(arguments);
     }
     if (arguments.empty()) {
-        return base::Error{base::sentence("broadcast wants a text: broadcast TEXT")};
+        return base::Error{base::phrase("broadcast wants a text: broadcast TEXT")};
     }
     auto payload = readPayload(arguments, options.hex);
     if (!payload) {
         return base::Error{payload.error()};
     }
-    Broadcast broadcast;
+    BroadcastCommand broadcast;
     broadcast.payload = *std::move(payload);
     broadcast.contentType = options.hex ? "application/octet-stream" : "text/plain";
     broadcast.envelope = options.envelope;
@@ -137,13 +138,13 @@ Parsed parseBroadcast(Arguments& arguments) {
 }
 
 Parsed parseEvent(Arguments& arguments) {
-    UserEvent event;
+    UserEventCommand event;
     event.coalesce = arguments.takeIf("--coalesce");
     if (arguments.isAtOption()) {
-        return rejectOption(arguments);
+        return makeOptionError(arguments);
     }
     if (arguments.empty()) {
-        return base::Error{base::sentence("event wants a name: event [--coalesce] NAME [PAYLOAD]")};
+        return base::Error{base::phrase("event wants a name: event [--coalesce] NAME [PAYLOAD]")};
     }
     event.name = arguments.take();
     if (!arguments.empty()) {
@@ -153,58 +154,58 @@ Parsed parseEvent(Arguments& arguments) {
 }
 
 template <typename T>
-Parsed parseNode(Arguments& arguments, base::Sentence usage) {
-    if (arguments.left() != 1) {
+Parsed parseNode(Arguments& arguments, base::Phrase usage) {
+    if (arguments.remaining() != 1) {
         return base::Error{std::move(usage)};
     }
     return line(T{arguments.take()});
 }
 
 Parsed parsePing(Arguments& arguments) {
-    if (arguments.left() != 1 && arguments.left() != 2) {
-        return base::Error{base::sentence("ping wants one node: ping NODE [IP[:PORT]]")};
+    if (arguments.remaining() != 1 && arguments.remaining() != 2) {
+        return base::Error{base::phrase("ping wants one node: ping NODE [IP[:PORT]]")};
     }
-    Ping ping;
+    PingCommand ping;
     ping.node = arguments.take();
     ping.address = arguments.empty() ? "" : arguments.take();
     return line(std::move(ping));
 }
 
 Parsed parseKill(Arguments& arguments) {
-    return parseNode<DemoKill>(arguments,
-                               base::sentence("kill wants one node of the demo: kill NODE"));
+    return parseNode<KillNodeCommand>(arguments,
+                                      base::phrase("kill wants one node of the demo: kill NODE"));
 }
 
 Parsed parseRestart(Arguments& arguments) {
-    return parseNode<DemoRestart>(
-        arguments, base::sentence("restart wants one node of the demo: restart NODE"));
+    return parseNode<RestartNodeCommand>(
+        arguments, base::phrase("restart wants one node of the demo: restart NODE"));
 }
 
 Parsed parseAcknowledge(Arguments& arguments) {
     const bool undo = arguments.takeIf("--undo");
-    if (arguments.left() != 1) {
-        return base::Error{base::sentence("Invalid arguments: expected acknowledge [--undo] NODE")};
+    if (arguments.remaining() != 1) {
+        return base::Error{base::phrase("Invalid arguments: expected acknowledge [--undo] NODE")};
     }
-    return line(Acknowledge{arguments.take(), !undo});
+    return line(AcknowledgeCommand{arguments.take(), !undo});
 }
 
 Parsed parseFind(Arguments& arguments) {
     if (!arguments.empty()) {
-        return base::Error{base::sentence("find takes no arguments")};
+        return base::Error{base::phrase("find takes no arguments")};
     }
-    return line(FindLost{});
+    return line(LocateFailedCommand{});
 }
 
-Parsed parseLinks(Arguments& arguments) {
-    const bool agreed = arguments.takeIf("--yes");
+Parsed parseConnectivity(Arguments& arguments) {
+    const bool confirmed = arguments.takeIf("--yes");
     if (!arguments.empty()) {
-        return base::Error{base::sentence("links takes no argument but --yes")};
+        return base::Error{base::phrase("links takes no argument but --yes")};
     }
-    return line(MeasureLinks{agreed});
+    return line(ConnectivityCommand{confirmed});
 }
 
 Parsed parseMeta(Arguments& arguments) {
-    SetMeta set;
+    SetMetaCommand set;
     if (!arguments.empty()) {
         set.meta = base::toBytes(std::string_view(arguments.takeText()));
     }
@@ -212,38 +213,38 @@ Parsed parseMeta(Arguments& arguments) {
 }
 
 Parsed parseTag(Arguments& arguments) {
-    SetTags set;
+    SetTagsCommand set;
     for (const std::string& pair : arguments.takeAll()) {
         const std::size_t equals = pair.find('=');
         if (equals == std::string::npos || equals == 0) {
-            return base::Error{base::sentence("a tag is written KEY=VALUE, \"{0}\" is not",
-                                              base::clipped(pair, kMaxShownWord))};
+            return base::Error{base::phrase("a tag is written KEY=VALUE, \"{0}\" is not",
+                                            base::truncateText(pair, kMaxQuotedLength))};
         }
         set.tags[pair.substr(0, equals)] = pair.substr(equals + 1);
     }
     if (set.tags.empty()) {
-        return base::Error{base::sentence("tag wants at least one KEY=VALUE; KEY= removes a tag")};
+        return base::Error{base::phrase("tag wants at least one KEY=VALUE; KEY= removes a tag")};
     }
     return line(std::move(set));
 }
 
 Parsed parseHealth(Arguments& arguments) {
     if (!arguments.empty()) {
-        return base::Error{base::sentence("health takes no arguments")};
+        return base::Error{base::phrase("health takes no arguments")};
     }
-    return line(Health{});
+    return line(HealthCommand{});
 }
 
 Parsed parseVerify(Arguments& arguments) {
-    Verify verify;
+    VerifyCommand verify;
     if (arguments.empty()) {
         return line(verify);
     }
     const std::string direction = arguments.take();
-    const std::string state = arguments.left() == 1 ? arguments.take() : "";
+    const std::string state = arguments.remaining() == 1 ? arguments.take() : "";
     const bool known = direction == "incoming" || direction == "outgoing" || direction == "both";
     if (!known || (state != "on" && state != "off")) {
-        return base::Error{base::sentence("verify wants: verify incoming|outgoing|both on|off")};
+        return base::Error{base::phrase("verify wants: verify incoming|outgoing|both on|off")};
     }
     if (direction != "outgoing") {
         verify.incoming = state == "on";
@@ -256,18 +257,19 @@ Parsed parseVerify(Arguments& arguments) {
 
 Parsed parseKeys(Arguments& arguments) {
     if (arguments.empty() || (arguments.takeIf("list") && arguments.empty())) {
-        return line(Keys{});
+        return line(KeysCommand{});
     }
-    static const std::map<std::string, Keys::Action, std::less<>> kActions{
-        {"add", Keys::Action::Add}, {"use", Keys::Action::Use}, {"remove", Keys::Action::Remove}};
+    static const std::map<std::string, KeysCommand::Action, std::less<>> kActions{
+        {"add", KeysCommand::Action::Add},
+        {"use", KeysCommand::Action::Use},
+        {"remove", KeysCommand::Action::Remove}};
     const auto action = kActions.find(arguments.take());
-    if (action == kActions.end() || arguments.left() != 1) {
-        return base::Error{
-            base::sentence("keys wants: keys [list], or keys add|use|remove BASE64")};
+    if (action == kActions.end() || arguments.remaining() != 1) {
+        return base::Error{base::phrase("keys wants: keys [list], or keys add|use|remove BASE64")};
     }
-    Keys keys;
+    KeysCommand keys;
     keys.action = action->second;
-    auto read = base::readKeys(arguments.take());
+    auto read = base::parseKeys(arguments.take());
     if (!read) {
         return base::Error{read.error()};
     }
@@ -275,8 +277,8 @@ Parsed parseKeys(Arguments& arguments) {
     return line(std::move(keys));
 }
 
-template <base::Result<watch::Command> (*Parse)(Arguments&)>
-Parsed watching(Arguments& arguments) {
+template <base::Result<watch::PollerCommand> (*Parse)(Arguments&)>
+Parsed parsePollerCommand(Arguments& arguments) {
     auto command = Parse(arguments);
     if (!command) {
         return base::Error{command.error()};
@@ -284,21 +286,21 @@ Parsed watching(Arguments& arguments) {
     return line(*std::move(command));
 }
 
-struct Entry {
+struct CommandSpec {
     const char* name;
     const char* usage;
-    const char* meaning;
+    const char* description;
     Parsed (*parse)(Arguments&);
     bool takesNode = false;
 };
 
-constexpr std::array<Entry, 25> kEntries{{
+constexpr std::array<CommandSpec, 25> kCommandSpecs{{
     {"members", "members", "Shows every known member and its state.", parseMembers},
     {"join", "join [--merge] [NAME/]HOST[:PORT] ...",
      "Joins the cluster of these seeds; only with --merge where that makes one of two.", parseJoin},
     {"contact", "contact [peek | tap | join]",
      "Says where we stand, or changes what we may send: read only, ping too, or be a member.",
-     parseContact},
+     parseMode},
     {"leave", "leave", "Leaves the cluster, so that the others see us as left.", parseLeave},
     {"send", "send [--best-effort] [--envelope] [--hex] NODE TEXT",
      "Send TEXT byte for byte over TCP, or UDP with --best-effort. --envelope adds the sender, the "
@@ -333,37 +335,39 @@ constexpr std::array<Entry, 25> kEntries{{
      "Mark a dead node as known. Its state and its finding do not change.", parseAcknowledge, true},
     {"find", "find", "Asks agents of Serf where those are whom only their own lists remember.",
      parseFind},
-    {"peek", "peek HOST[:PORT]", "Reads one member's table without joining.", watching<parsePeek>},
+    {"peek", "peek HOST[:PORT]", "Reads one member's table without joining.",
+     parsePollerCommand<parseFetch>},
     {"sweep", "sweep [everywhere] [HOST[:PORT] ...]",
      "Peeks at everybody that these members name; without an address, at all of our cluster.",
-     watching<parseSweep>},
-    {"tap", "tap [on | off]", "Pings members in turn and hears their gossip.", watching<parseTap>},
+     parsePollerCommand<parsePoll>},
+    {"tap", "tap [on | off]", "Pings members in turn and hears their gossip.",
+     parsePollerCommand<parseSampleGossip>},
     {"links", "links [--yes]",
      "Asks every member to ping every other; who only reads is asked before, and --yes agrees.",
-     parseLinks},
+     parseConnectivity},
     {"doctor", "doctor HOST[:PORT] [NAME]", "Finds out why a contact fails.",
-     watching<parseDoctor>},
-    {"stop", "stop", "Ends sweeps, the tap, links and pulses.", watching<parseStop>},
+     parsePollerCommand<parseDoctor>},
+    {"stop", "stop", "Ends sweeps, the tap, links and pulses.", parsePollerCommand<parseStop>},
     {"help", "help", "Shows this list.", nullptr},
     {"quit", "quit", "Leaves and ends the program.", nullptr},
 }};
 
 /// Once one word needs quotes all get them, so that what they begin with is still one beginning.
-std::vector<std::string> startingWith(const std::vector<std::string>& words,
-                                      std::string_view prefix, bool inQuotes) {
+std::vector<std::string> filterByPrefix(const std::vector<std::string>& candidates,
+                                        std::string_view prefix, bool inQuotes) {
     std::vector<std::string> found;
-    for (const std::string& word : words) {
+    for (const std::string& word : candidates) {
         if (word.starts_with(prefix)) {
             found.push_back(word);
         }
     }
     if (inQuotes || std::any_of(found.begin(), found.end(), needsQuotes)) {
-        std::transform(found.begin(), found.end(), found.begin(), quoteWord);
+        std::transform(found.begin(), found.end(), found.begin(), quoteToken);
     }
     return found;
 }
 
-std::vector<std::string> optionsOf(std::string_view command) {
+std::vector<std::string> commandOptions(std::string_view command) {
     if (command == "send") {
         return {"--best-effort", "--envelope", "--hex"};
     }
@@ -394,60 +398,60 @@ std::vector<std::string> optionsOf(std::string_view command) {
 }  // namespace
 
 base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
-    auto words = splitWords(text);
-    if (!words) {
-        return base::Error{words.error()};
+    auto tokens = tokenize(text);
+    if (!tokens) {
+        return base::Error{tokens.error()};
     }
-    if (words->empty()) {
-        return base::Error{base::sentence("nothing to do; help lists the commands")};
+    if (tokens->empty()) {
+        return base::Error{base::phrase("nothing to do; help lists the commands")};
     }
-    const std::string name = words->front().text;
-    Arguments arguments(text, *std::move(words));
+    const std::string name = tokens->front().text;
+    Arguments arguments(text, *std::move(tokens));
     if (name == "help") {
-        return ConsoleLine(Help{});
+        return ConsoleLine(HelpRequest{});
     }
     if (name == "quit" || name == "exit") {
-        return ConsoleLine(Quit{});
+        return ConsoleLine(QuitRequest{});
     }
-    for (const Entry& entry : kEntries) {
+    for (const CommandSpec& entry : kCommandSpecs) {
         if (name == entry.name) {
             return entry.parse(arguments);
         }
     }
-    return base::Error{base::sentence("there is no command \"{0}\"; help lists them",
-                                      base::clipped(name, kMaxShownWord))};
+    return base::Error{base::phrase("there is no command \"{0}\"; help lists them",
+                                    base::truncateText(name, kMaxQuotedLength))};
 }
 
 std::string helpText() {
     std::string text;
-    for (const Entry& entry : kEntries) {
-        text += std::string(entry.usage) + "\n    " + entry.meaning + "\n";
+    for (const CommandSpec& entry : kCommandSpecs) {
+        text += std::string(entry.usage) + "\n    " + entry.description + "\n";
     }
     return text;
 }
 
 Completion completeConsoleLine(std::string_view text, const std::vector<std::string>& nodeNames) {
-    std::vector<Word> words = readWords(text).first;
-    if (words.empty() || (words.back().end < text.size())) {
-        words.push_back({{}, text.size(), text.size()});
+    std::vector<ConsoleToken> tokens = scanTokens(text).first;
+    if (tokens.empty() || (tokens.back().end < text.size())) {
+        tokens.push_back({{}, text.size(), text.size()});
     }
-    const Word& last = words.back();
-    const bool inQuotes = text.substr(last.at).find('"') != std::string_view::npos;
+    const ConsoleToken& last = tokens.back();
+    const bool inQuotes = text.substr(last.begin).find('"') != std::string_view::npos;
     std::vector<std::string> candidates;
-    if (words.size() == 1) {
-        for (const Entry& entry : kEntries) {
+    if (tokens.size() == 1) {
+        for (const CommandSpec& entry : kCommandSpecs) {
             candidates.emplace_back(entry.name);
         }
     } else {
-        const std::string& command = words.front().text;
-        candidates = optionsOf(command);
-        const auto entry = std::find_if(kEntries.begin(), kEntries.end(),
-                                        [&](const Entry& e) { return command == e.name; });
-        if (entry != kEntries.end() && entry->takesNode) {
+        const std::string& command = tokens.front().text;
+        candidates = commandOptions(command);
+        const auto entry = std::find_if(kCommandSpecs.begin(), kCommandSpecs.end(),
+                                        [&](const CommandSpec& e) { return command == e.name; });
+        if (entry != kCommandSpecs.end() && entry->takesNode) {
             candidates.insert(candidates.end(), nodeNames.begin(), nodeNames.end());
         }
     }
-    return {last.at, startingWith(candidates, last.text, inQuotes)};
+    return {last.begin, filterByPrefix(candidates, last.text, inQuotes)};
 }
 
 }  // namespace swimscope::session

@@ -10,9 +10,9 @@
 namespace swimscope::session {
 
 /// Words that only the surface understands.
-struct Help {};
-struct Quit {};
-using ConsoleLine = std::variant<Command, Help, Quit>;
+struct HelpRequest {};
+struct QuitRequest {};
+using ConsoleLine = std::variant<SessionCommand, HelpRequest, QuitRequest>;
 
 /// One line typed by a person into a command (grammar: helpText()); an error is a sentence that
 /// says what was expected. Quotes group words; `\"` and `\\` inside them escape.
@@ -24,7 +24,7 @@ std::string helpText();
 /// Words that may stand in a line from byte `from` on, each quoted where the line needs it.
 struct Completion {
     std::size_t from = 0;
-    std::vector<std::string> words;
+    std::vector<std::string> candidates;
 };
 
 /// Completions of the last word, begun or about to: command names, options, then the given node

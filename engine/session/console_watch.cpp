@@ -4,44 +4,45 @@
 
 namespace swimscope::session {
 
-base::Result<watch::Command> parsePeek(Arguments& arguments) {
-    if (arguments.left() != 1) {
-        return base::Error{base::sentence("peek wants one address: peek HOST[:PORT]")};
+base::Result<watch::PollerCommand> parseFetch(Arguments& arguments) {
+    if (arguments.remaining() != 1) {
+        return base::Error{base::phrase("peek wants one address: peek HOST[:PORT]")};
     }
-    return watch::Command(watch::Peek{arguments.take()});
+    return watch::PollerCommand(watch::FetchMembers{arguments.take()});
 }
 
-base::Result<watch::Command> parseSweep(Arguments& arguments) {
+base::Result<watch::PollerCommand> parsePoll(Arguments& arguments) {
     const bool everywhere = arguments.takeIf("everywhere");
-    return watch::Command(watch::Sweep{base::splitAddresses(arguments.takeAll()), {}, everywhere});
+    return watch::PollerCommand(
+        watch::PollCluster{base::splitAddresses(arguments.takeAll()), {}, everywhere});
 }
 
-base::Result<watch::Command> parseTap(Arguments& arguments) {
+base::Result<watch::PollerCommand> parseSampleGossip(Arguments& arguments) {
     const bool off = arguments.takeIf("off");
     if (!off) {
         arguments.takeIf("on");
     }
     if (!arguments.empty()) {
-        return base::Error{base::sentence("tap wants on or off")};
+        return base::Error{base::phrase("tap wants on or off")};
     }
-    return watch::Command(watch::Tap{off ? -1.0 : 0.0});
+    return watch::PollerCommand(watch::SampleGossip{off ? -1.0 : 0.0});
 }
 
-base::Result<watch::Command> parseDoctor(Arguments& arguments) {
-    if (arguments.left() != 1 && arguments.left() != 2) {
-        return base::Error{base::sentence("doctor wants an address: doctor HOST[:PORT] [NAME]")};
+base::Result<watch::PollerCommand> parseDoctor(Arguments& arguments) {
+    if (arguments.remaining() != 1 && arguments.remaining() != 2) {
+        return base::Error{base::phrase("doctor wants an address: doctor HOST[:PORT] [NAME]")};
     }
-    watch::Diagnose diagnose;
-    diagnose.at = arguments.take();
+    watch::CheckEndpoint diagnose;
+    diagnose.address = arguments.take();
     diagnose.name = arguments.empty() ? "" : arguments.take();
-    return watch::Command(std::move(diagnose));
+    return watch::PollerCommand(std::move(diagnose));
 }
 
-base::Result<watch::Command> parseStop(Arguments& arguments) {
+base::Result<watch::PollerCommand> parseStop(Arguments& arguments) {
     if (!arguments.empty()) {
-        return base::Error{base::sentence("stop takes no arguments")};
+        return base::Error{base::phrase("stop takes no arguments")};
     }
-    return watch::Command(watch::Stop{});
+    return watch::PollerCommand(watch::StopPolling{});
 }
 
 }  // namespace swimscope::session

@@ -7,10 +7,10 @@
 /// The words of the console that only a watching session obeys. An error says what was expected.
 namespace swimscope::session {
 
-base::Result<watch::Command> parsePeek(Arguments& arguments);
-base::Result<watch::Command> parseSweep(Arguments& arguments);
-base::Result<watch::Command> parseTap(Arguments& arguments);
-base::Result<watch::Command> parseDoctor(Arguments& arguments);
-base::Result<watch::Command> parseStop(Arguments& arguments);
+base::Result<watch::PollerCommand> parseFetch(Arguments& arguments);
+base::Result<watch::PollerCommand> parsePoll(Arguments& arguments);
+base::Result<watch::PollerCommand> parseSampleGossip(Arguments& arguments);
+base::Result<watch::PollerCommand> parseDoctor(Arguments& arguments);
+base::Result<watch::PollerCommand> parseStop(Arguments& arguments);
 
 }  // namespace swimscope::session

@@ -22,13 +22,13 @@ bool readQuoted(std::string_view line, std::size_t& at, std::string& text) {
 
 }  // namespace
 
-std::pair<std::vector<Word>, bool> readWords(std::string_view line) {
-    std::vector<Word> words;
+std::pair<std::vector<ConsoleToken>, bool> scanTokens(std::string_view line) {
+    std::vector<ConsoleToken> tokens;
     bool closed = true;
     std::size_t at = 0;
-    while ((at = line.find_first_not_of(kBlanks, at)) != std::string_view::npos) {
-        Word word{{}, at, at};
-        while (at < line.size() && kBlanks.find(line[at]) == std::string_view::npos) {
+    while ((at = line.find_first_not_of(kWhitespace, at)) != std::string_view::npos) {
+        ConsoleToken word{{}, at, at};
+        while (at < line.size() && kWhitespace.find(line[at]) == std::string_view::npos) {
             if (line[at] != '"') {
                 word.text += line[at++];
                 continue;
@@ -37,25 +37,25 @@ std::pair<std::vector<Word>, bool> readWords(std::string_view line) {
             closed = readQuoted(line, at, word.text);
         }
         word.end = at;
-        words.push_back(std::move(word));
+        tokens.push_back(std::move(word));
     }
-    return {std::move(words), closed};
+    return {std::move(tokens), closed};
 }
 
-base::Result<std::vector<Word>> splitWords(std::string_view line) {
-    auto [words, closed] = readWords(line);
+base::Result<std::vector<ConsoleToken>> tokenize(std::string_view line) {
+    auto [tokens, closed] = scanTokens(line);
     if (!closed) {
-        return base::Error{base::sentence("a quote is opened and never closed")};
+        return base::Error{base::phrase("a quote is opened and never closed")};
     }
-    return std::move(words);
+    return std::move(tokens);
 }
 
 bool needsQuotes(const std::string& word) {
-    return word.empty() || word.find_first_of(kBlanks) != std::string::npos ||
+    return word.empty() || word.find_first_of(kWhitespace) != std::string::npos ||
            word.find('"') != std::string::npos;
 }
 
-std::string quoteWord(const std::string& word) {
+std::string quoteToken(const std::string& word) {
     std::string text = "\"";
     for (const char c : word) {
         if (c == '"' || c == '\\') {
@@ -68,7 +68,7 @@ std::string quoteWord(const std::string& word) {
 
 bool Arguments::takeIf(std::string_view text) {
     const bool matches =
-        !empty() && m_words[m_next].text == text && (isAtOption() || !text.starts_with("--"));
+        !empty() && m_tokens[m_next].text == text && (isAtOption() || !text.starts_with("--"));
     m_next += matches ? 1 : 0;
     return matches;
 }
@@ -82,13 +82,13 @@ std::vector<std::string> Arguments::takeAll() {
 }
 
 bool Arguments::isAtOption() const {
-    return !empty() && m_line.substr(m_words[m_next].at).starts_with("--");
+    return !empty() && m_line.substr(m_tokens[m_next].begin).starts_with("--");
 }
 
 std::string Arguments::takeText() {
-    const std::size_t end = m_line.find_last_not_of(kBlanks) + 1;
-    const std::size_t begin = m_words[m_next].at;
-    m_next = m_words.size();
+    const std::size_t end = m_line.find_last_not_of(kWhitespace) + 1;
+    const std::size_t begin = m_tokens[m_next].begin;
+    m_next = m_tokens.size();
     std::string content;
     std::size_t at = begin + 1;
     const bool isQuoted = m_line[begin] == '"' && readQuoted(m_line, at, content) && at == end;

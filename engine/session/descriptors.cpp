@@ -25,9 +25,8 @@ base::Status checkSpareDescriptors(std::size_t count) {
     if (error == 0) {
         return {};
     }
-    return base::Error{
-        base::sentence("Cannot open {0} more file descriptors: {1}. Check ulimit -n.", count,
-                       std::generic_category().message(error))};
+    return base::Error{base::phrase("Cannot open {0} more file descriptors: {1}. Check ulimit -n.",
+                                    count, std::generic_category().message(error))};
 }
 
 }  // namespace swimscope::session

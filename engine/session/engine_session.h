@@ -23,11 +23,11 @@ class EngineSession : public Facade {
 public:
     EngineSession(Settings settings, std::function<void()> onWake)
         : m_engine(m_loop, std::move(settings),
-                   [this](observe::Report report) { m_mailbox.put(std::move(report)); }),
-          m_mailbox(
-              kMailboxCapacity, kMailboxBytes, [this] { return m_engine.roster(); },
+                   [this](observe::EventRecord report) { m_queue.put(std::move(report)); }),
+          m_queue(
+              kEventQueueCapacity, kEventQueueBytes, [this] { return m_engine.memberListing(); },
               std::move(onWake)) {
-        m_engine.countDropped([this] { return m_mailbox.dropped(); });
+        m_engine.countDropped([this] { return m_queue.dropped(); });
     }
 
     ~EngineSession() override {
@@ -35,15 +35,15 @@ public:
             return;
         }
         m_loop.post([this] {
-            m_loop.after(kExitCeiling, [this] { m_loop.stop(); });
+            m_loop.after(kExitTimeout, [this] { m_loop.stop(); });
             m_engine.finish([this] { m_loop.stop(); });
         });
         m_thread.join();
     }
 
-    swim::CommandId submit(Command command) override { return post(std::move(command)); }
+    swim::CommandId submit(SessionCommand command) override { return post(std::move(command)); }
 
-    bool take(observe::Batch& batch) override { return m_mailbox.take(batch); }
+    bool take(observe::EventBatch& batch) override { return m_queue.take(batch); }
 
     /// Creates a session of type `Self`, binds its sockets and starts its thread. Fails if an
     /// address cannot be bound or the system lacks file descriptors, threads or entropy.
@@ -58,7 +58,7 @@ public:
             return std::unique_ptr<Facade>(std::move(session));
         } catch (const std::runtime_error& error) {
             return base::Error{
-                base::sentence("Cannot start the session: {0}", std::string(error.what()))};
+                base::phrase("Cannot start the session: {0}", std::string(error.what()))};
         }
     }
 
@@ -94,7 +94,7 @@ private:
 
     net::Loop m_loop;
     Engine m_engine;
-    observe::Mailbox m_mailbox;
+    observe::EventQueue m_queue;
     std::atomic<swim::CommandId> m_lastId{0};
     std::thread m_thread;
 };

@@ -4,7 +4,7 @@
 
 namespace swimscope::session {
 
-std::uint64_t drawSeed() {
+std::uint64_t randomSeed() {
     std::random_device device;
     return (static_cast<std::uint64_t>(device()) << 32) ^ device();
 }

@@ -5,6 +5,6 @@
 namespace swimscope::session {
 
 /// A seed nobody can foresee, from the system: the only place where chance enters the engine.
-std::uint64_t drawSeed();
+std::uint64_t randomSeed();
 
 }  // namespace swimscope::session

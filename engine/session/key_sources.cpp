@@ -8,32 +8,31 @@ namespace swimscope::session {
 
 namespace {
 
-using ReadKeys = base::Result<std::vector<base::Bytes>>;
+using KeysResult = base::Result<std::vector<base::Bytes>>;
 
-ReadKeys readKeyFile(const std::string& path) {
+KeysResult readKeyFile(const std::string& path) {
     const auto text = base::readFile(path, kMaxKeyFile);
     if (!text) {
         return base::Error{text.error()};
     }
-    ReadKeys keys = base::readKeys(*text);
+    KeysResult keys = base::parseKeys(*text);
     return keys ? keys
-                : base::Error{
-                      base::sentence("the key file {0}: {1}", path, keys.error().sentence())};
+                : base::Error{base::phrase("the key file {0}: {1}", path, keys.error().phrase())};
 }
 
-ReadKeys readEnvironment(const std::string& value) {
-    ReadKeys keys = base::readKeys(value);
-    return keys
-               ? keys
-               : base::Error{base::sentence("SWIMSCOPE_KEYS is set: {0}", keys.error().sentence())};
+KeysResult readEnvironment(const std::string& value) {
+    KeysResult keys = base::parseKeys(value);
+    return keys ? keys
+                : base::Error{base::phrase("SWIMSCOPE_KEYS is set: {0}", keys.error().phrase())};
 }
 
 }  // namespace
 
-ReadKeys readKeySources(const KeySources& sources, const std::optional<std::string>& environment) {
-    std::vector<ReadKeys> found;
+KeysResult readKeySources(const KeySources& sources,
+                          const std::optional<std::string>& environment) {
+    std::vector<KeysResult> found;
     for (const std::string& key : sources.keys) {
-        found.push_back(base::readKeys(key));
+        found.push_back(base::parseKeys(key));
     }
     if (sources.file) {
         found.push_back(readKeyFile(*sources.file));
@@ -42,7 +41,7 @@ ReadKeys readKeySources(const KeySources& sources, const std::optional<std::stri
         found.push_back(readEnvironment(*environment));
     }
     std::vector<base::Bytes> all;
-    for (const ReadKeys& keys : found) {
+    for (const KeysResult& keys : found) {
         if (!keys) {
             return base::Error{keys.error()};
         }

@@ -16,7 +16,7 @@ struct KeySources {
 };
 
 /// Raw keys of the command line, of the file, which has at most kMaxKeyFile bytes, then of the
-/// variable SWIMSCOPE_KEYS; base::readKeys reads each of them. A source that is named and holds no
+/// variable SWIMSCOPE_KEYS; base::parseKeys reads each of them. A source that is named and holds no
 /// key is an error: whoever names one wants encryption, and joining without it would be the wrong
 /// surprise. No error repeats a key.
 base::Result<std::vector<base::Bytes>> readKeySources(

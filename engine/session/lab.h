@@ -44,51 +44,51 @@ struct LabSettings {
     /// back in, so a script may only say how the cluster is made, and there is no saved run.
     bool live = false;
     /// Of a live lab: "plain" or "serf", which is what programs from outside must speak too.
-    std::string dialect = "plain";
+    std::string app = "plain";
     /// Of a live lab: the address of this computer on which its nodes listen. Whoever reaches it
     /// can join: with a loopback address the programs on this computer, else everybody in its
     /// network.
     std::string bind = "127.0.0.1";
 };
 
+using sim::ApplyAction;
 using sim::CancelSeek;
 using sim::CompareWith;
-using sim::FollowDissemination;
-using sim::GoOn;
-using sim::GuestProgram;
-using sim::Halt;
-using sim::Inspect;
-using sim::InterventionRun;
-using sim::LabBelief;
+using sim::DecodedMessage;
+using sim::ExampleProgram;
+using sim::HostStatus;
+using sim::InspectPacket;
 using sim::LabBranch;
 using sim::LabCommand;
+using sim::LabDecision;
+using sim::LabExternalNodes;
 using sim::LabFrame;
-using sim::LabGuests;
 using sim::LabIdentity;
 using sim::LabInspection;
-using sim::LabInvitation;
+using sim::LabJoinInfo;
 using sim::LabMessage;
 using sim::LabNode;
 using sim::LabOptions;
-using sim::LabPart;
-using sim::LabStep;
+using sim::LabReportedState;
 using sim::LabSuspicion;
-using sim::LabTruth;
-using sim::RedoIntervention;
+using sim::PausePlayback;
+using sim::RedoAction;
 using sim::RenameBranch;
+using sim::ResumePlayback;
 using sim::SaveRun;
 using sim::SeekSteps;
 using sim::SeekTime;
 using sim::SetSpeed;
 using sim::SetViewpoint;
 using sim::StartBroadcast;
-using sim::Step;
+using sim::StartTrace;
+using sim::StepPlayback;
 using sim::StopComparing;
-using sim::StopFollowing;
-using sim::StopTelling;
+using sim::StopTrace;
+using sim::StopTracking;
 using sim::SwitchBranch;
-using sim::TellTrace;
-using sim::UndoIntervention;
+using sim::TrackDissemination;
+using sim::UndoAction;
 
 class Lab : public Session {
 public:
@@ -106,9 +106,9 @@ public:
 base::Result<std::unique_ptr<Lab>> startLab(LabSettings settings, std::function<void()> onWake);
 
 /// Whether they can be started; an error as from startLab.
-base::Status usableLab(const LabSettings& settings);
+base::Status validateLab(const LabSettings& settings);
 
 /// The script that settings without one amount to.
-std::string labScript(const LabSettings& settings);
+std::string makeLabScript(const LabSettings& settings);
 
 }  // namespace swimscope::session

@@ -21,16 +21,16 @@ public:
     virtual ~Session() = default;
 
     /// Returns the command's id at once; the outcome is a report with that id.
-    virtual swim::CommandId submit(Command command) = 0;
+    virtual swim::CommandId submit(SessionCommand command) = 0;
     /// Swaps what has been reported since the last call into `batch`; false when nothing has.
-    virtual bool take(observe::Batch& batch) = 0;
+    virtual bool take(observe::EventBatch& batch) = 0;
 };
 
 /// What a live session with a real cluster needs to know: one value from the dialog, the profile or
 /// the command line to the engine.
 struct LiveSettings {
-    /// How it begins; SetContact changes it while the session runs.
-    ContactLevel contact = ContactLevel::Peek;
+    /// How it begins; SetModeCommand changes it while the session runs.
+    AccessMode mode = AccessMode::ObserveTcp;
     /// "HOST[:PORT]" or "NAME/HOST[:PORT]" of any members.
     std::vector<std::string> seeds;
     /// "IP:PORT", "IP" or ":PORT". A member listens there, by default on 0.0.0.0:7946; who only
@@ -49,35 +49,36 @@ struct LiveSettings {
     std::uint8_t protocolVersion = 2;
     /// How the applications' bytes are read: "auto", "plain", "serf" (also Consul and Nomad) or
     /// "alertmanager". A member speaks plain or serf; with "auto" what the first answer shows.
-    std::string dialect = "auto";
+    std::string app = "auto";
     /// File that names the DNS server for seeds; empty is the system's.
     std::string dnsConfig;
     /// Where the names, addresses and last verdicts of the cluster's members are kept from one
     /// start to the next; no keys and no payloads. Made when it is missing; empty: nowhere.
-    std::string recordFile;
+    std::string stateFile;
     /// The folder that keeps which nodes of this computer's ended while nobody could hear their
     /// goodbye, for every cluster and program. Made when that happens; empty: nowhere.
-    std::string unheardFolder;
+    std::string unackedLeaveDir;
 
     /// Between two rounds in which everybody's table is read; 0 takes one round.
-    base::Duration every = std::chrono::seconds(5);
+    base::Duration pollInterval = std::chrono::seconds(5);
     /// Tells our node's figures each second while they change; off: only to who asks.
-    bool tellsFigures = true;
+    bool emitMetrics = true;
     /// A member reads a quiet cluster less often, while nothing is wrong or undecided: its own node
     /// hears what happens. Its answered probes and its push/pulls are then told together, at most
     /// five seconds late and before anything else.
-    bool restsWhenQuiet = false;
+    bool idleBackoff = false;
     /// Begin with a round of peeks (and taps) by itself; off: only commands.
-    bool begins = true;
+    bool autoStart = true;
     /// Asks everybody whom tables name, however many live outside of the seeds' networks; a member
     /// does in any case.
-    bool everywhere = false;
+    bool allowAnySubnet = false;
     /// Measures the links by itself while members doubt each other.
-    bool measuresInDoubt = false;
-    /// Asks agents of Serf where those are whom their lists alone remember, as FindLost does.
-    bool findsLost = false;
+    bool autoMeasure = false;
+    /// Asks agents of Serf where those are whom their lists alone remember, as LocateFailedCommand
+    /// does.
+    bool lookUpFailed = false;
     /// The last word on the watcher's limits.
-    std::function<void(watch::Options&)> tuneWatch;
+    std::function<void(watch::PollerOptions&)> tunePoller;
 
     // What follows is for a member.
 
@@ -86,7 +87,7 @@ struct LiveSettings {
     /// Joins even if a Serf cluster lists `name` for a failed or left agent.
     bool allowNameReuse = false;
     /// The seeds may be of several clusters, and joining makes one of them.
-    bool merges = false;
+    bool allowMerge = false;
     swim::Timing timing = swim::Timing::Lan;
     /// With keys: refuse plaintext; encrypt what we send. Both off is the first step to switch
     /// encryption on in a running cluster.
@@ -111,7 +112,7 @@ struct LiveSettings {
     /// Names of nodes that are not asked by stream.
     std::vector<std::string> noTcpPingsTo;
     /// The last word on every option of our node, after the settings above and the timing.
-    std::function<void(swim::Options&)> tune;
+    std::function<void(swim::Options&)> tuneNode;
     /// More than 0: that many real nodes on loopback inside this process, joined as one more.
     std::size_t demoNodes = 0;
 };

@@ -19,12 +19,12 @@ namespace {
 
 base::Status checkName(const std::string& name) {
     if (name.size() > kMaxNodeName) {
-        return base::Error{base::sentence("a node name has at most {0} bytes, this one has {1}",
-                                          kMaxNodeName, name.size())};
+        return base::Error{base::phrase("a node name has at most {0} bytes, this one has {1}",
+                                        kMaxNodeName, name.size())};
     }
     if (!base::isPrintableUtf8(base::asBytes(name)) ||
         name.find_first_of("\t\n") != std::string::npos) {
-        return base::Error{base::sentence("a node name is printable text on one line")};
+        return base::Error{base::phrase("a node name is printable text on one line")};
     }
     return {};
 }
@@ -34,32 +34,32 @@ base::Status checkSecrets(const LiveSettings& settings) {
     return security ? base::Status() : base::Status(base::Error{security.error()});
 }
 
-constexpr std::array<std::string_view, 4> kDialects{"auto", "plain", "serf", "alertmanager"};
+constexpr std::array<std::string_view, 4> kApps{"auto", "plain", "serf", "alertmanager"};
 
 /// Agents of these products take whoever has such a role for one of their own servers.
 constexpr std::array<std::string_view, 2> kServerRoles{"consul", "nomad"};
 
 base::Status checkMetadata(const LiveSettings& settings) {
-    if (std::find(kDialects.begin(), kDialects.end(), settings.dialect) == kDialects.end()) {
-        return base::Error{base::sentence(
-            "there is no dialect \"{0}\"; they are auto, plain, serf and alertmanager",
-            base::clipped(settings.dialect, kMaxShownWord))};
+    if (std::find(kApps.begin(), kApps.end(), settings.app) == kApps.end()) {
+        return base::Error{
+            base::phrase("there is no dialect \"{0}\"; they are auto, plain, serf and alertmanager",
+                         base::truncateText(settings.app, kMaxQuotedLength))};
     }
     if (settings.meta && settings.meta->size() > wire::kMaxMeta) {
         return base::Error{
-            base::sentence("metadata has at most 512 bytes, this has {0}", settings.meta->size())};
+            base::phrase("metadata has at most 512 bytes, this has {0}", settings.meta->size())};
     }
     if (settings.meta && !settings.tags.empty()) {
         return base::Error{
-            base::sentence("tags are written into the metadata: give tags or metadata, not both")};
+            base::phrase("tags are written into the metadata: give tags or metadata, not both")};
     }
-    if (auto why = serverTags(
+    if (auto reason = checkServerTags(
             settings, settings.meta ? dialect::readTagsAsSerf(*settings.meta) : settings.tags)) {
-        return base::Error{*std::move(why)};
+        return base::Error{*std::move(reason)};
     }
     // With "auto" the tags must fit either encoding, because the application is not known yet.
     for (const char* detected : {"plain", "serf"}) {
-        const auto trial = dialect::makeDialect(spokenDialect(settings, detected), {});
+        const auto trial = dialect::makeAppProtocol(effectiveApp(settings, detected), {});
         if (base::Status status = trial->setTags(settings.tags); !status) {
             return status;
         }
@@ -67,38 +67,37 @@ base::Status checkMetadata(const LiveSettings& settings) {
     return {};
 }
 
-base::Status checkSeeds(CheckedSettings& checked) {
-    const LiveSettings& settings = checked.given;
-    if (settings.begins && settings.seeds.empty() && settings.contact != ContactLevel::Join) {
-        return base::Error{
-            base::sentence("watching begins at a member: give at least one address")};
+base::Status checkSeeds(SessionConfig& config) {
+    const LiveSettings& settings = config.settings;
+    if (settings.autoStart && settings.seeds.empty() && settings.mode != AccessMode::Join) {
+        return base::Error{base::phrase("watching begins at a member: give at least one address")};
     }
     for (const std::string& seed : settings.seeds) {
         const auto parsed = base::parseSeed(seed, kDefaultPort);
         if (!parsed) {
-            return base::Error{base::sentence(
-                "\"{0}\" is not an address of a member, {1}; write HOST, HOST:PORT or "
-                "NAME/HOST:PORT",
-                base::clipped(seed, kMaxShownWord), parsed.error().sentence())};
+            return base::Error{
+                base::phrase("\"{0}\" is not an address of a member, {1}; write HOST, HOST:PORT or "
+                             "NAME/HOST:PORT",
+                             base::truncateText(seed, kMaxQuotedLength), parsed.error().phrase())};
         }
         if (parsed->ip) {
-            checked.places.emplace_back(base::Endpoint{parsed->ip->unmapped(), parsed->port}, seed);
+            config.seedAddresses.emplace_back(base::Endpoint{parsed->ip->unmapped(), parsed->port},
+                                              seed);
         } else {
-            checked.named.push_back(seed);
+            config.seedNames.push_back(seed);
         }
     }
-    if (!checked.places.empty()) {
-        checked.towards = checked.places.front().first.ip;
+    if (!config.seedAddresses.empty()) {
+        config.clusterIp = config.seedAddresses.front().first.ip;
     }
     if (settings.demoNodes > kMaxDemoNodes) {
-        return base::Error{base::sentence("a demo has at most {0} nodes", kMaxDemoNodes)};
+        return base::Error{base::phrase("a demo has at most {0} nodes", kMaxDemoNodes)};
     }
     if (settings.protocolVersion < 1 || settings.protocolVersion > 5) {
-        return base::Error{base::sentence("the memberlist protocol is 1 to 5")};
+        return base::Error{base::phrase("the memberlist protocol is 1 to 5")};
     }
-    if (settings.every < base::Duration::zero()) {
-        return base::Error{
-            base::sentence("the time between two rounds cannot be less than nothing")};
+    if (settings.pollInterval < base::Duration::zero()) {
+        return base::Error{base::phrase("the time between two rounds cannot be less than nothing")};
     }
     return {};
 }
@@ -114,48 +113,49 @@ base::Status checkOptions(const LiveSettings& settings) {
     return options->validate();
 }
 
-base::Status checkAddresses(CheckedSettings& checked) {
-    const LiveSettings& given = checked.given;
+base::Status checkAddresses(SessionConfig& config) {
+    const LiveSettings& settings = config.settings;
     // In a cluster of IPv6 we listen on it, too.
-    const bool six = checked.towards && !checked.towards->isV4();
-    const base::IpAddress everywhere =
-        six ? *base::IpAddress::parse("::") : base::IpAddress::v4(0, 0, 0, 0);
+    const bool isIpv6 = config.clusterIp && !config.clusterIp->isV4();
+    const base::IpAddress anyAddress =
+        isIpv6 ? *base::IpAddress::parse("::") : base::IpAddress::v4(0, 0, 0, 0);
     // A demo is at home on this computer, and must not fight with an agent for the usual port.
-    const base::Endpoint standard = given.demoNodes > 0
-                                        ? base::Endpoint{base::IpAddress::v4(127, 0, 0, 1), 0}
-                                        : base::Endpoint{everywhere, kDefaultPort};
-    base::Endpoint next = standard;
-    for (const std::string& text : base::splitAddresses({&given.bind, 1})) {
+    const base::Endpoint defaultBind = settings.demoNodes > 0
+                                           ? base::Endpoint{base::IpAddress::v4(127, 0, 0, 1), 0}
+                                           : base::Endpoint{anyAddress, kDefaultPort};
+    base::Endpoint next = defaultBind;
+    for (const std::string& text : base::splitAddresses({&settings.bind, 1})) {
         const auto bind = base::parseIpPort(text, next);
         if (!bind || bind->ip.empty()) {
-            return base::Error{base::sentence(
+            return base::Error{base::phrase(
                 "the bind address is wrong: {0}",
-                bind ? base::sentence("\"{0}\" names no address", text) : bind.error().sentence())};
+                bind ? base::phrase("\"{0}\" names no address", text) : bind.error().phrase())};
         }
-        checked.listen.push_back(*bind);
-        next = {{}, checked.listen.front().port};
+        config.listen.push_back(*bind);
+        next = {{}, config.listen.front().port};
     }
     // A watcher beside a member has a port of its own, and comes from the same address: whoever
     // lets the one in lets the other in.
-    checked.bind = {checked.listen.front().ip, 0};
+    config.bind = {config.listen.front().ip, 0};
     // Nobody has to reach whoever only reads: the port is kept for the day on which it joins.
-    if (given.contact == ContactLevel::Tap) {
-        const std::string first = base::splitAddresses({&given.bind, 1}).front();
-        checked.bind = *base::parseIpPort(first, {base::IpAddress::v4(0, 0, 0, 0), 0});
+    if (settings.mode == AccessMode::Observe) {
+        const std::string first = base::splitAddresses({&settings.bind, 1}).front();
+        config.bind = *base::parseIpPort(first, {base::IpAddress::v4(0, 0, 0, 0), 0});
     }
-    if (given.advertise.empty()) {
+    if (settings.advertise.empty()) {
         return {};
     }
-    const auto advertise = base::parseIpPort(given.advertise, {});
+    const auto advertise = base::parseIpPort(settings.advertise, {});
     if (!advertise) {
         return base::Error{
-            base::sentence("the advertise address is wrong: {0}", advertise.error().sentence())};
+            base::phrase("the advertise address is wrong: {0}", advertise.error().phrase())};
     }
     if (advertise->ip.empty() || advertise->ip.isUnspecified()) {
-        return base::Error{base::sentence(
-            "the advertise address must be one that peers can dial, {0} is not", given.advertise)};
+        return base::Error{
+            base::phrase("the advertise address must be one that peers can dial, {0} is not",
+                         settings.advertise)};
     }
-    checked.advertise = *advertise;
+    config.advertise = *advertise;
     return {};
 }
 
@@ -173,13 +173,13 @@ base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,
                                           const std::string& label) {
     for (const base::Bytes& key : keys) {
         if (!base::isKeyLength(key.size())) {
-            return base::Error{base::sentence(
-                "a gossip key has 16, 24 or 32 bytes, this one has {0}", key.size())};
+            return base::Error{
+                base::phrase("a gossip key has 16, 24 or 32 bytes, this one has {0}", key.size())};
         }
     }
     if (label.size() > wire::kMaxLabel) {
         return base::Error{
-            base::sentence("a label has at most 255 bytes, this one has {0}", label.size())};
+            base::phrase("a label has at most 255 bytes, this one has {0}", label.size())};
     }
     auto ring = wire::Keyring::create(keys, keys.empty() ? base::BytesView() : keys.front());
     if (!ring) {
@@ -202,38 +202,39 @@ base::Result<wire::Security> makeSecurity(const LiveSettings& settings) {
     return security;
 }
 
-std::optional<base::Sentence> serverTags(const LiveSettings& settings, const dialect::Tags& tags) {
+std::optional<base::Phrase> checkServerTags(const LiveSettings& settings,
+                                            const dialect::Tags& tags) {
     const auto role = tags.find("role");
     if (role == tags.end() || settings.allowServerTags ||
         std::find(kServerRoles.begin(), kServerRoles.end(), role->second) == kServerRoles.end()) {
         return std::nullopt;
     }
-    return base::sentence(
+    return base::phrase(
         "the tag role={0} makes the others take us for one of their servers: they may count us as "
         "a voter and send us their clients. --allow-server-tags is for whoever means that",
         role->second);
 }
 
-std::optional<base::Sentence> catalogWarning(const LiveSettings& settings) {
+std::optional<base::Phrase> catalogWarning(const LiveSettings& settings) {
     const dialect::Tags tags =
         settings.meta ? dialect::readTagsAsSerf(*settings.meta) : settings.tags;
     const auto role = tags.find("role");
-    if (role == tags.end() || role->second != "node" || spokenDialect(settings, "serf") != "serf") {
+    if (role == tags.end() || role->second != "node" || effectiveApp(settings, "serf") != "serf") {
         return std::nullopt;
     }
-    return base::sentence(
+    return base::phrase(
         "Consul registers a node with the tag role=node in its catalog. If Swimscope crashes, the "
         "entry stays there with a critical serfHealth check. Without a matching dc tag, Consul "
         "rejects the node and its tag updates. Joining Consul does not require the role tag.");
 }
 
-std::string spokenDialect(const LiveSettings& settings, const std::string& recognised) {
-    const std::string& wanted = settings.dialect == "auto" ? recognised : settings.dialect;
-    return wanted == "serf" ? "serf" : "plain";
+std::string effectiveApp(const LiveSettings& settings, const std::string& detected) {
+    const std::string& app = settings.app == "auto" ? detected : settings.app;
+    return app == "serf" ? "serf" : "plain";
 }
 
 base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
-    swim::Options options = swim::Options::of(settings.timing);
+    swim::Options options = swim::Options::preset(settings.timing);
     options.name = settings.name;
     auto allowed = base::AllowList::parse(settings.allow);
     if (!allowed) {
@@ -251,50 +252,50 @@ base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
             return std::find(names.begin(), names.end(), node) != names.end();
         };
     }
-    if (settings.tune) {
-        settings.tune(options);
+    if (settings.tuneNode) {
+        settings.tuneNode(options);
     }
     return options;
 }
 
 base::Bytes announcedVersions(const LiveSettings& settings) {
-    if (settings.dialect == "auto") {
+    if (settings.app == "auto") {
         return {};
     }
-    swim::Versions versions = swim::Options::of(settings.timing).versions;
+    swim::Versions versions = swim::Options::preset(settings.timing).versions;
     versions.pCur = settings.protocolVersion;
-    versions.dCur = dialect::makeDialect(spokenDialect(settings), {})->delegateVersion();
+    versions.dCur = dialect::makeAppProtocol(effectiveApp(settings), {})->delegateVersion();
     const auto bytes = versions.bytes();
     return {bytes.begin(), bytes.end()};
 }
 
-base::Result<CheckedSettings> checkSettings(LiveSettings settings) {
-    CheckedSettings checked;
-    checked.given = std::move(settings);
-    checked.given.seeds = base::splitAddresses(checked.given.seeds);
-    if (checked.given.name.empty()) {
-        checked.given.name = defaultNodeName();
-        checked.hasDefaultName = true;
+base::Result<SessionConfig> checkSettings(LiveSettings settings) {
+    SessionConfig config;
+    config.settings = std::move(settings);
+    config.settings.seeds = base::splitAddresses(config.settings.seeds);
+    if (config.settings.name.empty()) {
+        config.settings.name = defaultNodeName();
+        config.hasDefaultName = true;
     }
-    if (base::Status status = checkName(checked.given.name); !status) {
+    if (base::Status status = checkName(config.settings.name); !status) {
         return base::Error{status.error()};
     }
-    if (base::Status status = checkSecrets(checked.given); !status) {
+    if (base::Status status = checkSecrets(config.settings); !status) {
         return base::Error{status.error()};
     }
-    if (base::Status status = checkMetadata(checked.given); !status) {
+    if (base::Status status = checkMetadata(config.settings); !status) {
         return base::Error{status.error()};
     }
-    if (base::Status status = checkSeeds(checked); !status) {
+    if (base::Status status = checkSeeds(config); !status) {
         return base::Error{status.error()};
     }
-    if (base::Status status = checkAddresses(checked); !status) {
+    if (base::Status status = checkAddresses(config); !status) {
         return base::Error{status.error()};
     }
-    if (base::Status status = checkOptions(checked.given); !status) {
+    if (base::Status status = checkOptions(config.settings); !status) {
         return base::Error{status.error()};
     }
-    return checked;
+    return config;
 }
 
 }  // namespace swimscope::session

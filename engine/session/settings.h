@@ -16,8 +16,8 @@ namespace swimscope::session {
 inline constexpr std::uint16_t kDefaultPort = 7946;
 
 /// What a person typed, read and found usable; our name is filled in.
-struct CheckedSettings {
-    LiveSettings given;
+struct SessionConfig {
+    LiveSettings settings;
     /// True if Swimscope chose the node name, false if the user did.
     bool hasDefaultName = false;
     /// Where the watcher listens.
@@ -27,10 +27,10 @@ struct CheckedSettings {
     /// Port 0 means the bound port.
     std::optional<base::Endpoint> advertise;
     /// The seeds that are written as addresses, and the others.
-    std::vector<std::pair<base::Endpoint, std::string>> places;
-    std::vector<std::string> named;
+    std::vector<std::pair<base::Endpoint, std::string>> seedAddresses;
+    std::vector<std::string> seedNames;
     /// The first of those addresses: the side of us that faces the cluster.
-    std::optional<base::IpAddress> towards;
+    std::optional<base::IpAddress> clusterIp;
 };
 
 /// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay
@@ -38,7 +38,7 @@ struct CheckedSettings {
 std::string defaultNodeName();
 
 /// Checks everything that can be checked without touching the network. An error is one sentence.
-base::Result<CheckedSettings> checkSettings(LiveSettings settings);
+base::Result<SessionConfig> checkSettings(LiveSettings settings);
 
 /// A ring with these raw keys, the first as primary, and a label. Each node needs its own.
 base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,
@@ -54,14 +54,15 @@ base::Result<swim::Options> makeOptions(const LiveSettings& settings);
 base::Bytes announcedVersions(const LiveSettings& settings);
 
 /// Why these tags are refused: they would make us a server of somebody's product.
-std::optional<base::Sentence> serverTags(const LiveSettings& settings, const dialect::Tags& tags);
+std::optional<base::Phrase> checkServerTags(const LiveSettings& settings,
+                                            const dialect::Tags& tags);
 
 /// Returns a warning if Consul would register the local node in its catalog (protocol.md
 /// 8.6). Depends only on the settings, so that it can be shown before any connection is made.
-std::optional<base::Sentence> catalogWarning(const LiveSettings& settings);
+std::optional<base::Phrase> catalogWarning(const LiveSettings& settings);
 
 /// What a member speaks: "plain" or "serf". `recognised` is what the cluster was read to speak, ""
 /// while that is not known.
-std::string spokenDialect(const LiveSettings& settings, const std::string& recognised = {});
+std::string effectiveApp(const LiveSettings& settings, const std::string& detected = {});
 
 }  // namespace swimscope::session

@@ -14,12 +14,12 @@ using HostId = observe::ObserverId;
 inline constexpr HostId kNoHost = 0;
 
 /// From here on ids are no hosts of the cluster but outside machines (see Cluster::attach).
-inline constexpr HostId kFirstOutside = HostId{1} << 30;
-inline bool isOutside(HostId id) {
-    return id >= kFirstOutside;
+inline constexpr HostId kFirstAttachedId = HostId{1} << 30;
+inline bool isAttached(HostId id) {
+    return id >= kFirstAttachedId;
 }
-inline std::size_t outsideIndexOf(HostId id) {
-    return id - kFirstOutside;
+inline std::size_t attachedIndex(HostId id) {
+    return id - kFirstAttachedId;
 }
 
 /// Host 3 is "n-0003".

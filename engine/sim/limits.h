@@ -25,35 +25,35 @@ inline constexpr std::size_t kMaxScriptBytes = 1u << 20;
 inline constexpr std::size_t kMaxScriptLines = 20'000;
 
 /// Interventions and branches of one lab, and marks on its time line; what is beyond is not kept.
-inline constexpr std::size_t kMaxInterventions = 10'000;
+inline constexpr std::size_t kMaxLabActions = 10'000;
 inline constexpr std::size_t kMaxBranches = 500;
 inline constexpr std::size_t kMaxMarks = 20'000;
 /// Of those sent and of those lost, kept to be shown.
 inline constexpr std::size_t kMaxRecentMessages = 400;
 /// Beliefs other than alive that a run keeps in mind; beyond them only reports tell.
-inline constexpr std::size_t kMaxBeliefs = 2'000'000;
+inline constexpr std::size_t kMaxTrackedStates = 2'000'000;
 /// Points of a run's curve, and kills whose finding out it keeps in mind.
 inline constexpr std::size_t kMaxCurvePoints = 600;
-inline constexpr std::size_t kMaxDiscoveries = 200;
+inline constexpr std::size_t kMaxTrackedKills = 200;
 /// Between two points at first; doubled when there are too many.
 inline constexpr base::Duration kCurveInterval = std::chrono::milliseconds(100);
 /// Steps of an update's curve that are shown.
-inline constexpr std::size_t kMaxHearings = 600;
+inline constexpr std::size_t kMaxCoverageSamples = 600;
 /// An update is followed for so many gossip intervals more than its retransmissions take, but
 /// within these limits.
-inline constexpr std::uint32_t kFollowedIntervals = 20;
-inline constexpr base::Duration kShortestFollowing = std::chrono::seconds(5);
-inline constexpr base::Duration kLongestFollowing = std::chrono::seconds(60);
+inline constexpr std::uint32_t kExtraTrackedIntervals = 20;
+inline constexpr base::Duration kMinTrackingTime = std::chrono::seconds(5);
+inline constexpr base::Duration kMaxTrackingTime = std::chrono::seconds(60);
 /// Between two looks at who runs and knows an update, beside those that events cause.
-inline constexpr base::Duration kHearingInterval = std::chrono::milliseconds(20);
+inline constexpr base::Duration kCoverageInterval = std::chrono::milliseconds(20);
 /// Messages of a trace: half of them about its subject; and changes of belief or truth.
 inline constexpr std::size_t kMaxTraceMessages = 20'000;
-inline constexpr std::size_t kMaxTraceBeliefs = 200'000;
+inline constexpr std::size_t kMaxTraceChanges = 200'000;
 /// So long before its window a trace is begun, for what is on its way by then.
 inline constexpr base::Duration kTraceLead = std::chrono::milliseconds(500);
 /// Decisions that are kept for explaining them, about: of all nodes, and of one at most.
 inline constexpr std::size_t kMaxDecisions = 20'000;
-inline constexpr std::size_t kMaxDecisionsOfOne = 100;
+inline constexpr std::size_t kMaxDecisionsPerNode = 100;
 /// A saved run.
 inline constexpr std::size_t kMaxRunBytes = 4u << 20;
 

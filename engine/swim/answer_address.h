@@ -14,14 +14,14 @@ inline bool isSendable(const base::Endpoint& endpoint) {
 
 /// Where a ping is answered: at the address that it names itself, if a socket can use it; else
 /// where the packet came from (protocol.md 4.1).
-inline base::Endpoint answerTo(base::BytesView sourceAddr, std::uint16_t sourcePort,
-                               const base::Endpoint& packetSource) {
+inline base::Endpoint replyAddress(base::BytesView sourceAddr, std::uint16_t sourcePort,
+                                   const base::Endpoint& packetSource) {
     const auto ip = base::IpAddress::fromBytes(sourceAddr);
     if (!ip || ip->empty() || sourcePort == 0) {
         return packetSource;
     }
-    const base::Endpoint named{ip->unmapped(), sourcePort};
-    return isSendable(named) ? named : packetSource;
+    const base::Endpoint declared{ip->unmapped(), sourcePort};
+    return isSendable(declared) ? declared : packetSource;
 }
 
 }  // namespace swimscope::swim

@@ -15,22 +15,21 @@ bool isOlder(const BroadcastBucket::Item& item, std::uint64_t id) {
 
 }  // namespace
 
-BroadcastBucket::Shelves::iterator BroadcastBucket::shelfOf(std::size_t length) {
-    return std::lower_bound(
-        m_shelves.begin(), m_shelves.end(), length,
-        [](const Shelf& shelf, std::size_t wanted) { return shelf.length < wanted; });
+BroadcastBucket::Bins::iterator BroadcastBucket::findBin(std::size_t length) {
+    return std::lower_bound(m_bins.begin(), m_bins.end(), length,
+                            [](const Bin& bin, std::size_t target) { return bin.length < target; });
 }
 
-BroadcastBucket::Shelves::iterator BroadcastBucket::openShelf(std::size_t length) {
-    auto shelf = shelfOf(length);
-    if (shelf == m_shelves.end() || shelf->length != length) {
-        shelf = m_shelves.insert(shelf, Shelf(length, std::move(m_spare)));
+BroadcastBucket::Bins::iterator BroadcastBucket::findOrCreateBin(std::size_t length) {
+    auto bin = findBin(length);
+    if (bin == m_bins.end() || bin->length != length) {
+        bin = m_bins.insert(bin, Bin(length, std::move(m_spare)));
         m_spare.clear();
     }
-    return shelf;
+    return bin;
 }
 
-void BroadcastBucket::put(std::deque<Item>& items, Item item) {
+void BroadcastBucket::insertSorted(std::deque<Item>& items, Item item) {
     if (items.empty() || items.back().id <= item.id) {
         items.push_back(item);
     } else if (item.id <= items.front().id) {
@@ -41,7 +40,7 @@ void BroadcastBucket::put(std::deque<Item>& items, Item item) {
 }
 
 void BroadcastBucket::add(std::size_t length, Item item) {
-    put(openShelf(length)->items, item);
+    insertSorted(findOrCreateBin(length)->items, item);
     ++m_size;
 }
 
@@ -49,105 +48,105 @@ void BroadcastBucket::addRun(std::size_t length, std::span<const Item> items) {
     if (items.empty()) {
         return;
     }
-    std::deque<Item>& shelf = openShelf(length)->items;
+    std::deque<Item>& bin = findOrCreateBin(length)->items;
     m_size += items.size();
     // Equal ids are rare, and their order depends on the order of adding.
-    const auto notFalling = [](const Item& a, const Item& b) { return a.id <= b.id; };
-    if (std::adjacent_find(items.begin(), items.end(), notFalling) == items.end()) {
+    const auto notDescending = [](const Item& a, const Item& b) { return a.id <= b.id; };
+    if (std::adjacent_find(items.begin(), items.end(), notDescending) == items.end()) {
         // Those above all others go to the end, the oldest of them first.
         std::size_t above = 0;
-        while (above < items.size() && (shelf.empty() || items[above].id > shelf.back().id)) {
+        while (above < items.size() && (bin.empty() || items[above].id > bin.back().id)) {
             ++above;
         }
         for (std::size_t i = above; i > 0; --i) {
-            shelf.push_back(items[i - 1]);
+            bin.push_back(items[i - 1]);
         }
         items = items.subspan(above);
         // After an earlier part of the round they are all below.
-        if (!items.empty() && items.front().id < shelf.front().id) {
+        if (!items.empty() && items.front().id < bin.front().id) {
             for (const Item& item : items) {
-                shelf.push_front(item);
+                bin.push_front(item);
             }
             return;
         }
     }
     for (const Item& item : items) {
-        put(shelf, item);
+        insertSorted(bin, item);
     }
 }
 
 void BroadcastBucket::remove(std::size_t length, Item item) {
-    const auto shelf = shelfOf(length);
-    auto& items = shelf->items;
+    const auto bin = findBin(length);
+    auto& items = bin->items;
     auto found = std::lower_bound(items.begin(), items.end(), item.id, isOlder);
     while (found->slot != item.slot) {
         ++found;
     }
-    found->slot = kGone;
-    ++shelf->gaps;
+    found->slot = kTombstone;
+    ++bin->tombstones;
     --m_size;
-    tidy(shelf);
+    compact(bin);
 }
 
-void BroadcastBucket::tidy(Shelves::iterator shelf) {
-    auto& items = shelf->items;
-    while (!items.empty() && items.back().slot == kGone) {
+void BroadcastBucket::compact(Bins::iterator bin) {
+    auto& items = bin->items;
+    while (!items.empty() && items.back().slot == kTombstone) {
         items.pop_back();
-        --shelf->gaps;
+        --bin->tombstones;
     }
-    while (!items.empty() && items.front().slot == kGone) {
+    while (!items.empty() && items.front().slot == kTombstone) {
         items.pop_front();
-        --shelf->gaps;
+        --bin->tombstones;
     }
     if (items.empty()) {
         m_spare = std::move(items);
-        m_shelves.erase(shelf);
-    } else if (shelf->gaps * 2 > items.size()) {
-        std::erase_if(items, [](const Item& item) { return item.slot == kGone; });
-        shelf->gaps = 0;
+        m_bins.erase(bin);
+    } else if (bin->tombstones * 2 > items.size()) {
+        std::erase_if(items, [](const Item& item) { return item.slot == kTombstone; });
+        bin->tombstones = 0;
     }
 }
 
-BroadcastBucket::Run BroadcastBucket::takeRun(std::size_t room, std::size_t overhead,
+BroadcastBucket::Run BroadcastBucket::takeRun(std::size_t space, std::size_t overhead,
                                               std::size_t max, std::vector<Item>& out) {
-    if (room <= overhead) {
+    if (space <= overhead) {
         return {};
     }
-    auto shelf = shelfOf(room - overhead);
-    if (shelf == m_shelves.end() || shelf->length != room - overhead) {
-        if (shelf == m_shelves.begin()) {
+    auto bin = findBin(space - overhead);
+    if (bin == m_bins.end() || bin->length != space - overhead) {
+        if (bin == m_bins.begin()) {
             return {};
         }
-        --shelf;
+        --bin;
     }
-    Run run{shelf->length, 0};
+    Run run{bin->length, 0};
     // Empty messages without overhead would fit for ever.
-    const std::size_t fitting = run.length == 0 ? 1 : room / (overhead + run.length);
-    const std::size_t wanted = std::min(max, fitting);
-    auto& items = shelf->items;
+    const std::size_t fitting = run.length == 0 ? 1 : space / (overhead + run.length);
+    const std::size_t target = std::min(max, fitting);
+    auto& items = bin->items;
     // One line of the cache holds eight items; they are fetched side by side.
-    for (std::size_t i = 8; i < std::min(wanted, items.size()); i += 8) {
+    for (std::size_t i = 8; i < std::min(target, items.size()); i += 8) {
         base::prefetch(&items[items.size() - 1 - i]);
     }
-    for (; run.count < wanted && !items.empty(); items.pop_back()) {
-        if (items.back().slot == kGone) {
-            --shelf->gaps;
+    for (; run.count < target && !items.empty(); items.pop_back()) {
+        if (items.back().slot == kTombstone) {
+            --bin->tombstones;
         } else {
             out.push_back(items.back());
             ++run.count;
         }
     }
     m_size -= run.count;
-    tidy(shelf);
+    compact(bin);
     return run;
 }
 
 std::uint32_t BroadcastBucket::last() const {
-    return m_shelves.front().items.front().slot;
+    return m_bins.front().items.front().slot;
 }
 
 std::uint32_t BroadcastBucket::longest() const {
-    return m_shelves.back().items.back().slot;
+    return m_bins.back().items.back().slot;
 }
 
 }  // namespace swimscope::swim

@@ -44,7 +44,7 @@ public:
     };
     /// Removes what a draw takes next and appends it to `out`: entries of one length, at most
     /// `max`, as many as fit `room` with `overhead` for each.
-    Run takeRun(std::size_t room, std::size_t overhead, std::size_t max, std::vector<Item>& out);
+    Run takeRun(std::size_t space, std::size_t overhead, std::size_t max, std::vector<Item>& out);
     /// The slot that a draw would take last; only when not empty.
     std::uint32_t last() const;
     /// The slot of one of the longest; only when not empty.
@@ -53,9 +53,9 @@ public:
     /// In order of drawing.
     template <typename Visit>
     void forEach(Visit visit) const {
-        for (auto shelf = m_shelves.rbegin(); shelf != m_shelves.rend(); ++shelf) {
-            for (auto item = shelf->items.rbegin(); item != shelf->items.rend(); ++item) {
-                if (item->slot != kGone) {
+        for (auto bin = m_bins.rbegin(); bin != m_bins.rend(); ++bin) {
+            for (auto item = bin->items.rbegin(); item != bin->items.rend(); ++item) {
+                if (item->slot != kTombstone) {
                     visit(item->slot);
                 }
             }
@@ -63,30 +63,30 @@ public:
     }
 
 private:
-    static constexpr std::uint32_t kGone = kMaxSlots;
+    static constexpr std::uint32_t kTombstone = kMaxSlots;
 
-    struct Shelf {
-        Shelf(std::size_t itsLength, std::deque<Item> storage)
-            : length(itsLength), items(std::move(storage)) {}
-        Shelf(Shelf&&) noexcept = default;
-        Shelf& operator=(Shelf&&) noexcept = default;
+    struct Bin {
+        Bin(std::size_t messageLength, std::deque<Item> storage)
+            : length(messageLength), items(std::move(storage)) {}
+        Bin(Bin&&) noexcept = default;
+        Bin& operator=(Bin&&) noexcept = default;
 
         std::size_t length;
         /// By rising id. Those removed from the middle stay as gaps; neither end is one.
         std::deque<Item> items;
-        std::size_t gaps = 0;
+        std::size_t tombstones = 0;
     };
-    using Shelves = std::vector<Shelf>;
+    using Bins = std::vector<Bin>;
 
-    Shelves::iterator shelfOf(std::size_t length);
+    Bins::iterator findBin(std::size_t length);
     /// The same, and a new one if need be.
-    Shelves::iterator openShelf(std::size_t length);
-    static void put(std::deque<Item>& items, Item item);
+    Bins::iterator findOrCreateBin(std::size_t length);
+    static void insertSorted(std::deque<Item>& items, Item item);
     /// Restores the rule about ends; drops an empty shelf.
-    void tidy(Shelves::iterator shelf);
+    void compact(Bins::iterator bin);
 
     /// By rising length.
-    Shelves m_shelves;
+    Bins m_bins;
     /// The storage of the last shelf that became empty.
     std::deque<Item> m_spare;
     std::size_t m_size = 0;

@@ -25,7 +25,7 @@ public:
     /// Chosen by whoever queues, to learn what became of an entry; 0 is nobody.
     using Ticket = std::uint64_t;
 
-    struct Note {
+    struct TicketUpdate {
         Ticket ticket = 0;
         std::uint32_t transmits = 0;
         /// Nothing more will be said about this ticket.
@@ -34,22 +34,22 @@ public:
         bool replaced = false;
     };
 
-    /// Who a piece of news is about, as a number below kNobody; memberlist uses names.
+    /// Who a piece of news is about, as a number below kNoSubject; memberlist uses names.
     using Subject = std::uint32_t;
     /// memberlist's unique broadcast: it never replaces anything and is never replaced.
-    static constexpr Subject kNobody = BroadcastBucket::kMaxSlots;
+    static constexpr Subject kNoSubject = BroadcastBucket::kMaxSlots;
 
     /// Appends what is to be said about a subject, as long as it was announced.
-    using Write = std::function<void(Subject, base::Bytes&)>;
+    using Encoder = std::function<void(Subject, base::Bytes&)>;
 
     BroadcastQueue() = default;
-    explicit BroadcastQueue(Write write) : m_write(std::move(write)) {}
+    explicit BroadcastQueue(Encoder encodeEntry) : m_encoder(std::move(encodeEntry)) {}
 
     /// Drops older news about the same subject.
     void queue(Subject subject, SharedBytes bytes, Ticket ticket = 0);
     /// The same for news of `length` bytes that is written anew each time it is drawn, so that what
     /// waits takes next to no memory. What Write says of the subject must not change meanwhile.
-    void queueUnwritten(Subject subject, std::size_t length, Ticket ticket = 0);
+    void queueLazy(Subject subject, std::size_t length, Ticket ticket = 0);
     /// The number will be somebody else's: news about it stays, but is not replaced any more.
     void release(Subject subject);
 
@@ -62,8 +62,8 @@ public:
     /// Appends entries whose lengths plus `overhead` each fit `limit` bytes, at most `maxCount`.
     /// Each drawn entry counts as sent once; with `transmitLimit` sends it is finished. The bytes
     /// are borrowed until the queue is told to do anything else.
-    void draw(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
-              std::size_t maxCount, std::vector<base::BytesView>& out);
+    void takeForTransmit(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
+                         std::size_t maxCount, std::vector<base::BytesView>& out);
 
     /// Drops from the end of the order until at most `max` entries and `maxBytes` are left.
     void prune(std::size_t max, std::size_t maxBytes = std::numeric_limits<std::size_t>::max());
@@ -80,19 +80,19 @@ public:
     bool empty() const { return m_size == 0; }
 
     /// Begins to fetch what the next draw looks at first; see Node.
-    void fetch() const;
+    void prefetch() const;
 
     /// Moves what happened to tickets since the last call into `out` (cleared first).
-    void takeNotes(std::vector<Note>& out);
+    void takeUpdates(std::vector<TicketUpdate>& out);
 
 private:
     struct Entry {
         std::uint64_t id : BroadcastBucket::kIdBits = 0;
-        Subject subject : 64 - BroadcastBucket::kIdBits = kNobody;
+        Subject subject : 64 - BroadcastBucket::kIdBits = kNoSubject;
     };
     /// All that a draw changes of an entry, and the length of its message.
-    struct Told {
-        std::uint32_t times : 30 = 0;
+    struct TransmitState {
+        std::uint32_t transmitCount : 30 = 0;
         std::uint32_t plain : 1 = 0;
         std::uint32_t hasTicket : 1 = 0;
         std::uint32_t length = 0;
@@ -101,26 +101,26 @@ private:
     void queue(Subject subject, SharedBytes bytes, std::size_t length, Ticket ticket);
     std::uint32_t allocate(Entry entry);
     void setMessage(std::uint32_t slot, SharedBytes bytes, std::size_t length, Ticket ticket);
-    std::size_t lengthOf(std::uint32_t slot) const { return m_told[slot].length; }
+    std::size_t messageLength(std::uint32_t slot) const { return m_states[slot].length; }
     /// In the place of what `out` holds.
-    void write(std::uint32_t slot, base::Bytes& out) const;
+    void encodeEntry(std::uint32_t slot, base::Bytes& out) const;
     void drop(std::uint32_t slot);
     void insert(std::uint32_t slot);
-    BroadcastBucket& bucketOf(std::size_t transmits);
+    BroadcastBucket& ensureBucket(std::size_t transmits);
     /// Counts what a draw took out of a bucket as told once more, and appends it to `out`. Told for
     /// the last time, the entries are gone.
-    void tell(std::span<const BroadcastBucket::Item> run, bool forTheLastTime,
-              std::vector<base::BytesView>& out);
+    void markTransmitted(std::span<const BroadcastBucket::Item> run, bool isLastTransmit,
+                         std::vector<base::BytesView>& out);
     void erase(std::uint32_t slot);
     /// Takes entries off the counts after their bucket let them go.
-    void uncount(std::size_t entries, std::size_t bytes);
+    void subtractTotals(std::size_t entries, std::size_t bytes);
     void finish(std::uint32_t slot, bool replaced);
-    void note(std::uint32_t slot, bool finished, bool replaced);
+    void recordUpdate(std::uint32_t slot, bool finished, bool replaced);
 
-    Write m_write;
+    Encoder m_encoder;
     // By slot; what every draw needs lies close together.
     std::vector<SharedBytes> m_messages;
-    std::vector<Told> m_told;
+    std::vector<TransmitState> m_states;
     std::vector<Entry> m_entries;
     /// By slot, of the few that have one.
     std::map<std::uint32_t, Ticket> m_tickets;
@@ -138,11 +138,11 @@ private:
     /// No entry is longer.
     std::size_t m_longest = 0;
     std::uint64_t m_lastId = 0;
-    std::vector<Note> m_notes;
+    std::vector<TicketUpdate> m_updates;
     /// Messages that were drawn and that nobody else holds, kept for whoever drew them.
-    std::vector<SharedBytes> m_lastWords;
+    std::vector<SharedBytes> m_retired;
     /// Those that were written for the last draw, by their place in it; kept for their storage.
-    std::vector<base::Bytes> m_written;
+    std::vector<base::Bytes> m_encoded;
 };
 
 }  // namespace swimscope::swim

@@ -9,124 +9,132 @@ namespace swimscope::swim {
 
 namespace {
 
-using PassedOn = Broadcast::PassedOn;
+using RelayedBy = Broadcast::RelayedBy;
 
-Reach reachOf(const MemberTable& table, Slot self, const std::set<base::Endpoint>& sentTo) {
-    Reach reach;
+BroadcastCoverage computeCoverage(const MemberTable& table, Slot self,
+                                  const std::set<base::Endpoint>& sentTo) {
+    BroadcastCoverage coverage;
     table.forEach([&](Slot row) {
         const State state = table.state(row);
         if (row != self && (state == State::Alive || state == State::Suspect)) {
-            ++reach.others;
-            reach.sentTo += sentTo.count(reachedAt(table.identity(row)));
+            ++coverage.peers;
+            coverage.sentTo += sentTo.count(sendAddress(table.identity(row)));
         }
     });
-    return reach;
+    return coverage;
 }
 
-base::Sentence sentText(const Reach& reach) {
-    if (reach.others == 0) {
-        return base::sentence("there is nobody else to tell");
+base::Phrase describeCoverage(const BroadcastCoverage& coverage) {
+    if (coverage.peers == 0) {
+        return base::phrase("there is nobody else to tell");
     }
-    return reach.sentTo == reach.others
-               ? base::counted(reach.others, "sent to {0} other member, the only one",
+    return coverage.sentTo == coverage.peers
+               ? base::counted(coverage.peers, "sent to {0} other member, the only one",
                                "sent to all {0} other members")
-               : base::sentence("sent to {0} of {1} other members", reach.sentTo, reach.others);
+               : base::phrase("sent to {0} of {1} other members", coverage.sentTo, coverage.peers);
 }
 
 /// What becomes of the others, once nothing more is sent.
-base::Sentence restText(const base::Sentence& sent, PassedOn passedOn) {
-    switch (passedOn) {
-        case PassedOn::ByNobody:
-            return base::sentence("{0}; memberlist does not pass it on", sent);
-        case PassedOn::BySwimscope:
-            return base::sentence("{0}; only nodes of Swimscope pass it on", sent);
-        case PassedOn::ByAll:
-            return base::sentence("{0}, and these pass it on", sent);
+base::Phrase describeRelaying(const base::Phrase& sent, RelayedBy relayedBy) {
+    switch (relayedBy) {
+        case RelayedBy::None:
+            return base::phrase("{0}; memberlist does not pass it on", sent);
+        case RelayedBy::Swimscope:
+            return base::phrase("{0}; only nodes of Swimscope pass it on", sent);
+        case RelayedBy::All:
+            return base::phrase("{0}, and these pass it on", sent);
     }
     return sent;
 }
 
 /// What happened to a broadcast, for whoever sent it.
-Outcome newsOf(const BroadcastQueue::Note& note, const Reach& reach, PassedOn passedOn) {
-    const bool everybody = reach.sentTo == reach.others;
-    Outcome news{0, note.finished, /*ok=*/true, sentText(reach), std::nullopt, reach};
-    if (note.replaced) {
-        news.ok = false;
-        news.text = base::sentence("dropped from the full queue; {0}", news.text);
-    } else if (note.finished && !everybody) {
-        news.ok = passedOn != PassedOn::ByNobody;
-        news.text = restText(sentText(reach), passedOn);
+CommandResult makeResult(const BroadcastQueue::TicketUpdate& update,
+                         const BroadcastCoverage& coverage, RelayedBy relayedBy) {
+    const bool reachedAll = coverage.sentTo == coverage.peers;
+    CommandResult result{
+        0, update.finished, /*ok=*/true, describeCoverage(coverage), std::nullopt, coverage};
+    if (update.replaced) {
+        result.ok = false;
+        result.text = base::phrase("dropped from the full queue; {0}", result.text);
+    } else if (update.finished && !reachedAll) {
+        result.ok = relayedBy != RelayedBy::None;
+        result.text = describeRelaying(describeCoverage(coverage), relayedBy);
     }
-    return news;
+    return result;
 }
 
 }  // namespace
 
-void BroadcastTickets::note(std::span<const BroadcastQueue::Note> notes, const base::Endpoint* to) {
-    for (const auto& one : notes) {
-        note(one, to);
+void BroadcastTickets::handleUpdate(std::span<const BroadcastQueue::TicketUpdate> updates,
+                                    const base::Endpoint* to) {
+    for (const auto& item : updates) {
+        handleUpdate(item, to);
     }
 }
 
-BroadcastTickets::Ticket BroadcastTickets::issue(Use use, CommandId command, base::Duration timeout,
-                                                 Broadcast::PassedOn passedOn) {
-    const Ticket ticket = ++m_last;
-    m_holders.emplace(ticket, Holder{use, command, m_core.now, passedOn});
+BroadcastTickets::Ticket BroadcastTickets::issue(Purpose purpose, CommandId command,
+                                                 base::Duration timeout,
+                                                 Broadcast::RelayedBy relayedBy) {
+    const Ticket ticket = ++m_lastTicket;
+    m_pending.emplace(ticket, PendingCommand{purpose, command, m_core.now, relayedBy});
     if (timeout > base::Duration{}) {
         m_core.timers.set({TimerKind::Ticket, ticket},
-                          m_core.now + std::min(timeout, kLongestTimeout));
+                          m_core.now + std::min(timeout, kMaxCommandTimeout));
     }
     return ticket;
 }
 
-void BroadcastTickets::note(const BroadcastQueue::Note& note, const base::Endpoint* to) {
-    const auto found = m_holders.find(note.ticket);
-    if (found == m_holders.end()) {
+void BroadcastTickets::handleUpdate(const BroadcastQueue::TicketUpdate& update,
+                                    const base::Endpoint* to) {
+    const auto found = m_pending.find(update.ticket);
+    if (found == m_pending.end()) {
         return;
     }
-    if (to != nullptr && !note.replaced) {
+    if (to != nullptr && !update.replaced) {
         found->second.sentTo.insert(*to);
     }
-    const Holder holder = found->second;
-    if (holder.use == Use::Broadcast) {
-        Outcome news =
-            newsOf(note, reachOf(m_core.table, m_core.self, holder.sentTo), holder.passedOn);
-        news.id = holder.command;
-        news.took = note.finished ? std::optional(m_core.now - holder.startedAt) : std::nullopt;
-        m_core.emit(std::move(news));
+    const PendingCommand pending = found->second;
+    if (pending.purpose == Purpose::Broadcast) {
+        CommandResult result = makeResult(
+            update, computeCoverage(m_core.table, m_core.self, pending.sentTo), pending.relayedBy);
+        result.id = pending.command;
+        result.elapsed =
+            update.finished ? std::optional(m_core.now - pending.startedAt) : std::nullopt;
+        m_core.emit(std::move(result));
     }
-    if (!note.finished) {
+    if (!update.finished) {
         return;
     }
-    m_holders.erase(found);
-    m_core.timers.cancel({TimerKind::Ticket, note.ticket});
-    finish(holder);
+    m_pending.erase(found);
+    m_core.timers.cancel({TimerKind::Ticket, update.ticket});
+    finish(pending);
 }
 
-void BroadcastTickets::finish(const Holder& holder) {
-    const base::Duration took = m_core.now - holder.startedAt;
-    if (holder.use == Use::Leave) {
-        m_core.outcome(holder.command, true, base::sentence("left; the others have been told"),
-                       took);
-    } else if (holder.use == Use::Update) {
-        m_core.outcome(holder.command, true,
-                       base::sentence("announced with incarnation {0}", m_core.incarnation), took);
+void BroadcastTickets::finish(const PendingCommand& pending) {
+    const base::Duration elapsed = m_core.now - pending.startedAt;
+    if (pending.purpose == Purpose::Leave) {
+        m_core.emitResult(pending.command, true, base::phrase("left; the others have been told"),
+                          elapsed);
+    } else if (pending.purpose == Purpose::Update) {
+        m_core.emitResult(pending.command, true,
+                          base::phrase("announced with incarnation {0}", m_core.incarnation),
+                          elapsed);
     }
 }
 
-void BroadcastTickets::timedOut(Ticket ticket) {
-    const auto found = m_holders.find(ticket);
-    if (found == m_holders.end()) {
+void BroadcastTickets::handleTimeout(Ticket ticket) {
+    const auto found = m_pending.find(ticket);
+    if (found == m_pending.end()) {
         return;
     }
-    const Holder holder = found->second;
-    m_holders.erase(found);
-    const bool leaving = holder.use == Use::Leave;
-    m_core.outcome(
-        holder.command, false,
-        leaving ? base::sentence("left, but the timeout came before the others were all told")
-                : base::sentence("announced, but the timeout came before the others were all told"),
-        m_core.now - holder.startedAt);
+    const PendingCommand pending = found->second;
+    m_pending.erase(found);
+    const bool leaving = pending.purpose == Purpose::Leave;
+    m_core.emitResult(
+        pending.command, false,
+        leaving ? base::phrase("left, but the timeout came before the others were all told")
+                : base::phrase("announced, but the timeout came before the others were all told"),
+        m_core.now - pending.startedAt);
 }
 
 }  // namespace swimscope::swim

@@ -14,33 +14,34 @@ namespace swimscope::swim {
 class BroadcastTickets {
 public:
     using Ticket = BroadcastQueue::Ticket;
-    enum class Use : std::uint8_t { Leave, Update, Broadcast };
+    enum class Purpose : std::uint8_t { Leave, Update, Broadcast };
 
     explicit BroadcastTickets(NodeCore& core) : m_core(core) {}
 
     /// Without a `timeout` it waits as long as the broadcast does.
-    Ticket issue(Use use, CommandId command, base::Duration timeout,
-                 Broadcast::PassedOn passedOn = {});
+    Ticket issue(Purpose purpose, CommandId command, base::Duration timeout,
+                 Broadcast::RelayedBy relayedBy = {});
     /// What became of broadcasts; `to` is whom they were drawn for, if anybody.
-    void note(std::span<const BroadcastQueue::Note> notes, const base::Endpoint* to);
-    void timedOut(Ticket ticket);
+    void handleUpdate(std::span<const BroadcastQueue::TicketUpdate> updates,
+                      const base::Endpoint* to);
+    void handleTimeout(Ticket ticket);
 
 private:
-    struct Holder {
-        Use use{};
+    struct PendingCommand {
+        Purpose purpose{};
         CommandId command = 0;
         base::Instant startedAt{};
-        Broadcast::PassedOn passedOn{};
+        Broadcast::RelayedBy relayedBy{};
         /// Where a broadcast was sent; the retransmit limit bounds it.
         std::set<base::Endpoint> sentTo = {};
     };
 
-    void note(const BroadcastQueue::Note& note, const base::Endpoint* to);
-    void finish(const Holder& holder);
+    void handleUpdate(const BroadcastQueue::TicketUpdate& update, const base::Endpoint* to);
+    void finish(const PendingCommand& pending);
 
     NodeCore& m_core;
-    std::map<Ticket, Holder> m_holders;
-    Ticket m_last = 0;
+    std::map<Ticket, PendingCommand> m_pending;
+    Ticket m_lastTicket = 0;
 };
 
 }  // namespace swimscope::swim

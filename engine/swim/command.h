@@ -24,7 +24,7 @@ struct Leave {
     /// A push/pull with so many others tells it as well, for where no datagram arrives.
     std::size_t pushPulls = 0;
     /// Who hears it before all others, also where we do not list them.
-    std::vector<base::Endpoint> first{};
+    std::vector<base::Endpoint> priorityPeers{};
     /// Completes at once and sends nothing. For a node that the cluster has not accepted.
     bool silent = false;
 };
@@ -52,12 +52,12 @@ struct SendReliable {
 /// may. Outcomes: queued (progress), then how many it was sent to (progress, at most one per
 /// transmission, and final).
 struct Broadcast {
-    enum class PassedOn : std::uint8_t { ByNobody, BySwimscope, ByAll };
+    enum class RelayedBy : std::uint8_t { None, Swimscope, All };
     base::Bytes bytes;
-    PassedOn passedOn = PassedOn::ByNobody;
+    RelayedBy relayedBy = RelayedBy::None;
 };
 /// One application ping by UDP; does not touch health (protocol.md 5.3).
-struct Ping {
+struct SendPing {
     std::string node;
     /// Where to send it; nothing is where the member of that name is reached.
     std::optional<base::Endpoint> to = std::nullopt;
@@ -88,6 +88,6 @@ struct SetVerify {
 };
 
 using Command = std::variant<Join, Leave, SendBestEffort, SendToAddress, SendReliable, Broadcast,
-                             Ping, UpdateNode, KeyAdd, KeyUse, KeyRemove, SetVerify>;
+                             SendPing, UpdateNode, KeyAdd, KeyUse, KeyRemove, SetVerify>;
 
 }  // namespace swimscope::swim

@@ -18,16 +18,17 @@ namespace swimscope::swim {
 class CommandHandler {
 public:
     /// The parts that do it.
-    struct Parts {
+    struct Components {
         BroadcastTickets& tickets;
         Gossip& gossip;
-        Claims& claims;
-        Exchanges& exchanges;
-        Joins& joins;
+        StateUpdater& updater;
+        ExchangeManager& exchanges;
+        JoinManager& joins;
         Prober& prober;
-        PushPullSchedule& pushPulls;
+        PushPullScheduler& pushPulls;
     };
-    CommandHandler(NodeCore& core, const Parts& parts) : m_core(core), m_parts(parts) {}
+    CommandHandler(NodeCore& core, const Components& components)
+        : m_core(core), m_components(components) {}
 
     void handle(CommandId id, Command command);
     PayloadLimits payloadLimits() const;
@@ -39,22 +40,22 @@ private:
     void perform(CommandId id, const SendToAddress& command);
     void perform(CommandId id, const SendReliable& command);
     void perform(CommandId id, const Broadcast& command);
-    void perform(CommandId id, const Ping& command);
+    void perform(CommandId id, const SendPing& command);
     void perform(CommandId id, const UpdateNode& command);
     void perform(CommandId id, const KeyAdd& command);
     void perform(CommandId id, const KeyUse& command);
     void perform(CommandId id, const KeyRemove& command);
     void perform(CommandId id, const SetVerify& command);
-    base::Status mayChangeKeys(bool adding) const;
-    void sendUserDatagram(CommandId id, const base::Endpoint& to, const std::string& whom,
+    base::Status checkKeyChange(bool adding) const;
+    void sendUserDatagram(CommandId id, const base::Endpoint& to, const std::string& recipient,
                           base::BytesView bytes, bool crc);
-    std::size_t broadcastRoom() const;
-    std::size_t reliableLimit() const;
+    std::size_t maxBroadcastSize() const;
+    std::size_t maxReliableSize() const;
     /// What surrounds a user message that travels alone as a datagram.
     std::size_t datagramOverhead() const;
 
     NodeCore& m_core;
-    Parts m_parts;
+    Components m_components;
 };
 
 }  // namespace swimscope::swim

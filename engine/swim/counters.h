@@ -12,13 +12,13 @@ struct Timings {
     std::uint64_t count = 0;
     base::Duration total{};
     base::Duration last{};
-    base::Duration longest{};
+    base::Duration max{};
 
-    void add(base::Duration took) {
+    void add(base::Duration elapsed) {
         ++count;
-        total += took;
-        last = took;
-        longest = longest < took ? took : longest;
+        total += elapsed;
+        last = elapsed;
+        max = max < elapsed ? elapsed : max;
     }
     bool operator==(const Timings&) const = default;
 };
@@ -43,14 +43,14 @@ struct Counters {
     std::uint64_t streamFaults = 0;
     std::uint64_t rejected = 0;
     /// Whoever was at our address before is pinged there until the others have given it up.
-    std::uint64_t pingsForOthers = 0;
+    std::uint64_t misdirectedPings = 0;
     std::uint64_t probes = 0;
     std::uint64_t probesFailed = 0;
     std::uint64_t refutations = 0;
     /// Claims that changed a row or confirmed a suspicion, whatever carried them.
-    std::uint64_t aliveTaken = 0;
-    std::uint64_t suspectTaken = 0;
-    std::uint64_t deadTaken = 0;
+    std::uint64_t aliveApplied = 0;
+    std::uint64_t suspectApplied = 0;
+    std::uint64_t deadApplied = 0;
     /// Probes that waited longer because our health score was above 0.
     std::uint64_t probesDegraded = 0;
     /// Suspicions that ended in death with fewer accusers than were hoped for.

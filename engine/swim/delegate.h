@@ -12,7 +12,7 @@
 namespace swimscope::swim {
 
 /// What a peer claims about a node, before we believe it.
-struct PeerClaim {
+struct PeerInfo {
     IdentityRef identity;
     std::uint32_t incarnation = 0;
     State state = State::Alive;
@@ -55,12 +55,12 @@ public:
     virtual std::optional<base::Bytes> ackPayload() { return std::nullopt; }
     /// A reason vetoes a join merge; nothing of it is applied. Only asked when checksMerge() is
     /// true.
-    virtual std::optional<std::string> vetoMerge(std::span<const PeerClaim> peers) {
+    virtual std::optional<std::string> vetoMerge(std::span<const PeerInfo> peers) {
         static_cast<void>(peers);
         return std::nullopt;
     }
     /// A reason vetoes one alive claim. Only asked when checksAlive() is true.
-    virtual std::optional<std::string> vetoAlive(const PeerClaim& peer) {
+    virtual std::optional<std::string> vetoAlive(const PeerInfo& peer) {
         static_cast<void>(peer);
         return std::nullopt;
     }

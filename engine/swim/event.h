@@ -24,7 +24,7 @@ struct Joined {
 };
 /// In place of a Joined for each of those who join one after the other, when Options::bulkEvents
 /// asks for it: a table of thousands is then one event.
-struct Arrived {
+struct JoinedBatch {
     std::vector<Member> members;
 };
 /// Alive became suspect. `from` is the accuser named in the message; for a suspect taken in by
@@ -73,7 +73,7 @@ struct SelfRefuted {
     std::uint32_t incarnation = 0;
     /// Empty when nobody accuses: a peer still held an old record of ours, which happens when we
     /// come back under the same name.
-    std::string accuser;
+    std::string suspectedBy;
 };
 /// Our own name is still held by another address in a peer's table, and we are no member until the
 /// peers forget it (protocol.md 4.4). No holder: they have.
@@ -120,32 +120,32 @@ struct PushPullDone {
 /// A peer's bytes, or a whole exchange, that we did not accept, in one sentence.
 struct Rejected {
     base::Endpoint from;
-    base::Words reason;
+    base::LocalizedText reason;
 };
 
 /// How far a broadcast came by our own packets: of the other living members, who was sent it.
-struct Reach {
+struct BroadcastCoverage {
     std::size_t sentTo = 0;
-    std::size_t others = 0;
+    std::size_t peers = 0;
 
-    bool operator==(const Reach&) const = default;
+    bool operator==(const BroadcastCoverage&) const = default;
 };
 
 /// Progress or end of a command; `final` is said exactly once per command id.
-struct Outcome {
+struct CommandResult {
     CommandId id = 0;
     bool final = true;
     bool ok = true;
     /// One sentence for a person.
-    base::Words text;
-    std::optional<base::Duration> took;
+    base::LocalizedText text;
+    std::optional<base::Duration> elapsed;
     /// Of broadcasts only.
-    std::optional<Reach> reach = std::nullopt;
+    std::optional<BroadcastCoverage> coverage = std::nullopt;
 };
 
 using Event =
     std::variant<Joined, Suspected, SuspicionConfirmed, Refuted, Died, Left, Updated, Conflict,
                  Reaped, SelfRefuted, NameTaken, MessageReceived, ProbeAnswered, ProbeFailed,
-                 UdpBlocked, HealthChanged, PushPullDone, Rejected, Outcome, Arrived>;
+                 UdpBlocked, HealthChanged, PushPullDone, Rejected, CommandResult, JoinedBatch>;
 
 }  // namespace swimscope::swim

@@ -11,7 +11,7 @@ Exchange::Exchange(Kind kind, machine::ExchangeId id, const base::Endpoint& peer
       m_peer(peer),
       m_decoder(std::make_unique<wire::StreamDecoder>(
           security, kind == Kind::Inbound ? wire::StreamDecoder::Role::Acceptor
-                                          : wire::StreamDecoder::Role::Dialler)) {}
+                                          : wire::StreamDecoder::Role::Dialer)) {}
 
 Exchange Exchange::inbound(machine::ExchangeId id, const base::Endpoint& from,
                            const wire::Security& security) {
@@ -46,40 +46,39 @@ Exchange Exchange::userMessage(machine::ExchangeId id, const base::Endpoint& to,
     return exchange;
 }
 
-base::Sentence Exchange::explainFault() const {
+base::Phrase Exchange::describeFault() const {
     const std::string peer = m_peer.toString();
     switch (m_decoder->fault()) {
         case wire::StreamFault::Undecryptable:
-            return base::sentence("wrong key: {0} is encrypted with a key that we do not have",
-                                  peer);
+            return base::phrase("wrong key: {0} is encrypted with a key that we do not have", peer);
         case wire::StreamFault::EncryptedWithoutKey:
-            return base::sentence("{0} is encrypted, and we have no key", peer);
+            return base::phrase("{0} is encrypted, and we have no key", peer);
         case wire::StreamFault::NotEncrypted:
-            return base::sentence("{0} is not encrypted, but we have a key", peer);
+            return base::phrase("{0} is not encrypted, but we have a key", peer);
         case wire::StreamFault::BadLabel:
-            return base::sentence("{0} belongs to a cluster with another label", peer);
+            return base::phrase("{0} belongs to a cluster with another label", peer);
         case wire::StreamFault::Truncated:
             if (m_decoder->received() == 0) {
-                return base::sentence(
+                return base::phrase(
                     "{0} closed the connection without an answer (another label, or "
                     "no memberlist?)",
                     peer);
             }
-            return base::sentence("{0} closed the connection in the middle of its message", peer);
+            return base::phrase("{0} closed the connection in the middle of its message", peer);
         case wire::StreamFault::BadCompress:
         case wire::StreamFault::BadMessage:
         case wire::StreamFault::UnknownType:
         case wire::StreamFault::TooLarge:
             break;
     }
-    return base::sentence("{0} sent something unreadable: {1}", peer, m_decoder->why());
+    return base::phrase("{0} sent something unreadable: {1}", peer, m_decoder->reason());
 }
 
-base::Sentence Exchange::explainBreak(const base::Words& why) const {
+base::Phrase Exchange::describeConnectionError(const base::LocalizedText& reason) const {
     if (!m_opened) {
-        return base::sentence("could not reach {0}: {1}", m_peer.toString(), why);
+        return base::phrase("could not reach {0}: {1}", m_peer.toString(), reason);
     }
-    return base::sentence("the connection with {0} broke: {1}", m_peer.toString(), why);
+    return base::phrase("the connection with {0} broke: {1}", m_peer.toString(), reason);
 }
 
 }  // namespace swimscope::swim

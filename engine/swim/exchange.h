@@ -41,7 +41,7 @@ public:
     std::uint32_t seqNo() const { return m_seqNo; }
     /// Who is expected at the other end; empty when unknown.
     const std::string& node() const { return m_node; }
-    Exchange&& towards(std::string_view node) && {
+    Exchange&& withNode(std::string_view node) && {
         m_node = std::string(node);
         return std::move(*this);
     }
@@ -54,8 +54,8 @@ public:
     base::Instant startedAt() const { return m_startedAt; }
     void setStartedAt(base::Instant when) { m_startedAt = when; }
     /// When its last bytes came.
-    base::Instant heardAt() const { return m_heardAt; }
-    void setHeardAt(base::Instant when) { m_heardAt = when; }
+    base::Instant lastDataAt() const { return m_lastDataAt; }
+    void setLastDataAt(base::Instant when) { m_lastDataAt = when; }
     /// An inbound stream that turned out to be a push/pull, and counts as one being served.
     bool servesPushPull() const { return m_servesPushPull; }
     void setServesPushPull() { m_servesPushPull = true; }
@@ -65,9 +65,9 @@ public:
 
     /// One sentence about why the answer cannot be read (the table in protocol.md 2.4), naming the
     /// peer. Only after the decoder failed.
-    base::Sentence explainFault() const;
+    base::Phrase describeFault() const;
     /// One sentence about a stream that broke or timed out.
-    base::Sentence explainBreak(const base::Words& why) const;
+    base::Phrase describeConnectionError(const base::LocalizedText& reason) const;
 
 private:
     Exchange(Kind kind, machine::ExchangeId id, const base::Endpoint& peer,
@@ -85,7 +85,7 @@ private:
     base::Bytes m_request;
     base::Instant m_startedAt{};
     bool m_opened = false;
-    base::Instant m_heardAt{};
+    base::Instant m_lastDataAt{};
     bool m_servesPushPull = false;
 };
 

@@ -14,46 +14,46 @@ namespace {
 
 using Progress = wire::StreamDecoder::Progress;
 
-PushPullSize sizeOf(const Exchange& exchange, const wire::PushPull& state) {
+PushPullSize measure(const Exchange& exchange, const wire::PushPull& state) {
     return {state.nodes.size(), state.userState.size(), exchange.decoder().received()};
 }
 
-PushPullSize sizeOf(const TableState& state) {
+PushPullSize measure(const TableState& state) {
     return {state.table.size(), state.userState.size(), state.size()};
 }
 
 }  // namespace
 
-machine::ExchangeId Exchanges::pushPull(const base::Endpoint& to, std::uint64_t join,
-                                        std::string_view node) {
+machine::ExchangeId ExchangeManager::pushPull(const base::Endpoint& to, std::uint64_t join,
+                                              std::string_view node) {
     const auto id = nextId();
-    open(Exchange::pushPull(id, to, join, m_core.security).towards(node),
+    open(Exchange::pushPull(id, to, join, m_core.security).withNode(node),
          m_core.options.tcpTimeout);
     return id;
 }
 
-machine::ExchangeId Exchanges::ping(const base::Endpoint& to, std::uint32_t seqNo,
-                                    std::string_view node, base::Bytes request,
-                                    base::Duration timeout) {
+machine::ExchangeId ExchangeManager::ping(const base::Endpoint& to, std::uint32_t seqNo,
+                                          std::string_view node, base::Bytes request,
+                                          base::Duration timeout) {
     const auto id = nextId();
-    open(Exchange::tcpPing(id, to, seqNo, std::move(request), m_core.security).towards(node),
+    open(Exchange::tcpPing(id, to, seqNo, std::move(request), m_core.security).withNode(node),
          timeout);
     return id;
 }
 
-void Exchanges::sendMessage(const base::Endpoint& to, const std::string& node, CommandId command,
-                            base::BytesView bytes) {
+void ExchangeManager::sendMessage(const base::Endpoint& to, const std::string& node,
+                                  CommandId command, base::BytesView bytes) {
     open(Exchange::userMessage(nextId(), to, node, command, bytes.size(),
                                wire::encodeUserStream(bytes), m_core.security),
          m_core.options.tcpTimeout);
 }
 
-Exchange* Exchanges::find(machine::ExchangeId id) {
+Exchange* ExchangeManager::find(machine::ExchangeId id) {
     const auto found = m_exchanges.find(id);
     return found == m_exchanges.end() ? nullptr : &found->second;
 }
 
-void Exchanges::open(Exchange exchange, base::Duration timeout) {
+void ExchangeManager::open(Exchange exchange, base::Duration timeout) {
     const auto id = exchange.id();
     ++m_core.counters.streamsOut;
     m_core.actions.emplace_back(machine::OpenStream{id, exchange.peer(), timeout, exchange.node()});
@@ -64,23 +64,24 @@ void Exchanges::open(Exchange exchange, base::Duration timeout) {
     m_exchanges.emplace(id, std::move(exchange));
 }
 
-void Exchanges::send(machine::ExchangeId id, base::Bytes bytes) {
+void ExchangeManager::send(machine::ExchangeId id, base::Bytes bytes) {
     m_core.counters.streamBytesOut += bytes.size();
     m_core.actions.emplace_back(machine::SendOnStream{id, std::move(bytes)});
 }
 
-void Exchanges::write(const Exchange& exchange, base::BytesView message) {
+void ExchangeManager::write(const Exchange& exchange, base::BytesView message) {
     send(exchange.id(), wire::encodeStream(message, m_core.security,
                                            m_core.options.enableCompression, m_core.nonce()));
 }
 
-void Exchanges::writeState(const Exchange& exchange, bool join) {
-    base::Bytes bytes = wire::sealedStream(m_state.ours(join), m_core.security, m_core.nonce());
+void ExchangeManager::writeState(const Exchange& exchange, bool join) {
+    base::Bytes bytes =
+        wire::sealStream(m_state.encodeLocalState(join), m_core.security, m_core.nonce());
     m_core.counters.sizeLocal = bytes.size();
     send(exchange.id(), std::move(bytes));
 }
 
-void Exchanges::forget(machine::ExchangeId id) {
+void ExchangeManager::remove(machine::ExchangeId id) {
     const auto found = m_exchanges.find(id);
     if (found == m_exchanges.end()) {
         return;
@@ -97,20 +98,20 @@ void Exchanges::forget(machine::ExchangeId id) {
     m_exchanges.erase(found);
 }
 
-void Exchanges::close(machine::ExchangeId id) {
+void ExchangeManager::close(machine::ExchangeId id) {
     if (find(id) != nullptr) {
-        forget(id);
+        remove(id);
         m_core.actions.emplace_back(machine::CloseStream{id});
     }
 }
 
-void Exchanges::accepted(machine::ExchangeId id, const base::Endpoint& from) {
+void ExchangeManager::handleAccepted(machine::ExchangeId id, const base::Endpoint& from) {
     ++m_core.counters.streamsIn;
     if (!m_core.started || m_inbound >= kMaxInboundStreams) {
         m_core.actions.emplace_back(machine::CloseStream{id});
         m_core.reject(from, m_core.started
-                                ? base::sentence("stream closed: too many are open")
-                                : base::sentence("stream closed: the node has not been started"));
+                                ? base::phrase("stream closed: too many are open")
+                                : base::phrase("stream closed: the node has not been started"));
     } else {
         ++m_inbound;
         m_exchanges.emplace(id, Exchange::inbound(id, from, m_core.security));
@@ -118,7 +119,7 @@ void Exchanges::accepted(machine::ExchangeId id, const base::Endpoint& from) {
     }
 }
 
-void Exchanges::opened(machine::ExchangeId id) {
+void ExchangeManager::handleOpened(machine::ExchangeId id) {
     Exchange* exchange = find(id);
     if (exchange == nullptr || exchange->opened()) {
         return;
@@ -134,17 +135,17 @@ void Exchanges::opened(machine::ExchangeId id) {
     }
     if (exchange->kind() == Exchange::Kind::PushPull) {
         const bool join = exchange->join() != 0;
-        return m_state.handsOverTables() ? sendTable(id, join) : writeState(*exchange, join);
+        return m_state.exchangesTables() ? sendTable(id, join) : writeState(*exchange, join);
     }
     write(*exchange, exchange->request());
 }
 
-void Exchanges::data(machine::ExchangeId id, base::BytesView bytes) {
+void ExchangeManager::handleData(machine::ExchangeId id, base::BytesView bytes) {
     Exchange* exchange = find(id);
     if (exchange == nullptr) {
         return;
     }
-    exchange->setHeardAt(m_core.now);
+    exchange->setLastDataAt(m_core.now);
     m_core.counters.streamBytesIn += bytes.size();
     const std::size_t before = exchange->decoder().received();
     const Progress progress = exchange->decoder().feed(bytes);
@@ -152,17 +153,17 @@ void Exchanges::data(machine::ExchangeId id, base::BytesView bytes) {
         m_inboundBytes += exchange->decoder().received() - before;
         if (m_inboundBytes > kMaxInboundBytes && progress == Progress::NeedMore) {
             m_core.reject(exchange->peer(),
-                          base::sentence("stream closed: unfinished streams hold too many bytes"));
+                          base::phrase("stream closed: unfinished streams hold too many bytes"));
             return close(id);
         }
         if (!admitPushPull(*exchange)) {
             return close(id);
         }
     }
-    progressed(*exchange, progress);
+    handleProgress(*exchange, progress);
 }
 
-bool Exchanges::admitPushPull(Exchange& exchange) {
+bool ExchangeManager::admitPushPull(Exchange& exchange) {
     if (exchange.servesPushPull() || exchange.decoder().type() != wire::MessageType::PushPull) {
         return true;
     }
@@ -170,10 +171,10 @@ bool Exchanges::admitPushPull(Exchange& exchange) {
     if (m_servedPushPulls >= kMaxServedPushPulls) {
         const auto stalled = std::min_element(
             m_exchanges.begin(), m_exchanges.end(), [](const auto& a, const auto& b) {
-                return std::pair(!a.second.servesPushPull(), a.second.heardAt()) <
-                       std::pair(!b.second.servesPushPull(), b.second.heardAt());
+                return std::pair(!a.second.servesPushPull(), a.second.lastDataAt()) <
+                       std::pair(!b.second.servesPushPull(), b.second.lastDataAt());
             });
-        if (m_core.now - stalled->second.heardAt() >= kPushPullPause) {
+        if (m_core.now - stalled->second.lastDataAt() >= kPushPullStallTime) {
             ++m_core.counters.streamFaults;
             close(stalled->first);
         }
@@ -181,8 +182,8 @@ bool Exchanges::admitPushPull(Exchange& exchange) {
     if (m_servedPushPulls >= kMaxServedPushPulls) {
         ++m_core.counters.pushPullsRefused;
         m_core.reject(exchange.peer(),
-                      base::sentence("push/pull closed without an answer: {0} are being served",
-                                     m_servedPushPulls));
+                      base::phrase("push/pull closed without an answer: {0} are being served",
+                                   m_servedPushPulls));
         return false;
     }
     ++m_servedPushPulls;
@@ -190,41 +191,41 @@ bool Exchanges::admitPushPull(Exchange& exchange) {
     return true;
 }
 
-void Exchanges::ended(machine::ExchangeId id) {
+void ExchangeManager::handleEnded(machine::ExchangeId id) {
     Exchange* exchange = find(id);
     if (exchange == nullptr) {
         return;
     }
     if (exchange->kind() == Exchange::Kind::UserMessage && exchange->decoder().received() == 0) {
-        messageEnded(*exchange, exchange->opened(),
-                     base::sentence("the peer closed the stream cleanly"));
+        completeUserMessage(*exchange, exchange->opened(),
+                            base::phrase("the peer closed the stream cleanly"));
         close(id);
     } else {
-        progressed(*exchange, exchange->decoder().endOfInput());
+        handleProgress(*exchange, exchange->decoder().endOfInput());
     }
 }
 
-void Exchanges::progressed(Exchange& exchange, Progress progress) {
+void ExchangeManager::handleProgress(Exchange& exchange, Progress progress) {
     switch (progress) {
         case Progress::NeedMore:
             return;
         case Progress::Done:
             if (exchange.kind() == Exchange::Kind::Inbound) {
-                return inboundDone(exchange);
+                return handleRequest(exchange);
             }
-            return dialledDone(exchange);
+            return handleResponse(exchange);
         case Progress::Failed:
-            return unreadable(exchange);
+            return handleDecodeFailure(exchange);
     }
 }
 
-void Exchanges::inboundDone(Exchange& exchange) {
+void ExchangeManager::handleRequest(Exchange& exchange) {
     const wire::StreamMessage& message = exchange.decoder().message();
     if (const auto* request = std::get_if<wire::PushPull>(&message)) {
         // Our state goes out before theirs is merged: they learn it even when we refuse theirs.
         const bool join = request->header.join;
         writeState(exchange, join);
-        served(exchange, *request, join, sizeOf(exchange, *request));
+        mergeRequest(exchange, *request, join, measure(exchange, *request));
     } else if (const auto* user = std::get_if<wire::UserMessage>(&message)) {
         if (!user->bytes.empty()) {
             m_core.emit(MessageReceived{exchange.peer(), Via::Stream, base::toBytes(user->bytes)});
@@ -233,53 +234,53 @@ void Exchanges::inboundDone(Exchange& exchange) {
         if (ping->node.empty() || m_core.isSelf(ping->node)) {
             write(exchange, wire::encoded(wire::Ack{ping->seqNo, std::nullopt}));
         } else {
-            ++m_core.counters.pingsForOthers;
+            ++m_core.counters.misdirectedPings;
         }
     } else {
-        m_core.reject(exchange.peer(), base::sentence("a stream that asks nothing"));
+        m_core.reject(exchange.peer(), base::phrase("a stream that asks nothing"));
     }
     close(exchange.id());
 }
 
-void Exchanges::dialledDone(Exchange& exchange) {
+void ExchangeManager::handleResponse(Exchange& exchange) {
     const wire::StreamMessage& message = exchange.decoder().message();
     const auto id = exchange.id();
     if (const auto* err = std::get_if<wire::Err>(&message)) {
-        dialFailed(exchange,
-                   base::sentence("{0} answered with an error: {1}", exchange.peer().toString(),
-                                  base::clipped(err->error, kMaxReasonBytes)));
+        failOutbound(exchange,
+                     base::phrase("{0} answered with an error: {1}", exchange.peer().toString(),
+                                  base::truncateText(err->error, kMaxReasonBytes)));
     } else if (const auto* ack = std::get_if<wire::Ack>(&message);
                ack != nullptr && exchange.kind() == Exchange::Kind::TcpPing) {
         if (ack->seqNo == exchange.seqNo()) {
-            m_client.pingAnswered(ack->seqNo);
+            m_listener.onPingAcked(ack->seqNo);
         }
     } else if (const auto* answer = std::get_if<wire::PushPull>(&message);
                answer != nullptr && exchange.kind() == Exchange::Kind::PushPull) {
-        answered(exchange, *answer, sizeOf(exchange, *answer));
+        mergeResponse(exchange, *answer, measure(exchange, *answer));
     } else {
-        dialFailed(exchange,
-                   base::sentence("{0} answered with something else", exchange.peer().toString()));
+        failOutbound(exchange,
+                     base::phrase("{0} answered with something else", exchange.peer().toString()));
     }
     // A join goes on to its next seed in the calls above; only this exchange ends here.
     close(id);
 }
 
-void Exchanges::unreadable(Exchange& exchange) {
+void ExchangeManager::handleDecodeFailure(Exchange& exchange) {
     ++m_core.counters.streamFaults;
     const auto id = exchange.id();
     const wire::StreamDecoder& decoder = exchange.decoder();
     if (exchange.kind() != Exchange::Kind::Inbound) {
-        dialFailed(exchange, exchange.explainFault());
+        failOutbound(exchange, exchange.describeFault());
     } else if (decoder.fault() != wire::StreamFault::Truncated || decoder.received() > 0) {
-        m_core.reject(exchange.peer(), exchange.explainFault());
-        if (decoder.wantsErrAnswer()) {
-            write(exchange, wire::encoded(wire::Err{decoder.why()}));
+        m_core.reject(exchange.peer(), exchange.describeFault());
+        if (decoder.needsErrResponse()) {
+            write(exchange, wire::encoded(wire::Err{decoder.reason()}));
         }
     }
     close(id);
 }
 
-void Exchanges::failed(machine::ExchangeId id, const machine::NetworkError& error) {
+void ExchangeManager::handleFailed(machine::ExchangeId id, const machine::NetworkError& error) {
     Exchange* exchange = find(id);
     if (exchange == nullptr) {
         return;
@@ -287,12 +288,12 @@ void Exchanges::failed(machine::ExchangeId id, const machine::NetworkError& erro
     if (exchange->kind() == Exchange::Kind::Inbound) {
         ++m_core.counters.streamFaults;
     } else {
-        dialFailed(*exchange, exchange->explainBreak(error.why));
+        failOutbound(*exchange, exchange->describeConnectionError(error.reason));
     }
-    forget(id);
+    remove(id);
 }
 
-void Exchanges::timedOut(machine::ExchangeId id) {
+void ExchangeManager::handleTimeout(machine::ExchangeId id) {
     Exchange* exchange = find(id);
     if (exchange == nullptr) {
         return;
@@ -304,44 +305,45 @@ void Exchanges::timedOut(machine::ExchangeId id) {
     if (exchange->kind() == Exchange::Kind::Inbound) {
         ++m_core.counters.streamFaults;
         m_core.reject(exchange->peer(),
-                      base::sentence("stream closed: nothing complete came within {0}", waited));
+                      base::phrase("stream closed: nothing complete came within {0}", waited));
     } else if (exchange->kind() == Exchange::Kind::UserMessage && exchange->opened()) {
-        messageEnded(*exchange, /*ok=*/false,
-                     base::sentence("but the peer did not close the stream within {0}, so it "
-                                    "may not have read it",
-                                    waited));
+        completeUserMessage(*exchange, /*ok=*/false,
+                            base::phrase("but the peer did not close the stream within {0}, so it "
+                                         "may not have read it",
+                                         waited));
     } else {
-        dialFailed(*exchange,
-                   exchange->explainBreak(base::sentence("no answer within {0}", waited)));
+        failOutbound(*exchange, exchange->describeConnectionError(
+                                    base::phrase("no answer within {0}", waited)));
     }
     close(id);
 }
 
-void Exchanges::dialFailed(Exchange& exchange, const base::Words& why) {
+void ExchangeManager::failOutbound(Exchange& exchange, const base::LocalizedText& reason) {
     switch (exchange.kind()) {
         case Exchange::Kind::Inbound:
         case Exchange::Kind::TcpPing:
             // A ping that cannot connect is a quiet no.
             return;
         case Exchange::Kind::UserMessage:
-            return m_core.outcome(
+            return m_core.emitResult(
                 exchange.command(), false,
-                base::sentence("not delivered to {0}: {1}", exchange.node(), why));
+                base::phrase("not delivered to {0}: {1}", exchange.node(), reason));
         case Exchange::Kind::PushPull:
             if (exchange.join() != 0) {
-                return m_client.joinFailed(exchange.join(), why);
+                return m_listener.onJoinFailed(exchange.join(), reason);
             }
-            return m_core.reject(exchange.peer(), why);
+            return m_core.reject(exchange.peer(), reason);
     }
 }
 
-void Exchanges::messageEnded(const Exchange& exchange, bool ok, const base::Sentence& how) {
-    m_core.outcome(
+void ExchangeManager::completeUserMessage(const Exchange& exchange, bool ok,
+                                          const base::Phrase& detail) {
+    m_core.emitResult(
         exchange.command(), ok,
-        base::sentence("written to {0}, {1} bytes; {2}", exchange.node(), exchange.length(), how));
+        base::phrase("written to {0}, {1} bytes; {2}", exchange.node(), exchange.length(), detail));
 }
 
-void Exchanges::sendTable(machine::ExchangeId id, bool join) {
+void ExchangeManager::sendTable(machine::ExchangeId id, bool join) {
     auto state =
         std::make_shared<const TableState>(join, m_core.table, m_core.delegate.localState(join));
     m_core.counters.sizeLocal = state->size();
@@ -349,52 +351,54 @@ void Exchanges::sendTable(machine::ExchangeId id, bool join) {
     m_core.actions.emplace_back(machine::SendOnStream{id, {}, std::move(state)});
 }
 
-void Exchanges::payload(machine::ExchangeId id, const machine::PayloadRef& payload) {
+void ExchangeManager::handlePayload(machine::ExchangeId id,
+                                    const machine::PayloadRef& handlePayload) {
     Exchange* exchange = find(id);
-    const auto* state = dynamic_cast<const TableState*>(payload.get());
+    const auto* state = dynamic_cast<const TableState*>(handlePayload.get());
     if (exchange == nullptr || state == nullptr) {
         return;
     }
     m_core.counters.streamBytesIn += state->size();
-    if (!m_state.handsOverTables() || state->table.pools() != m_core.table.pools()) {
+    if (!m_state.exchangesTables() || state->table.pools() != m_core.table.pools()) {
         m_core.reject(exchange->peer(),
-                      base::sentence("stream closed: it carries a table, and we read bytes"));
+                      base::phrase("stream closed: it carries a table, and we read bytes"));
     } else if (exchange->kind() == Exchange::Kind::Inbound) {
         sendTable(id, state->join);
-        served(*exchange, *state, state->join, sizeOf(*state));
+        mergeRequest(*exchange, *state, state->join, measure(*state));
     } else if (exchange->kind() == Exchange::Kind::PushPull) {
-        answered(*exchange, *state, sizeOf(*state));
+        mergeResponse(*exchange, *state, measure(*state));
     }
     // A join goes on to its next seed in the calls above; only this exchange ends here.
     close(id);
 }
 
 template <typename State>
-void Exchanges::served(Exchange& exchange, const State& theirs, bool join,
-                       const PushPullSize& size) {
+void ExchangeManager::mergeRequest(Exchange& exchange, const State& remote, bool join,
+                                   const PushPullSize& size) {
     m_core.counters.sizeRemote = size.wire;
-    if (const auto status = m_state.merge(theirs, join, exchange.peer()); !status) {
+    if (const auto status = m_state.merge(remote, join, exchange.peer()); !status) {
         return m_core.reject(exchange.peer(),
-                             base::sentence("push/pull refused: {0}", status.error().sentence()));
+                             base::phrase("push/pull refused: {0}", status.error().phrase()));
     }
     m_core.emit(
         PushPullDone{exchange.peer(), /*initiated=*/false, join, size.nodes, size.userState});
 }
 
 template <typename State>
-void Exchanges::answered(Exchange& exchange, const State& theirs, const PushPullSize& size) {
+void ExchangeManager::mergeResponse(Exchange& exchange, const State& remote,
+                                    const PushPullSize& size) {
     const std::uint64_t join = exchange.join();
     m_core.counters.sizeRemote = size.wire;
-    if (const auto status = m_state.merge(theirs, join != 0, exchange.peer()); !status) {
-        return dialFailed(
-            exchange, base::sentence("push/pull with {0} refused: {1}", exchange.peer().toString(),
-                                     status.error().sentence()));
+    if (const auto status = m_state.merge(remote, join != 0, exchange.peer()); !status) {
+        return failOutbound(
+            exchange, base::phrase("push/pull with {0} refused: {1}", exchange.peer().toString(),
+                                   status.error().phrase()));
     }
-    m_state.checkOwnName(theirs);
+    m_state.checkNameConflict(remote);
     m_core.emit(
         PushPullDone{exchange.peer(), /*initiated=*/true, join != 0, size.nodes, size.userState});
     if (join != 0) {
-        m_client.joinAnswered(join, size.nodes);
+        m_listener.onJoinSucceeded(join, size.nodes);
     }
 }
 

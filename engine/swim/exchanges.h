@@ -12,22 +12,22 @@
 namespace swimscope::swim {
 
 /// Who hears what became of streams that a part of the node asked for.
-class ExchangeClient {
+class ExchangeListener {
 public:
-    virtual void pingAnswered(std::uint32_t seqNo) = 0;
-    virtual void joinAnswered(std::uint64_t join, std::size_t nodes) = 0;
-    virtual void joinFailed(std::uint64_t join, base::Words why) = 0;
+    virtual void onPingAcked(std::uint32_t seqNo) = 0;
+    virtual void onJoinSucceeded(std::uint64_t join, std::size_t nodes) = 0;
+    virtual void onJoinFailed(std::uint64_t join, base::LocalizedText reason) = 0;
 
 protected:
-    ~ExchangeClient() = default;
+    ~ExchangeListener() = default;
 };
 
 /// The streams of a node, in both directions, each one question and its answer (protocol.md 2.4),
 /// with limits on how many strangers may keep open.
-class Exchanges {
+class ExchangeManager {
 public:
-    Exchanges(NodeCore& core, StateExchange& state, ExchangeClient& client)
-        : m_core(core), m_state(state), m_client(client) {}
+    ExchangeManager(NodeCore& core, StateExchange& state, ExchangeListener& listener)
+        : m_core(core), m_state(state), m_listener(listener) {}
 
     /// `join` numbers the join this belongs to; 0 is the schedule.
     machine::ExchangeId pushPull(const base::Endpoint& to, std::uint64_t join,
@@ -37,13 +37,13 @@ public:
     void sendMessage(const base::Endpoint& to, const std::string& node, CommandId command,
                      base::BytesView bytes);
 
-    void accepted(machine::ExchangeId id, const base::Endpoint& from);
-    void opened(machine::ExchangeId id);
-    void data(machine::ExchangeId id, base::BytesView bytes);
-    void payload(machine::ExchangeId id, const machine::PayloadRef& payload);
-    void ended(machine::ExchangeId id);
-    void failed(machine::ExchangeId id, const machine::NetworkError& error);
-    void timedOut(machine::ExchangeId id);
+    void handleAccepted(machine::ExchangeId id, const base::Endpoint& from);
+    void handleOpened(machine::ExchangeId id);
+    void handleData(machine::ExchangeId id, base::BytesView bytes);
+    void handlePayload(machine::ExchangeId id, const machine::PayloadRef& handlePayload);
+    void handleEnded(machine::ExchangeId id);
+    void handleFailed(machine::ExchangeId id, const machine::NetworkError& error);
+    void handleTimeout(machine::ExchangeId id);
     /// Forgets the exchange and closes its stream, if it is still open.
     void close(machine::ExchangeId id);
     bool isOpen(machine::ExchangeId id) const { return m_exchanges.contains(id); }
@@ -56,26 +56,26 @@ private:
     void write(const Exchange& exchange, base::BytesView message);
     void writeState(const Exchange& exchange, bool join);
     void sendTable(machine::ExchangeId id, bool join);
-    void forget(machine::ExchangeId id);
+    void remove(machine::ExchangeId id);
 
-    void progressed(Exchange& exchange, wire::StreamDecoder::Progress progress);
+    void handleProgress(Exchange& exchange, wire::StreamDecoder::Progress progress);
     /// Counts an inbound stream once it is seen to be a push/pull; false when it is one too many.
     bool admitPushPull(Exchange& exchange);
-    void inboundDone(Exchange& exchange);
-    void dialledDone(Exchange& exchange);
+    void handleRequest(Exchange& exchange);
+    void handleResponse(Exchange& exchange);
     /// A push/pull that somebody began, and one of ours; `State` is what StateExchange merges.
     template <typename State>
-    void served(Exchange& exchange, const State& theirs, bool join, const PushPullSize& size);
+    void mergeRequest(Exchange& exchange, const State& remote, bool join, const PushPullSize& size);
     template <typename State>
-    void answered(Exchange& exchange, const State& theirs, const PushPullSize& size);
-    void unreadable(Exchange& exchange);
+    void mergeResponse(Exchange& exchange, const State& remote, const PushPullSize& size);
+    void handleDecodeFailure(Exchange& exchange);
     /// The end of a dialled exchange that brought no answer.
-    void dialFailed(Exchange& exchange, const base::Words& why);
-    void messageEnded(const Exchange& exchange, bool ok, const base::Sentence& how);
+    void failOutbound(Exchange& exchange, const base::LocalizedText& reason);
+    void completeUserMessage(const Exchange& exchange, bool ok, const base::Phrase& detail);
 
     NodeCore& m_core;
     StateExchange& m_state;
-    ExchangeClient& m_client;
+    ExchangeListener& m_listener;
     std::map<machine::ExchangeId, Exchange> m_exchanges;
     std::uint64_t m_lastId = static_cast<std::uint64_t>(-1);
     std::size_t m_inbound = 0;

@@ -16,10 +16,10 @@ void Gossip::start() {
     }
 }
 
-void Gossip::settle() {
+void Gossip::afterInput() {
     m_queue.prune(kMaxQueuedBroadcasts, kMaxQueuedBytes);
-    tellTickets(/*to=*/nullptr);
-    if (!hasNews()) {
+    updateTickets(/*to=*/nullptr);
+    if (!hasPendingBroadcasts()) {
         m_next.reset();
     } else if (!m_next) {
         m_next = nextRoundAfter(m_core.now);
@@ -29,12 +29,12 @@ void Gossip::settle() {
 void Gossip::expire() {
     if (m_next && *m_next <= m_core.now) {
         m_next.reset();
-        round();
+        runRound();
     }
 }
 
 std::optional<base::Instant> Gossip::deadline() const {
-    return m_next || !hasNews() ? m_next : nextRoundAfter(m_core.now);
+    return m_next || !hasPendingBroadcasts() ? m_next : nextRoundAfter(m_core.now);
 }
 
 void Gossip::writeAlive(Slot row, base::Bytes& out) const {
@@ -46,26 +46,26 @@ void Gossip::writeAlive(Slot row, base::Bytes& out) const {
 }
 
 SharedBytes Gossip::aliveMessage(Slot row) const {
-    return m_core.table.pools()->alives.message(m_core.table.identityNumber(row),
-                                                m_core.table.incarnation(row), [&] {
-                                                    base::Bytes bytes;
-                                                    writeAlive(row, bytes);
-                                                    return bytes;
-                                                });
+    return m_core.table.pools()->aliveCache.message(m_core.table.identityId(row),
+                                                    m_core.table.incarnation(row), [&] {
+                                                        base::Bytes bytes;
+                                                        writeAlive(row, bytes);
+                                                        return bytes;
+                                                    });
 }
 
 void Gossip::broadcastAlive(Slot row, Ticket ticket) {
     // Our own row changes with every refutation, which is news of its own. Nodes that share what
     // they say have it written already.
-    if (row == m_core.self || m_core.table.pools()->alives.kept()) {
-        return broadcast(subjectOf(row), aliveMessage(row), ticket);
+    if (row == m_core.self || m_core.table.pools()->aliveCache.isEnabled()) {
+        return broadcast(subjectForRow(row), aliveMessage(row), ticket);
     }
-    m_queue.queueUnwritten(subjectOf(row), m_core.table.aliveSize(row), ticket);
+    m_queue.queueLazy(subjectForRow(row), m_core.table.aliveSize(row), ticket);
 }
 
-void Gossip::tellTickets(const base::Endpoint* to) {
-    m_queue.takeNotes(m_core.buffers.notes);
-    m_tickets.note(m_core.buffers.notes, to);
+void Gossip::updateTickets(const base::Endpoint* to) {
+    m_queue.takeUpdates(m_core.buffers.ticketUpdates);
+    m_tickets.handleUpdate(m_core.buffers.ticketUpdates, to);
 }
 
 void Gossip::sendDatagram(const base::Endpoint& to, base::Bytes bytes) {
@@ -87,14 +87,15 @@ void Gossip::send(const base::Endpoint& to, std::span<const base::BytesView> mes
     }
 }
 
-void Gossip::drawNews(const base::Endpoint& to, std::size_t room, std::size_t maxCount) {
+void Gossip::appendBroadcasts(const base::Endpoint& to, std::size_t packetCapacity,
+                              std::size_t maxCount) {
     std::vector<base::BytesView>& messages = m_core.buffers.messages;
     const std::size_t before = messages.size();
     constexpr std::size_t kOverhead = wire::kCompoundPartOverhead;
-    m_queue.draw(kOverhead, room,
-                 retransmitLimit(m_core.options.retransmitMult, m_core.table.size()), maxCount,
-                 messages);
-    tellTickets(&to);
+    m_queue.takeForTransmit(kOverhead, packetCapacity,
+                            retransmitLimit(m_core.options.retransmitMult, m_core.table.size()),
+                            maxCount, messages);
+    updateTickets(&to);
     if (!m_core.delegate.hasBroadcasts()) {
         return;
     }
@@ -103,38 +104,39 @@ void Gossip::drawNews(const base::Endpoint& to, std::size_t room, std::size_t ma
         used += kOverhead + messages[i].size();
     }
     constexpr std::size_t kUserOverhead = kOverhead + wire::kUserMessageOverhead;
-    if (room <= used + kUserOverhead) {
+    if (packetCapacity <= used + kUserOverhead) {
         return;
     }
-    m_core.buffers.applicationNews.clear();
-    m_core.delegate.broadcasts(kUserOverhead, room - used, m_core.buffers.applicationNews);
-    for (base::Bytes& bytes : m_core.buffers.applicationNews) {
+    m_core.buffers.userBroadcasts.clear();
+    m_core.delegate.broadcasts(kUserOverhead, packetCapacity - used, m_core.buffers.userBroadcasts);
+    for (base::Bytes& bytes : m_core.buffers.userBroadcasts) {
         bytes.insert(bytes.begin(), static_cast<std::uint8_t>(wire::MessageType::User));
         messages.emplace_back(bytes);
     }
 }
 
-void Gossip::sendWithNews(const base::Endpoint& to, base::BytesView message) {
-    std::size_t taken =
+void Gossip::sendWithPiggyback(const base::Endpoint& to, base::BytesView message) {
+    std::size_t reserved =
         message.size() + wire::kCompoundHeaderReserve + m_core.security.labelReserve();
     if (m_core.security.encryptionEnabled() && m_core.security.verifyOutgoing) {
-        taken += m_core.security.encryptReserve();
+        reserved += m_core.security.encryptReserve();
     }
     m_core.buffers.messages.assign({message});
-    if (taken < m_core.options.udpBufferSize) {
-        drawNews(to, m_core.options.udpBufferSize - taken, wire::kMaxCompoundPartsSent - 1);
+    if (reserved < m_core.options.udpBufferSize) {
+        appendBroadcasts(to, m_core.options.udpBufferSize - reserved,
+                         wire::kMaxCompoundPartsSent - 1);
     }
     send(to, m_core.buffers.messages, /*crc=*/false);
 }
 
-std::size_t Gossip::room() const {
-    const std::size_t taken =
+std::size_t Gossip::packetCapacity() const {
+    const std::size_t reserved =
         wire::kCompoundHeaderReserve + m_core.security.labelReserve() +
         (m_core.security.encryptionEnabled() ? m_core.security.encryptReserve() : 0);
-    return m_core.options.udpBufferSize > taken ? m_core.options.udpBufferSize - taken : 0;
+    return m_core.options.udpBufferSize > reserved ? m_core.options.udpBufferSize - reserved : 0;
 }
 
-bool Gossip::hasNews() const {
+bool Gossip::hasPendingBroadcasts() const {
     // Alone there is nobody to tell; the news waits in the queue without waking us.
     return m_core.options.gossipInterval > base::Duration{} && m_core.table.size() > 1 &&
            (!m_queue.empty() || m_core.delegate.hasBroadcasts());
@@ -148,23 +150,23 @@ base::Instant Gossip::nextRoundAfter(base::Instant when) const {
     return m_phase + (rounds + 1) * m_core.options.gossipInterval;
 }
 
-void Gossip::tellNext() {
-    for (std::size_t i = 0; i < std::min<std::size_t>(m_core.options.gossipNodes, m_only.size());
-         ++i) {
-        const base::Endpoint& to = m_only[m_told++ % m_only.size()];
+void Gossip::runRestrictedRound() {
+    for (std::size_t i = 0;
+         i < std::min<std::size_t>(m_core.options.gossipNodes, m_restrictedTo.size()); ++i) {
+        const base::Endpoint& to = m_restrictedTo[m_restrictedIndex++ % m_restrictedTo.size()];
         m_core.buffers.messages.clear();
-        drawNews(to, room(), wire::kMaxCompoundParts);
+        appendBroadcasts(to, packetCapacity(), wire::kMaxCompoundParts);
         if (!m_core.buffers.messages.empty()) {
             send(to, m_core.buffers.messages, /*crc=*/false);
         }
     }
 }
 
-void Gossip::round() {
-    if (!m_only.empty()) {
-        return tellNext();
+void Gossip::runRound() {
+    if (!m_restrictedTo.empty()) {
+        return runRestrictedRound();
     }
-    const auto wantsNews = [this](Slot row) {
+    const auto isEligible = [this](Slot row) {
         if (row == m_core.self) {
             return false;
         }
@@ -179,19 +181,20 @@ void Gossip::round() {
         }
         return false;
     };
-    const auto targets = m_core.table.choose(m_core.options.gossipNodes, m_core.random, wantsNews);
-    const std::size_t free = room();
+    const auto targets = m_core.table.choose(m_core.options.gossipNodes, m_core.random, isEligible);
+    const std::size_t capacity = packetCapacity();
     // What no packet carries would wait for ever and keep gossip awake; push/pull tells it.
-    m_queue.dropLonger(free > wire::kCompoundPartOverhead ? free - wire::kCompoundPartOverhead : 0);
+    m_queue.dropLonger(
+        capacity > wire::kCompoundPartOverhead ? capacity - wire::kCompoundPartOverhead : 0);
     bool counted = false;
     for (const Slot slot : targets) {
         const Identity& identity = m_core.table.identity(slot);
-        const base::Endpoint to = reachedAt(identity);
+        const base::Endpoint to = sendAddress(identity);
         if (!isSendable(to)) {
             continue;
         }
         m_core.buffers.messages.clear();
-        drawNews(to, free, wire::kMaxCompoundParts);
+        appendBroadcasts(to, capacity, wire::kMaxCompoundParts);
         if (m_core.buffers.messages.empty()) {
             return;
         }

@@ -22,25 +22,25 @@ public:
     using Ticket = BroadcastQueue::Ticket;
 
     Gossip(NodeCore& core, BroadcastTickets& tickets)
-        : m_core(core),
-          m_tickets(tickets),
-          m_queue([this](Subject subject, base::Bytes& out) { writeAlive(rowOf(subject), out); }) {}
+        : m_core(core), m_tickets(tickets), m_queue([this](Subject subject, base::Bytes& out) {
+              writeAlive(rowForSubject(subject), out);
+          }) {}
 
     /// News about a member takes the place of older news about it.
-    static Subject subjectOf(Slot row) { return row + 1; }
-    static constexpr Subject kOwnRefutation = 0;
+    static Subject subjectForRow(Slot row) { return row + 1; }
+    static constexpr Subject kRefutationSubject = 0;
 
     /// Draws when in an interval our rounds are.
     void start();
     /// Ends every input: tells what became of broadcasts, and plans a round if there is news.
-    void settle();
+    void afterInput();
     /// The round that is due, if one is.
     void expire();
     std::optional<base::Instant> deadline() const;
 
     /// `crc`: only whoever knows checksums gets one (protocol.md 3.2).
     void send(const base::Endpoint& to, std::span<const base::BytesView> messages, bool crc);
-    void sendWithNews(const base::Endpoint& to, base::BytesView message);
+    void sendWithPiggyback(const base::Endpoint& to, base::BytesView message);
 
     /// Replaces older news about the same subject.
     void broadcast(Subject subject, SharedBytes bytes, Ticket ticket = 0) {
@@ -57,28 +57,29 @@ public:
     /// Makes room for news about so many members at once.
     void reserve(std::size_t members) { m_queue.reserve(members); }
     /// News goes to these from now on, for who has few words left. Others retell it.
-    void tellOnly(std::vector<base::Endpoint> others) { m_only = std::move(others); }
+    void restrictGossipTo(std::vector<base::Endpoint> peers) { m_restrictedTo = std::move(peers); }
     /// Nothing more is said about it.
-    void forget(Subject subject) { m_queue.release(subject); }
+    void releaseSubject(Subject subject) { m_queue.release(subject); }
 
     /// What a round may fill with parts, each with its overhead.
-    std::size_t room() const;
-    std::size_t queued() const { return m_queue.size(); }
+    std::size_t packetCapacity() const;
+    std::size_t queueLength() const { return m_queue.size(); }
     /// Nothing while there is no news.
     std::optional<base::Instant> nextRound() const { return m_next; }
-    void fetch() const { m_queue.fetch(); }
+    void prefetch() const { m_queue.prefetch(); }
 
 private:
-    static Slot rowOf(Subject subject) { return subject - 1; }
+    static Slot rowForSubject(Subject subject) { return subject - 1; }
     void writeAlive(Slot row, base::Bytes& out) const;
     void sendDatagram(const base::Endpoint& to, base::Bytes bytes);
     /// Appends as many broadcasts as fit `room` to the messages in the buffers, which go to `to`.
-    void drawNews(const base::Endpoint& to, std::size_t room, std::size_t maxCount);
-    void tellTickets(const base::Endpoint* to);
-    bool hasNews() const;
+    void appendBroadcasts(const base::Endpoint& to, std::size_t packetCapacity,
+                          std::size_t maxCount);
+    void updateTickets(const base::Endpoint* to);
+    bool hasPendingBroadcasts() const;
     base::Instant nextRoundAfter(base::Instant when) const;
-    void round();
-    void tellNext();
+    void runRound();
+    void runRestrictedRound();
 
     NodeCore& m_core;
     BroadcastTickets& m_tickets;
@@ -86,8 +87,8 @@ private:
     base::Instant m_phase{};
     std::optional<base::Instant> m_next;
     /// Who is told alone, and how many of them have been; nobody: all in turn.
-    std::vector<base::Endpoint> m_only;
-    std::size_t m_told = 0;
+    std::vector<base::Endpoint> m_restrictedTo;
+    std::size_t m_restrictedIndex = 0;
 };
 
 }  // namespace swimscope::swim

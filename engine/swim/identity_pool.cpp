@@ -12,7 +12,7 @@ namespace swimscope::swim {
 namespace {
 
 /// At most eight bytes as a number.
-std::uint64_t wordOf(const char* text, std::size_t size) {
+std::uint64_t loadWord(const char* text, std::size_t size) {
     const auto half = [](const char* from) {
         std::uint32_t word = 0;
         std::memcpy(&word, from, sizeof word);
@@ -29,7 +29,7 @@ std::uint64_t wordOf(const char* text, std::size_t size) {
     return word;
 }
 
-std::uint64_t stirred(std::uint64_t state, std::uint64_t word) {
+std::uint64_t mixHash(std::uint64_t state, std::uint64_t word) {
     state = (state ^ word) * 0x9e3779b97f4a7c15u;
     return state ^ state >> 32;
 }
@@ -39,18 +39,18 @@ bool sameText(std::string_view a, std::string_view b) {
     if (a.size() != b.size()) {
         return false;
     }
-    return a.size() <= 8 ? wordOf(a.data(), a.size()) == wordOf(b.data(), b.size()) : a == b;
+    return a.size() <= 8 ? loadWord(a.data(), a.size()) == loadWord(b.data(), b.size()) : a == b;
 }
 
 }  // namespace
 
-std::uint32_t IdentityPool::hashOf(std::string_view name) {
+std::uint32_t IdentityPool::hashName(std::string_view name) {
     std::uint64_t state = name.size();
     while (name.size() > 8) {
-        state = stirred(state, wordOf(name.data(), 8));
+        state = mixHash(state, loadWord(name.data(), 8));
         name.remove_prefix(8);
     }
-    return static_cast<std::uint32_t>(stirred(state, wordOf(name.data(), name.size())));
+    return static_cast<std::uint32_t>(mixHash(state, loadWord(name.data(), name.size())));
 }
 
 std::uint32_t IdentityPool::guessName(std::uint32_t hash) const {
@@ -79,11 +79,11 @@ std::uint32_t IdentityPool::findName(std::string_view name, std::uint32_t hash) 
 }
 
 std::uint32_t IdentityPool::intern(const IdentityView& view) {
-    const std::uint32_t hash = hashOf(view.name);
+    const std::uint32_t hash = hashName(view.name);
     std::uint32_t name = findName(view.name, hash);
     if (name == kNone) {
         name = addName(hash);
-    } else if (m_names[name].latestId != kNone && m_names[name].latest->says(view)) {
+    } else if (m_names[name].latestId != kNone && m_names[name].latest->matches(view)) {
         return m_names[name].latestId;
     }
     return addIdentity(name, view);
@@ -100,7 +100,7 @@ std::uint32_t IdentityPool::addName(std::uint32_t hash) {
     }
     ++m_used;
     growIndex(m_used);
-    index({name, hash});
+    insertIntoIndex({name, hash});
     return name;
 }
 
@@ -113,7 +113,7 @@ std::uint32_t IdentityPool::addIdentity(std::uint32_t name, const IdentityView& 
         id = m_freeIdentities.back();
         m_freeIdentities.pop_back();
     }
-    m_identities[id] = Slot{Identity::of(view), name, 0};
+    m_identities[id] = Slot{Identity::create(view), name, 0};
     Name& entry = m_names[name];
     entry.latest = m_identities[id].ref;
     entry.latestId = id;
@@ -122,11 +122,11 @@ std::uint32_t IdentityPool::addIdentity(std::uint32_t name, const IdentityView& 
 }
 
 void IdentityPool::release(std::uint32_t identity) {
-    if (m_keep == Keep::Always) {
+    if (m_retention == Retention::Always) {
         return;
     }
-    base::check(m_identities[identity].uses > 0);
-    if (--m_identities[identity].uses > 0) {
+    base::check(m_identities[identity].refCount > 0);
+    if (--m_identities[identity].refCount > 0) {
         return;
     }
     const std::uint32_t name = m_identities[identity].name;
@@ -137,13 +137,13 @@ void IdentityPool::release(std::uint32_t identity) {
         entry.latestId = kNone;
     }
     if (--entry.identities == 0) {
-        forgetName(name);
+        removeName(name);
     }
 }
 
-void IdentityPool::forgetName(std::uint32_t name) {
+void IdentityPool::removeName(std::uint32_t name) {
     const std::size_t mask = m_index.size() - 1;
-    std::size_t hole = hashOf(m_names[name].latest->name()) & mask;
+    std::size_t hole = hashName(m_names[name].latest->name()) & mask;
     while (m_index[hole].name != name) {
         hole = (hole + 1) & mask;
     }
@@ -155,19 +155,19 @@ void IdentityPool::forgetName(std::uint32_t name) {
             hole = i;
         }
     }
-    m_index[hole] = Place{};
+    m_index[hole] = IndexEntry{};
     m_names[name] = Name{};
     m_freeNames.push_back(name);
     --m_used;
 }
 
-void IdentityPool::index(Place place) {
+void IdentityPool::insertIntoIndex(IndexEntry indexEntry) {
     const std::size_t mask = m_index.size() - 1;
-    std::size_t i = place.hash & mask;
+    std::size_t i = indexEntry.hash & mask;
     while (m_index[i].name != kNone) {
         i = (i + 1) & mask;
     }
-    m_index[i] = place;
+    m_index[i] = indexEntry;
 }
 
 void IdentityPool::reserve(std::size_t names) {
@@ -184,10 +184,10 @@ void IdentityPool::growIndex(std::size_t names) {
     if (size == m_index.size()) {
         return;
     }
-    const std::vector<Place> old = std::exchange(m_index, std::vector<Place>(size));
-    for (const Place& place : old) {
-        if (place.name != kNone) {
-            index(place);
+    const std::vector<IndexEntry> old = std::exchange(m_index, std::vector<IndexEntry>(size));
+    for (const IndexEntry& indexEntry : old) {
+        if (indexEntry.name != kNone) {
+            insertIntoIndex(indexEntry);
         }
     }
 }

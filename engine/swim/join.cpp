@@ -15,8 +15,8 @@ JoinPlan::JoinPlan(std::vector<std::string> seeds, std::uint16_t defaultPort, ba
       m_requireNames(requireNames) {
     if (m_seeds.size() > kMaxSeeds) {
         m_failures.push_back({{},
-                              base::sentence("{0} further seeds: only {1} are tried at once",
-                                             m_seeds.size() - kMaxSeeds, kMaxSeeds)});
+                              base::phrase("{0} further seeds: only {1} are tried at once",
+                                           m_seeds.size() - kMaxSeeds, kMaxSeeds)});
         m_seeds.resize(kMaxSeeds);
     }
 }
@@ -28,28 +28,28 @@ JoinPlan::Step JoinPlan::next() {
             m_targets.pop_front();
             return Dial{to, m_currentNode};
         }
-        settleSeed();
+        finishSeed();
         if (m_nextSeed >= m_seeds.size()) {
             return Finished{};
         }
         std::optional<Lookup> lookup;
-        takeSeed(m_seeds[m_nextSeed++], lookup);
+        startSeed(m_seeds[m_nextSeed++], lookup);
         if (lookup) {
             return *lookup;
         }
     }
 }
 
-void JoinPlan::takeSeed(const std::string& text, std::optional<Lookup>& lookup) {
+void JoinPlan::startSeed(const std::string& text, std::optional<Lookup>& lookup) {
     m_current = text;
     m_currentAnswered = false;
-    m_currentWhy = {};
+    m_currentError = {};
     const auto seed = base::parseSeed(text, m_defaultPort);
     m_currentNode = seed ? seed->name : std::string();
     if (!seed) {
-        m_currentWhy = seed.error();
+        m_currentError = seed.error();
     } else if (m_requireNames && seed->name.empty()) {
-        m_currentWhy = base::sentence("names are required, so write it as NAME/HOST:PORT");
+        m_currentError = base::phrase("names are required, so write it as NAME/HOST:PORT");
     } else if (seed->ip) {
         addTarget(base::Endpoint{*seed->ip, seed->port});
     } else {
@@ -58,25 +58,25 @@ void JoinPlan::takeSeed(const std::string& text, std::optional<Lookup>& lookup) 
 }
 
 void JoinPlan::addTarget(const base::Endpoint& to) {
-    if (to.reaches(m_self)) {
-        m_currentWhy = base::sentence("it is our own address");
+    if (to.isSameAddress(m_self)) {
+        m_currentError = base::phrase("it is our own address");
     } else if (m_targets.size() < kMaxAddressesPerSeed) {
         m_targets.push_back(to);
     }
 }
 
-void JoinPlan::settleSeed() {
-    if (m_current.empty() && m_currentWhy.empty()) {
+void JoinPlan::finishSeed() {
+    if (m_current.empty() && m_currentError.empty()) {
         return;
     }
     if (m_currentAnswered) {
         m_answered.push_back(m_current);
     } else {
         m_failures.push_back(
-            {m_current, m_currentWhy.empty() ? base::sentence("no address") : m_currentWhy});
+            {m_current, m_currentError.empty() ? base::phrase("no address") : m_currentError});
     }
     m_current.clear();
-    m_currentWhy = {};
+    m_currentError = {};
 }
 
 void JoinPlan::dialSucceeded(std::size_t nodes) {
@@ -85,13 +85,14 @@ void JoinPlan::dialSucceeded(std::size_t nodes) {
     m_nodes = std::max(m_nodes, nodes);
 }
 
-void JoinPlan::dialFailed(base::Words why) {
-    m_currentWhy = std::move(why);
+void JoinPlan::dialFailed(base::LocalizedText reason) {
+    m_currentError = std::move(reason);
 }
 
-void JoinPlan::resolved(std::span<const base::Endpoint> addresses, const base::Words& why) {
+void JoinPlan::resolved(std::span<const base::Endpoint> addresses,
+                        const base::LocalizedText& reason) {
     if (addresses.empty()) {
-        m_currentWhy = why.empty() ? base::sentence("the name has no address") : why;
+        m_currentError = reason.empty() ? base::phrase("the name has no address") : reason;
         return;
     }
     for (const auto& address : addresses) {
@@ -99,30 +100,31 @@ void JoinPlan::resolved(std::span<const base::Endpoint> addresses, const base::W
     }
 }
 
-base::Sentence JoinPlan::reason(const Failure& failure) {
+base::Phrase JoinPlan::describeFailure(const Failure& failure) {
     // Most reasons name the address that was dialled; saying it twice helps nobody.
-    const bool named =
-        failure.seed.empty() || failure.why.text().find(failure.seed) != std::string::npos;
-    return named ? failure.why.sentence() : base::sentence("{0}: {1}", failure.seed, failure.why);
+    const bool includesSeed =
+        failure.seed.empty() || failure.reason.text().find(failure.seed) != std::string::npos;
+    return includesSeed ? failure.reason.phrase()
+                        : base::phrase("{0}: {1}", failure.seed, failure.reason);
 }
 
-base::Sentence JoinPlan::summary() const {
-    base::Sentence failures;
+base::Phrase JoinPlan::summary() const {
+    base::Phrase failures;
     for (const Failure& failure : m_failures) {
-        failures = failures.empty() ? reason(failure)
-                                    : base::sentence("{0}; {1}", failures, reason(failure));
+        failures = failures.empty() ? describeFailure(failure)
+                                    : base::phrase("{0}; {1}", failures, describeFailure(failure));
     }
     if (!ok()) {
-        return m_failures.empty() ? base::sentence("no seed was given")
-                                  : base::sentence("no seed could be joined: {0}", failures);
+        return m_failures.empty() ? base::phrase("no seed was given")
+                                  : base::phrase("no seed could be joined: {0}", failures);
     }
-    std::string through;
+    std::string seedList;
     for (const std::string& answered : m_answered) {
-        through += (through.empty() ? "" : ", ") + answered;
+        seedList += (seedList.empty() ? "" : ", ") + answered;
     }
-    const base::Sentence joined = base::sentence("joined through {0} ({1} known there)", through,
-                                                 base::counted(m_nodes, "{0} node", "{0} nodes"));
-    return failures.empty() ? joined : base::sentence("{0}; failed: {1}", joined, failures);
+    const base::Phrase joined = base::phrase("joined through {0} ({1} known there)", seedList,
+                                             base::counted(m_nodes, "{0} node", "{0} nodes"));
+    return failures.empty() ? joined : base::phrase("{0}; failed: {1}", joined, failures);
 }
 
 }  // namespace swimscope::swim

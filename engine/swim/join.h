@@ -37,24 +37,24 @@ public:
     Step next();
     /// Outcome of the last Dial.
     void dialSucceeded(std::size_t nodes);
-    void dialFailed(base::Words why);
+    void dialFailed(base::LocalizedText reason);
     /// Answer to the last Lookup.
-    void resolved(std::span<const base::Endpoint> addresses, const base::Words& why);
+    void resolved(std::span<const base::Endpoint> addresses, const base::LocalizedText& reason);
 
     bool ok() const { return m_succeeded > 0; }
     /// One sentence: who answered, and every seed that did not, with its reason.
-    base::Sentence summary() const;
+    base::Phrase summary() const;
 
 private:
     struct Failure {
         std::string seed;
-        base::Words why;
+        base::LocalizedText reason;
     };
 
-    void takeSeed(const std::string& text, std::optional<Lookup>& lookup);
+    void startSeed(const std::string& text, std::optional<Lookup>& lookup);
     void addTarget(const base::Endpoint& to);
-    void settleSeed();
-    static base::Sentence reason(const Failure& failure);
+    void finishSeed();
+    static base::Phrase describeFailure(const Failure& failure);
 
     std::vector<std::string> m_seeds;
     std::uint16_t m_defaultPort;
@@ -63,7 +63,7 @@ private:
     std::size_t m_nextSeed = 0;
     std::string m_current;
     bool m_currentAnswered = false;
-    base::Words m_currentWhy;
+    base::LocalizedText m_currentError;
     std::string m_currentNode;
     std::deque<base::Endpoint> m_targets;
     std::vector<std::string> m_answered;

@@ -4,50 +4,50 @@
 
 namespace swimscope::swim {
 
-void Joins::begin(CommandId id, Join command) {
+void JoinManager::start(CommandId id, Join command) {
     if (m_core.hasLeft) {
-        return m_core.outcome(
+        return m_core.emitResult(
             id, false,
-            base::sentence("we have left; a node that left joins again only by a new start"));
+            base::phrase("we have left; a node that left joins again only by a new start"));
     }
-    const std::uint64_t join = ++m_lastRun;
+    const std::uint64_t join = ++m_lastJoinId;
     JoinPlan plan(std::move(command.seeds), m_core.options.bindPort, m_core.options.advertise,
                   m_core.options.requireNodeNames);
-    m_runs.emplace(join, Run{id, std::move(plan), m_core.now});
+    m_active.emplace(join, ActiveJoin{id, std::move(plan), m_core.now});
     advance(join);
 }
 
-void Joins::resolved(machine::ResolveId id, std::span<const base::Endpoint> addresses,
-                     const base::Words& why) {
+void JoinManager::handleResolved(machine::ResolveId id, std::span<const base::Endpoint> addresses,
+                                 const base::LocalizedText& reason) {
     const auto found = m_lookups.find(id.value);
     if (found == m_lookups.end()) {
         return;
     }
     const std::uint64_t join = found->second;
     m_lookups.erase(found);
-    if (const auto joining = m_runs.find(join); joining != m_runs.end()) {
-        joining->second.plan.resolved(addresses, why);
+    if (const auto joining = m_active.find(join); joining != m_active.end()) {
+        joining->second.plan.resolved(addresses, reason);
         advance(join);
     }
 }
 
-void Joins::answered(std::uint64_t join, std::size_t nodes) {
-    if (const auto found = m_runs.find(join); found != m_runs.end()) {
+void JoinManager::handleSuccess(std::uint64_t join, std::size_t nodes) {
+    if (const auto found = m_active.find(join); found != m_active.end()) {
         found->second.plan.dialSucceeded(nodes);
         advance(join);
     }
 }
 
-void Joins::failed(std::uint64_t join, base::Words why) {
-    if (const auto found = m_runs.find(join); found != m_runs.end()) {
-        found->second.plan.dialFailed(std::move(why));
+void JoinManager::handleFailure(std::uint64_t join, base::LocalizedText reason) {
+    if (const auto found = m_active.find(join); found != m_active.end()) {
+        found->second.plan.dialFailed(std::move(reason));
         advance(join);
     }
 }
 
-void Joins::advance(std::uint64_t join) {
-    const auto found = m_runs.find(join);
-    if (found == m_runs.end()) {
+void JoinManager::advance(std::uint64_t join) {
+    const auto found = m_active.find(join);
+    if (found == m_active.end()) {
         return;
     }
     const JoinPlan::Step step = found->second.plan.next();
@@ -56,16 +56,16 @@ void Joins::advance(std::uint64_t join) {
         return;
     }
     if (const auto* lookup = std::get_if<JoinPlan::Lookup>(&step)) {
-        const std::uint64_t question = ++m_lastLookup;
-        m_lookups.emplace(question, join);
+        const std::uint64_t lookupId = ++m_lastLookup;
+        m_lookups.emplace(lookupId, join);
         m_core.actions.emplace_back(
-            machine::Resolve{machine::ResolveId{question}, lookup->host, lookup->port});
+            machine::Resolve{machine::ResolveId{lookupId}, lookup->host, lookup->port});
         return;
     }
-    const Run finished = std::move(found->second);
-    m_runs.erase(found);
-    m_core.outcome(finished.command, finished.plan.ok(), finished.plan.summary(),
-                   m_core.now - finished.startedAt);
+    const ActiveJoin finished = std::move(found->second);
+    m_active.erase(found);
+    m_core.emitResult(finished.command, finished.plan.ok(), finished.plan.summary(),
+                      m_core.now - finished.startedAt);
 }
 
 }  // namespace swimscope::swim

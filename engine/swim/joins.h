@@ -11,19 +11,20 @@
 namespace swimscope::swim {
 
 /// Joins under way: each asks its seeds in turn, looking up their names as it comes to them.
-class Joins {
+class JoinManager {
 public:
-    Joins(NodeCore& core, Exchanges& exchanges) : m_core(core), m_exchanges(exchanges) {}
+    JoinManager(NodeCore& core, ExchangeManager& exchanges)
+        : m_core(core), m_exchanges(exchanges) {}
 
-    void begin(CommandId id, Join command);
-    void resolved(machine::ResolveId id, std::span<const base::Endpoint> addresses,
-                  const base::Words& why);
+    void start(CommandId id, Join command);
+    void handleResolved(machine::ResolveId id, std::span<const base::Endpoint> addresses,
+                        const base::LocalizedText& reason);
     /// A seed has given its table, of so many nodes.
-    void answered(std::uint64_t join, std::size_t nodes);
-    void failed(std::uint64_t join, base::Words why);
+    void handleSuccess(std::uint64_t join, std::size_t nodes);
+    void handleFailure(std::uint64_t join, base::LocalizedText reason);
 
 private:
-    struct Run {
+    struct ActiveJoin {
         CommandId command = 0;
         JoinPlan plan;
         base::Instant startedAt{};
@@ -32,11 +33,11 @@ private:
     void advance(std::uint64_t join);
 
     NodeCore& m_core;
-    Exchanges& m_exchanges;
-    std::map<std::uint64_t, Run> m_runs;
+    ExchangeManager& m_exchanges;
+    std::map<std::uint64_t, ActiveJoin> m_active;
     /// Which join asked for a name.
     std::map<std::uint64_t, std::uint64_t> m_lookups;
-    std::uint64_t m_lastRun = 0;
+    std::uint64_t m_lastJoinId = 0;
     std::uint64_t m_lastLookup = 0;
 };
 

@@ -27,18 +27,18 @@ inline constexpr std::size_t kMaxInboundStreams = 512;
 /// memberlist's number: its counter is raised first and refused at 128 (protocol.md 2.4).
 inline constexpr std::size_t kMaxServedPushPulls = 127;
 /// Where there are so many, one that has been silent for so long makes room.
-inline constexpr base::Duration kPushPullPause = std::chrono::seconds(1);
+inline constexpr base::Duration kPushPullStallTime = std::chrono::seconds(1);
 /// Bytes held for all unfinished inbound streams together; the one that passes it is closed.
 inline constexpr std::size_t kMaxInboundBytes = 256u << 20;
 /// Indirect pings we are relaying at the same time; further requests are dropped.
 inline constexpr std::size_t kMaxRelays = 4096;
 /// Different accusers remembered by one suspicion; only `k` of them ever count.
-inline constexpr std::size_t kMaxAccusers = 64;
+inline constexpr std::size_t kMaxConfirmations = 64;
 /// Seeds of one join command, and addresses tried for one seed name.
 inline constexpr std::size_t kMaxSeeds = 1024;
 inline constexpr std::size_t kMaxAddressesPerSeed = 64;
 /// A longer timeout of a command is this one, which no instant overflows with.
-inline constexpr base::Duration kLongestTimeout = std::chrono::years(10);
+inline constexpr base::Duration kMaxCommandTimeout = std::chrono::years(10);
 /// Peers gossiped to, and asked to ping for us, in one round.
 inline constexpr std::size_t kMaxFanOut = 64;
 /// So many others hear at once by push/pull that an application's node leaves; of other news when

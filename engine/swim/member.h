@@ -18,7 +18,7 @@ using wire::IdentityView;
 using wire::Versions;
 
 /// A row borrowed from a table; the identity stays valid until the row changes.
-struct MemberView {
+struct MemberRef {
     const Identity* identity = nullptr;
     std::uint32_t incarnation = 0;
     State state = State::Dead;
@@ -36,7 +36,7 @@ struct Member {
     base::Instant since{};
 
     std::string_view name() const { return identity->name(); }
-    MemberView view() const { return {identity.get(), incarnation, state, since}; }
+    MemberRef view() const { return {identity.get(), incarnation, state, since}; }
 };
 
 }  // namespace swimscope::swim

@@ -39,25 +39,25 @@ std::size_t entrySize(const Identity& identity) {
 
 }  // namespace
 
-MemberTable::MemberTable(std::shared_ptr<SharedPools> pools) : m_world(std::move(pools)) {}
+MemberTable::MemberTable(std::shared_ptr<SharedPools> pools) : m_pools(std::move(pools)) {}
 
 MemberTable::MemberTable(const MemberTable& other)
-    : m_world(other.m_world),
+    : m_pools(other.m_pools),
       m_rows(other.m_rows),
       m_order(other.m_order),
       m_versions(other.m_versions),
       m_wireSize(other.m_wireSize),
       m_lastChange(other.m_lastChange) {
     std::copy(std::begin(other.m_count), std::end(other.m_count), std::begin(m_count));
-    forEach([this](Slot slot) { m_world->identities.hold(m_rows[slot].identity - 1); });
+    forEach([this](Slot slot) { m_pools->identities.retain(m_rows[slot].identity - 1); });
 }
 
-base::Instant MemberTable::instantOf(std::int64_t since) {
+base::Instant MemberTable::toInstant(std::int64_t since) {
     return base::Instant(base::Duration(since));
 }
 
 VersionCount& MemberTable::versionCount(const Entry& entry) {
-    const Versions& versions = m_world->identities.identity(entry.identity - 1)->versions();
+    const Versions& versions = m_pools->identities.identity(entry.identity - 1)->versions();
     for (auto& count : m_versions) {
         if (count.versions == versions) {
             return count;
@@ -66,8 +66,8 @@ VersionCount& MemberTable::versionCount(const Entry& entry) {
     return m_versions.emplace_back(VersionCount{versions, 0, 0});
 }
 
-std::size_t MemberTable::wireSizeOf(const Entry& entry) const {
-    return entrySize(*m_world->identities.identity(entry.identity - 1)) +
+std::size_t MemberTable::entryWireSize(const Entry& entry) const {
+    return entrySize(*m_pools->identities.identity(entry.identity - 1)) +
            numberSize(entry.incarnation) + 1;
 }
 
@@ -77,21 +77,21 @@ std::size_t MemberTable::aliveSize(Slot slot) const {
     return 1 + entrySize(identity(slot)) - kStateKey + numberSize(incarnation(slot));
 }
 
-void MemberTable::enter(const Entry& entry) {
+void MemberTable::addToTotals(const Entry& entry) {
     ++m_count[entry.state];
     VersionCount& versions = versionCount(entry);
     ++versions.all;
     versions.alive += static_cast<State>(entry.state) == State::Alive;
-    m_wireSize += wireSizeOf(entry);
+    m_wireSize += entryWireSize(entry);
 }
 
-void MemberTable::leave(const Entry& entry) {
+void MemberTable::removeFromTotals(const Entry& entry) {
     base::check(entry.identity != 0 && m_count[entry.state] > 0);
     --m_count[entry.state];
     VersionCount& versions = versionCount(entry);
     --versions.all;
     versions.alive -= static_cast<State>(entry.state) == State::Alive;
-    m_wireSize -= wireSizeOf(entry);
+    m_wireSize -= entryWireSize(entry);
     if (versions.all == 0) {
         versions = m_versions.back();
         m_versions.pop_back();
@@ -99,24 +99,24 @@ void MemberTable::leave(const Entry& entry) {
 }
 
 template <typename Change>
-void MemberTable::change(Slot slot, Change change) {
+void MemberTable::modify(Slot slot, Change modify) {
     Entry& entry = edit(slot);
-    leave(entry);
-    change(entry);
-    enter(entry);
+    removeFromTotals(entry);
+    modify(entry);
+    addToTotals(entry);
 }
 
 void MemberTable::reserve(std::size_t rows) {
     m_order.reserve(rows);
-    m_world->identities.reserve(rows);
+    m_pools->identities.reserve(rows);
 }
 
 Slot MemberTable::insert(const IdentityView& identity, std::uint32_t incarnation, State state,
                          base::Instant now, base::Random& random) {
-    IdentityPool& pool = m_world->identities;
+    IdentityPool& pool = m_pools->identities;
     const std::uint32_t id = pool.intern(identity);
-    pool.hold(id);
-    const Slot slot = pool.nameOf(id);
+    pool.retain(id);
+    const Slot slot = pool.nameId(id);
     m_rows.grow(slot + std::size_t{1});
     Entry& entry = edit(slot);
     base::check(entry.identity == 0);
@@ -124,22 +124,22 @@ Slot MemberTable::insert(const IdentityView& identity, std::uint32_t incarnation
     entry.incarnation = incarnation;
     entry.since = now.time_since_epoch().count();
     entry.state = static_cast<std::uint8_t>(state);
-    enter(entry);
-    const std::size_t place = random.below(m_order.size());
+    addToTotals(entry);
+    const std::size_t position = random.below(m_order.size());
     m_order.push_back(slot);
-    std::swap(m_order[place], m_order.back());
+    std::swap(m_order[position], m_order.back());
     return slot;
 }
 
 void MemberTable::setIdentity(Slot slot, const IdentityView& identity) {
-    IdentityPool& pool = m_world->identities;
+    IdentityPool& pool = m_pools->identities;
     const std::uint32_t before = m_rows[slot].identity - 1;
     const std::uint32_t after = pool.intern(identity);
     if (after == before) {
         return;
     }
-    pool.hold(after);
-    change(slot, [after](Entry& entry) { entry.identity = after + 1; });
+    pool.retain(after);
+    modify(slot, [after](Entry& entry) { entry.identity = after + 1; });
     pool.release(before);
 }
 
@@ -175,36 +175,36 @@ const Suspicion* MemberTable::suspicion(Slot slot) const {
     return found == m_suspicions.end() ? nullptr : &found->second;
 }
 
-Suspicion& MemberTable::suspect(Slot slot, Suspicion suspicion) {
+Suspicion& MemberTable::startSuspicion(Slot slot, Suspicion suspicion) {
     return m_suspicions.insert_or_assign(slot, std::move(suspicion)).first->second;
 }
 
 Slot MemberTable::nextInRound(base::Random& random) {
-    if (m_walked >= m_order.size()) {
-        m_walked = 0;
+    if (m_probeIndex >= m_order.size()) {
+        m_probeIndex = 0;
         return kNone;
     }
     // The shuffle of a round, one step at a time: a round that ends early has cost no more.
-    const std::size_t drawn = m_walked + random.below(m_order.size() - m_walked);
-    std::swap(m_order[m_walked], m_order[drawn]);
-    return m_order[m_walked++];
+    const std::size_t picked = m_probeIndex + random.below(m_order.size() - m_probeIndex);
+    std::swap(m_order[m_probeIndex], m_order[picked]);
+    return m_order[m_probeIndex++];
 }
 
 void MemberTable::release(Slot slot) {
     m_suspicions.erase(slot);
     Entry& entry = edit(slot);
-    leave(entry);
+    removeFromTotals(entry);
     const std::uint32_t identity = entry.identity - 1;
     entry = Entry{};
-    m_world->identities.release(identity);
+    m_pools->identities.release(identity);
 }
 
-bool MemberTable::isNews(const Entry& theirs, Slot slot) const {
-    if (slot >= m_rows.size() || static_cast<State>(theirs.state) != State::Alive) {
+bool MemberTable::mayChangeRow(const Entry& remote, Slot slot) const {
+    if (slot >= m_rows.size() || static_cast<State>(remote.state) != State::Alive) {
         return true;
     }
-    const Entry& ours = m_rows[slot];
-    return ours.identity != theirs.identity || ours.incarnation < theirs.incarnation;
+    const Entry& local = m_rows[slot];
+    return local.identity != remote.identity || local.incarnation < remote.incarnation;
 }
 
 }  // namespace swimscope::swim

@@ -42,34 +42,34 @@ public:
     MemberTable& operator=(MemberTable&& other) noexcept = default;
 
     /// kNone when there is no row of that name.
-    Slot find(std::string_view name) const { return rowOf(m_world->identities.findName(name)); }
+    Slot find(std::string_view name) const { return rowOf(m_pools->identities.findName(name)); }
     /// The same for who knows the hash of the name.
     Slot find(std::string_view name, std::uint32_t hash) const {
-        return rowOf(m_world->identities.findName(name, hash));
+        return rowOf(m_pools->identities.findName(name, hash));
     }
     /// Begins to fetch what find will look at, of a name whose hash was fetched before.
-    void fetch(std::uint32_t hash) const {
-        const Slot name = m_world->identities.guessName(hash);
-        m_world->identities.fetchName(name);
+    void prefetch(std::uint32_t hash) const {
+        const Slot name = m_pools->identities.guessName(hash);
+        m_pools->identities.prefetchName(name);
         if (name < m_rows.size()) {
             base::prefetch(&m_rows[name]);
         }
     }
-    bool holds(Slot slot) const {
+    bool contains(Slot slot) const {
         return slot < m_rows.size() && m_rows[slot].identity != kNoIdentity;
     }
 
     State state(Slot slot) const { return static_cast<State>(m_rows[slot].state); }
     std::uint32_t incarnation(Slot slot) const { return m_rows[slot].incarnation; }
-    base::Instant since(Slot slot) const { return instantOf(m_rows[slot].since); }
+    base::Instant since(Slot slot) const { return toInstant(m_rows[slot].since); }
     /// In the shared pool of identities.
-    std::uint32_t identityNumber(Slot slot) const { return m_rows[slot].identity - 1; }
+    std::uint32_t identityId(Slot slot) const { return m_rows[slot].identity - 1; }
     const IdentityRef& identityRef(Slot slot) const {
-        return m_world->identities.identity(identityNumber(slot));
+        return m_pools->identities.identity(identityId(slot));
     }
     const Identity& identity(Slot slot) const { return *identityRef(slot); }
     std::string_view name(Slot slot) const { return identity(slot).name(); }
-    MemberView view(Slot slot) const {
+    MemberRef view(Slot slot) const {
         return {&identity(slot), incarnation(slot), state(slot), since(slot)};
     }
     Member member(Slot slot) const {
@@ -77,7 +77,7 @@ public:
     }
 
     /// Fetches what is needed to reach any row.
-    void fetch() const { m_rows.fetch(); }
+    void prefetch() const { m_rows.prefetchBlocks(); }
 
     /// Makes room for so many rows at once.
     void reserve(std::size_t rows);
@@ -92,7 +92,7 @@ public:
     /// Nothing while the row is not under suspicion.
     Suspicion* suspicion(Slot slot);
     const Suspicion* suspicion(Slot slot) const;
-    Suspicion& suspect(Slot slot, Suspicion suspicion);
+    Suspicion& startSuspicion(Slot slot, Suspicion suspicion);
     /// True when there was one.
     bool endSuspicion(Slot slot) { return m_suspicions.erase(slot) > 0; }
 
@@ -109,14 +109,14 @@ public:
     }
     std::size_t size() const { return m_order.size(); }
     /// Rows that are alive or suspect.
-    std::size_t livingCount() const { return m_count[0] + m_count[1]; }
+    std::size_t liveCount() const { return m_count[0] + m_count[1]; }
     std::size_t count(State state) const { return m_count[static_cast<std::size_t>(state)]; }
     std::span<const VersionCount> versionCounts() const { return m_versions; }
     /// Bytes of all rows as push/pull entries (protocol.md 2.4).
     std::size_t wireSize() const { return m_wireSize; }
     /// Bytes of the alive message about a row (protocol.md 1.2).
     std::size_t aliveSize(Slot slot) const;
-    const std::shared_ptr<SharedPools>& pools() const { return m_world; }
+    const std::shared_ptr<SharedPools>& pools() const { return m_pools; }
     /// Equal only for the same rows in the same states, whichever table over these pools has them.
     std::uint64_t lastChange() const { return m_lastChange; }
 
@@ -125,32 +125,32 @@ public:
     Slot nextInRound(base::Random& random);
 
     /// Removes the rows for which `gone` holds, telling `removed` before.
-    template <typename Gone, typename Removed>
-    void reap(Gone gone, Removed removed) {
-        std::size_t kept = 0;
+    template <typename Predicate, typename Callback>
+    void reap(Predicate shouldRemove, Callback onRemove) {
+        std::size_t remaining = 0;
         // NOLINTNEXTLINE(modernize-loop-convert): the loop modifies m_order and runs callbacks.
         for (std::size_t i = 0; i < m_order.size(); ++i) {
             const Slot slot = m_order[i];
-            if (gone(slot)) {
-                removed(slot);
+            if (shouldRemove(slot)) {
+                onRemove(slot);
                 release(slot);
             } else {
-                m_order[kept++] = slot;
+                m_order[remaining++] = slot;
             }
         }
-        m_order.resize(kept);
+        m_order.resize(remaining);
     }
 
     /// Up to `count` different rows for which `fits` holds, at random: exhaustive in small tables,
     /// by a bounded number of draws in big ones (protocol.md 5.6).
-    template <typename Fits>
-    std::vector<Slot> choose(std::size_t count, base::Random& random, Fits fits) const {
+    template <typename Filter>
+    std::vector<Slot> choose(std::size_t count, base::Random& random, Filter filter) const {
         std::vector<Slot> chosen;
         if (m_order.size() < 3 * count) {
             std::vector<Slot> all(m_order);
             random.shuffle(std::span<Slot>(all));
             for (std::size_t i = 0; i < all.size() && chosen.size() < count; ++i) {
-                if (fits(all[i])) {
+                if (filter(all[i])) {
                     chosen.push_back(all[i]);
                 }
             }
@@ -162,7 +162,7 @@ public:
             for (const Slot other : chosen) {
                 taken = taken || other == slot;
             }
-            if (!taken && fits(slot)) {
+            if (!taken && filter(slot)) {
                 chosen.push_back(slot);
             }
         }
@@ -172,9 +172,10 @@ public:
     /// Visits the rows of `theirs`, a table over the same pools, that would tell us something: all
     /// but those that say alive of the very identity and an incarnation that we know.
     template <typename Visit>
-    void forEachNews(const MemberTable& theirs, Visit visit) const {
-        for (Slot slot = 0; slot < theirs.m_rows.size(); ++slot) {
-            if (theirs.m_rows[slot].identity != kNoIdentity && isNews(theirs.m_rows[slot], slot)) {
+    void forEachDifference(const MemberTable& remote, Visit visit) const {
+        for (Slot slot = 0; slot < remote.m_rows.size(); ++slot) {
+            if (remote.m_rows[slot].identity != kNoIdentity &&
+                mayChangeRow(remote.m_rows[slot], slot)) {
                 visit(slot);
             }
         }
@@ -194,28 +195,28 @@ private:
     static constexpr std::uint32_t kNoIdentity = 0;
 
     /// The number of a name is that of its row, if it has one.
-    Slot rowOf(Slot name) const { return holds(name) ? name : kNone; }
-    static base::Instant instantOf(std::int64_t since);
+    Slot rowOf(Slot name) const { return contains(name) ? name : kNone; }
+    static base::Instant toInstant(std::int64_t since);
     /// The row, to be written to.
     Entry& edit(Slot slot) {
-        m_lastChange = ++m_world->lastChange;
+        m_lastChange = ++m_pools->lastChange;
         return m_rows.edit(slot);
     }
-    void enter(const Entry& entry);
-    void leave(const Entry& entry);
+    void addToTotals(const Entry& entry);
+    void removeFromTotals(const Entry& entry);
     VersionCount& versionCount(const Entry& entry);
     /// Bytes of its push/pull entry (protocol.md 2.4).
-    std::size_t wireSizeOf(const Entry& entry) const;
+    std::size_t entryWireSize(const Entry& entry) const;
     void release(Slot slot);
     /// Changes a row and what is counted of it.
     template <typename Change>
-    void change(Slot slot, Change change);
-    bool isNews(const Entry& theirs, Slot slot) const;
+    void modify(Slot slot, Change modify);
+    bool mayChangeRow(const Entry& remote, Slot slot) const;
 
-    std::shared_ptr<SharedPools> m_world;
+    std::shared_ptr<SharedPools> m_pools;
     Rows m_rows;
     std::vector<Slot> m_order;
-    std::size_t m_walked = 0;
+    std::size_t m_probeIndex = 0;
     std::map<Slot, Suspicion> m_suspicions;
     std::size_t m_count[4] = {};
     std::vector<VersionCount> m_versions;

@@ -27,7 +27,7 @@ constexpr std::size_t kCacheLine = 64;
 
 /// The parts of a node, and what connects them: an input goes to the part that it is for, between
 /// begin() and settle().
-class Node::Impl final : public ExchangeClient {
+class Node::Impl final : public ExchangeListener {
 public:
     Impl(Options options, wire::Security security, Delegate& delegate, std::uint64_t seed,
          std::shared_ptr<SharedPools> pools)
@@ -38,40 +38,40 @@ public:
     void command(base::Instant now, CommandId id, Command command);
     void expire(base::Instant now);
     std::optional<base::Instant> deadline() const;
-    Clockwork clockwork() const;
-    void fetch(std::size_t step, bool toExpire) const;
+    TimerSnapshot timerSnapshot() const;
+    void prefetch(std::size_t step, bool forTimer) const;
 
     /// Hands an input to a part.
     template <typename Handle>
-    void input(base::Instant now, Handle handle) {
+    void handleInput(base::Instant now, Handle handle) {
         core.now = now;
         handle();
-        gossip.settle();
+        gossip.afterInput();
     }
 
-    void pingAnswered(std::uint32_t seqNo) override { prober.ackedByStream(seqNo); }
-    void joinAnswered(std::uint64_t join, std::size_t nodes) override {
-        joins.answered(join, nodes);
+    void onPingAcked(std::uint32_t seqNo) override { prober.handleStreamAck(seqNo); }
+    void onJoinSucceeded(std::uint64_t join, std::size_t nodes) override {
+        joins.handleSuccess(join, nodes);
     }
-    void joinFailed(std::uint64_t join, base::Words why) override {
-        joins.failed(join, std::move(why));
+    void onJoinFailed(std::uint64_t join, base::LocalizedText reason) override {
+        joins.handleFailure(join, std::move(reason));
     }
 
     NodeCore core;
     BroadcastTickets tickets{core};
     Gossip gossip{core, tickets};
-    Claims claims{core, gossip};
-    StateExchange state{core, claims};
-    Exchanges exchanges{core, state, *this};
-    PushPullSchedule pushPulls{core, exchanges};
-    Joins joins{core, exchanges};
-    Prober prober{core, gossip, claims, exchanges};
-    PacketHandler packets{core, gossip, claims, prober};
-    CommandHandler commands{core, {tickets, gossip, claims, exchanges, joins, prober, pushPulls}};
+    StateUpdater updater{core, gossip};
+    StateExchange state{core, updater};
+    ExchangeManager exchanges{core, state, *this};
+    PushPullScheduler pushPulls{core, exchanges};
+    JoinManager joins{core, exchanges};
+    Prober prober{core, gossip, updater, exchanges};
+    PacketHandler packets{core, gossip, updater, prober};
+    CommandHandler commands{core, {tickets, gossip, updater, exchanges, joins, prober, pushPulls}};
 
 private:
     void startSchedules();
-    void fire(const TimerKey& key);
+    void handleTimer(const TimerKey& key);
 };
 
 void Node::Impl::start(base::Instant now) {
@@ -80,11 +80,12 @@ void Node::Impl::start(base::Instant now) {
     }
     core.started = true;
     core.now = now;
-    const base::Bytes meta = core.ownMeta();
+    const base::Bytes meta = core.loadLocalMeta();
     const auto vsn = core.options.versions.bytes();
-    claims.alive(AliveClaim{++core.incarnation, core.options.name, core.options.advertise.ip,
-                            core.options.advertise.port, meta, vsn, /*bootstrap=*/true},
-                 core.options.advertise);
+    updater.handleAlive(
+        AliveUpdate{++core.incarnation, core.options.name, core.options.advertise.ip,
+                    core.options.advertise.port, meta, vsn, /*bootstrap=*/true},
+        core.options.advertise);
     startSchedules();
 }
 
@@ -105,14 +106,14 @@ void Node::Impl::startSchedules() {
     prober.start();
     gossip.start();
     pushPulls.start();
-    gossip.settle();
+    gossip.afterInput();
 }
 
 void Node::Impl::command(base::Instant now, CommandId id, Command command) {
     if (!core.started) {
-        return core.outcome(id, false, base::sentence("the node has not been started"));
+        return core.emitResult(id, false, base::phrase("the node has not been started"));
     }
-    input(now, [&] { commands.handle(id, std::move(command)); });
+    handleInput(now, [&] { commands.handle(id, std::move(command)); });
 }
 
 void Node::Impl::expire(base::Instant now) {
@@ -120,37 +121,37 @@ void Node::Impl::expire(base::Instant now) {
         return;
     }
     // The application may have queued something since the last input.
-    gossip.settle();
-    input(now, [&] {
+    gossip.afterInput();
+    handleInput(now, [&] {
         while (const auto key = core.timers.takeDue(now)) {
-            fire(*key);
+            handleTimer(*key);
         }
         gossip.expire();
     });
 }
 
-void Node::Impl::fire(const TimerKey& key) {
+void Node::Impl::handleTimer(const TimerKey& key) {
     switch (key.kind) {
         case TimerKind::ProbeTick:
             return prober.tick();
         case TimerKind::ProbeTimeout:
-            return prober.askOthers();
+            return prober.probeIndirectly();
         case TimerKind::ProbeDeadline:
-            return prober.conclude();
+            return prober.handleDeadline();
         case TimerKind::PushPullStagger:
-            return pushPulls.planNext();
+            return pushPulls.scheduleNext();
         case TimerKind::PushPull:
-            return pushPulls.begin();
+            return pushPulls.runPeriodic();
         case TimerKind::Suspicion:
-            return claims.suspicionExpired(static_cast<Slot>(key.id));
+            return updater.handleSuspicionTimeout(static_cast<Slot>(key.id));
         case TimerKind::Relay:
-            return prober.relayTimedOut(static_cast<std::uint32_t>(key.id));
+            return prober.handleRelayTimeout(static_cast<std::uint32_t>(key.id));
         case TimerKind::AppPing:
-            return prober.pingTimedOut(static_cast<std::uint32_t>(key.id));
+            return prober.handlePingTimeout(static_cast<std::uint32_t>(key.id));
         case TimerKind::Exchange:
-            return exchanges.timedOut(machine::ExchangeId{key.id});
+            return exchanges.handleTimeout(machine::ExchangeId{key.id});
         case TimerKind::Ticket:
-            return tickets.timedOut(key.id);
+            return tickets.handleTimeout(key.id);
     }
 }
 
@@ -163,7 +164,7 @@ std::optional<base::Instant> Node::Impl::deadline() const {
     return round && (!timer || *round < *timer) ? round : timer;
 }
 
-void Node::Impl::fetch(std::size_t step, bool toExpire) const {
+void Node::Impl::prefetch(std::size_t step, bool forTimer) const {
     if (step == 0) {
         const char* bytes = reinterpret_cast<const char*>(this);
         for (std::size_t offset = 0; offset < sizeof(Impl); offset += kCacheLine) {
@@ -171,26 +172,26 @@ void Node::Impl::fetch(std::size_t step, bool toExpire) const {
         }
         return;
     }
-    core.table.fetch();
-    if (toExpire) {
-        gossip.fetch();
+    core.table.prefetch();
+    if (forTimer) {
+        gossip.prefetch();
     }
 }
 
-Clockwork Node::Impl::clockwork() const {
-    Clockwork clockwork;
+TimerSnapshot Node::Impl::timerSnapshot() const {
+    TimerSnapshot snapshot;
     if (core.options.probeInterval > base::Duration{} && core.started) {
-        clockwork.nextProbe = prober.nextTick();
+        snapshot.nextProbe = prober.nextTick();
     }
     if (const auto& probe = prober.probe()) {
-        clockwork.probing = probe->node();
-        clockwork.probeSentAt = probe->sentAt();
-        clockwork.probeDeadline = probe->deadline();
+        snapshot.probeTarget = probe->node();
+        snapshot.probeSentAt = probe->sentAt();
+        snapshot.probeDeadline = probe->deadline();
     }
-    clockwork.nextGossip = gossip.nextRound();
-    clockwork.health = core.awareness.score();
-    clockwork.incarnation = core.incarnation;
-    return clockwork;
+    snapshot.nextGossip = gossip.nextRound();
+    snapshot.health = core.awareness.score();
+    snapshot.incarnation = core.incarnation;
+    return snapshot;
 }
 
 Node::Node(Options options, wire::Security security, Delegate& delegate, std::uint64_t seed,
@@ -212,8 +213,8 @@ void Node::command(base::Instant now, CommandId id, Command command) {
     m_impl->command(now, id, std::move(command));
 }
 
-void Node::tellOnly(std::vector<base::Endpoint> others) {
-    m_impl->gossip.tellOnly(std::move(others));
+void Node::restrictGossipTo(std::vector<base::Endpoint> peers) {
+    m_impl->gossip.restrictGossipTo(std::move(peers));
 }
 
 void Node::takeEvents(std::vector<Event>& out) {
@@ -245,14 +246,14 @@ const MemberTable& Node::table() const {
     return m_impl->core.table;
 }
 
-std::array<std::uint64_t, 4> Node::census() const {
+std::array<std::uint64_t, 4> Node::countByState() const {
     const MemberTable& table = m_impl->core.table;
     return {table.count(State::Alive), table.count(State::Suspect), table.count(State::Dead),
             table.count(State::Left)};
 }
 
-std::size_t Node::livingCount() const {
-    return m_impl->core.table.livingCount();
+std::size_t Node::liveCount() const {
+    return m_impl->core.table.liveCount();
 }
 const Options& Node::options() const {
     return m_impl->core.options;
@@ -262,12 +263,12 @@ const wire::Security& Node::security() const {
 }
 Counters Node::counters() const {
     Counters counters = m_impl->core.counters;
-    counters.queued = m_impl->gossip.queued();
+    counters.queued = m_impl->gossip.queueLength();
     counters.health = m_impl->core.awareness.score();
     return counters;
 }
-Clockwork Node::clockwork() const {
-    return m_impl->clockwork();
+TimerSnapshot Node::timerSnapshot() const {
+    return m_impl->timerSnapshot();
 }
 PayloadLimits Node::payloadLimits() const {
     return m_impl->commands.payloadLimits();
@@ -276,53 +277,53 @@ bool Node::hasLeft() const {
     return m_impl->core.hasLeft;
 }
 
-void Node::fetch(std::size_t step, bool toExpire) const {
-    m_impl->fetch(step, toExpire);
+void Node::prefetch(std::size_t step, bool forTimer) const {
+    m_impl->prefetch(step, forTimer);
 }
 
-void Node::overhear(base::Instant now, const base::Endpoint& from, wire::MessageType type,
-                    base::BytesView body) {
+void Node::injectGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
+                        base::BytesView body) {
     if (m_impl->core.started) {
-        m_impl->input(now, [&] {
+        m_impl->handleInput(now, [&] {
             m_impl->core.source = from;
-            m_impl->packets.take(type, body);
+            m_impl->packets.dispatch(type, body);
         });
     }
 }
 void Node::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
     if (m_impl->core.started) {
-        m_impl->input(now, [&] { m_impl->packets.datagram(from, bytes); });
+        m_impl->handleInput(now, [&] { m_impl->packets.handlePacket(from, bytes); });
     }
 }
 void Node::datagramFailed(base::Instant now, const base::Endpoint& to,
                           const machine::NetworkError& error) {
     if (m_impl->core.started) {
-        m_impl->input(now, [&] { m_impl->prober.unreachable(to, error); });
+        m_impl->handleInput(now, [&] { m_impl->prober.handleSendFailure(to, error); });
     }
 }
 void Node::streamOpened(base::Instant now, machine::ExchangeId id) {
-    m_impl->input(now, [&] { m_impl->exchanges.opened(id); });
+    m_impl->handleInput(now, [&] { m_impl->exchanges.handleOpened(id); });
 }
 void Node::streamAccepted(base::Instant now, machine::ExchangeId id, const base::Endpoint& from) {
-    m_impl->input(now, [&] { m_impl->exchanges.accepted(id, from); });
+    m_impl->handleInput(now, [&] { m_impl->exchanges.handleAccepted(id, from); });
 }
 void Node::streamData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
-    m_impl->input(now, [&] { m_impl->exchanges.data(id, bytes); });
+    m_impl->handleInput(now, [&] { m_impl->exchanges.handleData(id, bytes); });
 }
 void Node::streamPayload(base::Instant now, machine::ExchangeId id,
                          const machine::PayloadRef& payload) {
-    m_impl->input(now, [&] { m_impl->exchanges.payload(id, payload); });
+    m_impl->handleInput(now, [&] { m_impl->exchanges.handlePayload(id, payload); });
 }
 void Node::streamEnded(base::Instant now, machine::ExchangeId id) {
-    m_impl->input(now, [&] { m_impl->exchanges.ended(id); });
+    m_impl->handleInput(now, [&] { m_impl->exchanges.handleEnded(id); });
 }
 void Node::streamFailed(base::Instant now, machine::ExchangeId id,
                         const machine::NetworkError& error) {
-    m_impl->input(now, [&] { m_impl->exchanges.failed(id, error); });
+    m_impl->handleInput(now, [&] { m_impl->exchanges.handleFailed(id, error); });
 }
 void Node::resolved(base::Instant now, machine::ResolveId id,
-                    std::span<const base::Endpoint> addresses, const base::Words& why) {
-    m_impl->input(now, [&] { m_impl->joins.resolved(id, addresses, why); });
+                    std::span<const base::Endpoint> addresses, const base::LocalizedText& reason) {
+    m_impl->handleInput(now, [&] { m_impl->joins.handleResolved(id, addresses, reason); });
 }
 void Node::expire(base::Instant now) {
     m_impl->expire(now);

@@ -25,12 +25,12 @@ class MemberTable;
 struct SharedPools;
 
 /// What a node is about to do, for whoever draws it; borrowed until the next input.
-struct Clockwork {
+struct TimerSnapshot {
     /// The next probe period begins; nothing when the node does not probe.
     std::optional<base::Instant> nextProbe;
     /// Whom the present probe is about, empty without one; since when, and when it counts as
     /// failed.
-    std::string_view probing;
+    std::string_view probeTarget;
     base::Instant probeSentAt{};
     base::Instant probeDeadline{};
     /// The next round of gossip; nothing while there is no news.
@@ -41,9 +41,9 @@ struct Clockwork {
 };
 
 /// One memberlist member as a machine: membership, SWIM failure detector with Lifeguard, gossip,
-/// push/pull. See machine::Machine for how it is driven; protocol.md sections 4 to 7 are its rules.
-/// It is one class because a member's inputs, from packets to commands, act on one state.
-class Node final : public machine::Machine {
+/// push/pull. See machine::StateMachine for how it is driven; protocol.md sections 4 to 7 are its
+/// rules. It is one class because a member's inputs, from packets to commands, act on one state.
+class Node final : public machine::StateMachine {
 public:
     /// `options` must have passed validate(). `delegate` outlives the node. `seed` decides every
     /// random choice and every cipher nonce. Nodes of one thread may share `pools`; without them
@@ -61,7 +61,7 @@ public:
     void command(base::Instant now, CommandId id, Command command);
     /// News goes to these alone from now on: a Leave tells them before all others, and what goes
     /// before it should reach them too.
-    void tellOnly(std::vector<base::Endpoint> others);
+    void restrictGossipTo(std::vector<base::Endpoint> peers);
     /// Moves the events since the last call into `out` (cleared first).
     void takeEvents(std::vector<Event>& out);
 
@@ -71,20 +71,20 @@ public:
     /// The rows themselves, for whoever looks at many of them; until the next input.
     const MemberTable& table() const;
     /// Rows that are alive or suspect, ourselves included.
-    std::size_t livingCount() const;
+    std::size_t liveCount() const;
     /// How many rows are alive, suspect, dead, left.
-    std::array<std::uint64_t, 4> census() const;
+    std::array<std::uint64_t, 4> countByState() const;
     const Options& options() const;
     const wire::Security& security() const;
     Counters counters() const;
     bool hasLeft() const;
-    Clockwork clockwork() const;
+    TimerSnapshot timerSnapshot() const;
     PayloadLimits payloadLimits() const;
 
     /// Gossip that was meant for us and came another way than by a datagram to this node: an alive,
     /// suspect, dead or user message without its type byte, and who sent it.
-    void overhear(base::Instant now, const base::Endpoint& from, wire::MessageType type,
-                  base::BytesView body);
+    void injectGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
+                      base::BytesView body);
 
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
     void datagramFailed(base::Instant now, const base::Endpoint& to,
@@ -99,7 +99,8 @@ public:
     void streamFailed(base::Instant now, machine::ExchangeId id,
                       const machine::NetworkError& error) override;
     void resolved(base::Instant now, machine::ResolveId id,
-                  std::span<const base::Endpoint> addresses, const base::Words& why) override;
+                  std::span<const base::Endpoint> addresses,
+                  const base::LocalizedText& reason) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
     void takeActions(std::vector<machine::Action>& out) override;
@@ -108,8 +109,8 @@ public:
     /// begins to fetch what the next input will touch. What one step fetches the next reads, to
     /// fetch what that refers to, so they are best taken one input of another node apart. Changes
     /// nothing.
-    void fetch(std::size_t step, bool toExpire) const;
-    static constexpr std::size_t kFetchSteps = 2;
+    void prefetch(std::size_t step, bool forTimer) const;
+    static constexpr std::size_t kPrefetchSteps = 2;
 
 private:
     class Impl;

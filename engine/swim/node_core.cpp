@@ -7,12 +7,12 @@
 
 namespace swimscope::swim {
 
-NodeCore::NodeCore(Options settings, wire::Security protection, Delegate& application,
+NodeCore::NodeCore(Options nodeOptions, wire::Security nodeSecurity, Delegate& nodeDelegate,
                    std::uint64_t seed, std::shared_ptr<SharedPools> pools)
-    : options(std::move(settings)),
-      security(std::move(protection)),
+    : options(std::move(nodeOptions)),
+      security(std::move(nodeSecurity)),
       table(pools ? std::move(pools) : std::make_shared<SharedPools>()),
-      delegate(application),
+      delegate(nodeDelegate),
       random(seed),
       awareness(options.awarenessMaxMultiplier),
       buffers(table.pools()->buffers) {
@@ -21,35 +21,34 @@ NodeCore::NodeCore(Options settings, wire::Security protection, Delegate& applic
     security.protocolVersion = options.versions.pCur;
 }
 
-bool NodeCore::othersAlive() const {
-    const bool selfLives = self != MemberTable::kNone && (table.state(self) == State::Alive ||
-                                                          table.state(self) == State::Suspect);
-    return table.livingCount() > (selfLives ? 1u : 0u);
+bool NodeCore::hasLivePeers() const {
+    const bool isSelfLive = self != MemberTable::kNone && (table.state(self) == State::Alive ||
+                                                           table.state(self) == State::Suspect);
+    return table.liveCount() > (isSelfLive ? 1u : 0u);
 }
 
-base::Bytes NodeCore::ownMeta() {
+base::Bytes NodeCore::loadLocalMeta() {
     base::Bytes meta = delegate.nodeMeta(wire::kMaxMeta);
     if (meta.size() > wire::kMaxMeta) {
-        reject(
-            options.advertise,
-            base::sentence("our metadata of {0} bytes was cut to the {1} that a node may announce",
-                           meta.size(), wire::kMaxMeta));
+        reject(options.advertise,
+               base::phrase("our metadata of {0} bytes was cut to the {1} that a node may announce",
+                            meta.size(), wire::kMaxMeta));
         meta.resize(wire::kMaxMeta);
     }
     return meta;
 }
 
-void NodeCore::reject(const base::Endpoint& from, base::Words reason) {
+void NodeCore::reject(const base::Endpoint& from, base::LocalizedText reason) {
     ++counters.rejected;
     const std::string& text = reason.text();
     emit(Rejected{from, text.size() <= kMaxReasonBytes
                             ? std::move(reason)
-                            : base::verbatim(base::clipped(text, kMaxReasonBytes))});
+                            : base::verbatim(base::truncateText(text, kMaxReasonBytes))});
 }
 
-void NodeCore::outcome(CommandId id, bool ok, base::Words text,
-                       std::optional<base::Duration> took) {
-    emit(Outcome{id, /*final=*/true, ok, std::move(text), took});
+void NodeCore::emitResult(CommandId id, bool ok, base::LocalizedText text,
+                          std::optional<base::Duration> elapsed) {
+    emit(CommandResult{id, /*final=*/true, ok, std::move(text), elapsed});
 }
 
 void NodeCore::applyHealth(std::int64_t delta) {
@@ -66,17 +65,17 @@ wire::Nonce NodeCore::nonce() {
     return nonce;
 }
 
-std::optional<base::Endpoint> NodeCore::placeOf(CommandId id, std::string_view node,
-                                                const std::optional<base::Endpoint>& given) {
+std::optional<base::Endpoint> NodeCore::resolveTarget(
+    CommandId id, std::string_view node, const std::optional<base::Endpoint>& requested) {
     const Slot row = table.find(node);
-    if (row == MemberTable::kNone && !given) {
-        outcome(id, false, base::sentence("there is no node named {0}", node));
+    if (row == MemberTable::kNone && !requested) {
+        emitResult(id, false, base::phrase("there is no node named {0}", node));
         return std::nullopt;
     }
-    const base::Endpoint to =
-        given ? base::Endpoint{given->ip.unmapped(), given->port} : reachedAt(table.identity(row));
+    const base::Endpoint to = requested ? base::Endpoint{requested->ip.unmapped(), requested->port}
+                                        : sendAddress(table.identity(row));
     if (!isSendable(to)) {
-        outcome(id, false, base::sentence("{0} announces an address that cannot be used", node));
+        emitResult(id, false, base::phrase("{0} announces an address that cannot be used", node));
         return std::nullopt;
     }
     return to;

@@ -46,28 +46,28 @@ struct TimerKey {
 /// What all parts of a node work on: its settings, the table, the timers, and what it tells and
 /// does. The parts keep to themselves what only one of them needs.
 struct NodeCore {
-    NodeCore(Options settings, wire::Security protection, Delegate& application, std::uint64_t seed,
-             std::shared_ptr<SharedPools> pools);
+    NodeCore(Options nodeOptions, wire::Security nodeSecurity, Delegate& nodeDelegate,
+             std::uint64_t seed, std::shared_ptr<SharedPools> pools);
 
     bool isSelf(std::string_view name) const { return name == options.name; }
-    bool othersAlive() const;
+    bool hasLivePeers() const;
     /// Our own port when none was given, or when we speak a protocol that knows none.
-    std::uint16_t portOf(std::uint16_t given) const {
-        return given == 0 || options.versions.pCur < 2 ? options.bindPort : given;
+    std::uint16_t effectivePort(std::uint16_t requested) const {
+        return requested == 0 || options.versions.pCur < 2 ? options.bindPort : requested;
     }
     /// What the application announces with us, cut to what fits.
-    base::Bytes ownMeta();
+    base::Bytes loadLocalMeta();
 
     void emit(Event event) { events.push_back(std::move(event)); }
-    void reject(const base::Endpoint& from, base::Words reason);
-    void outcome(CommandId id, bool ok, base::Words text,
-                 std::optional<base::Duration> took = std::nullopt);
+    void reject(const base::Endpoint& from, base::LocalizedText reason);
+    void emitResult(CommandId id, bool ok, base::LocalizedText text,
+                    std::optional<base::Duration> elapsed = std::nullopt);
     void applyHealth(std::int64_t delta);
 
     /// Where a message for a member goes: to the address that was given, or to the member's own.
     /// Nothing when no socket can use it, or there is no such member; the command has then failed.
-    std::optional<base::Endpoint> placeOf(CommandId id, std::string_view node,
-                                          const std::optional<base::Endpoint>& given);
+    std::optional<base::Endpoint> resolveTarget(CommandId id, std::string_view node,
+                                                const std::optional<base::Endpoint>& requested);
     /// When within an interval a schedule begins, so that nodes started together are not in step.
     base::Duration stagger(base::Duration interval);
 
@@ -100,7 +100,7 @@ struct NodeCore {
 };
 
 /// Where a member is reached: mapped IPv4 as plain IPv4.
-inline base::Endpoint reachedAt(const Identity& identity) {
+inline base::Endpoint sendAddress(const Identity& identity) {
     return {identity.address().ip.unmapped(), identity.port()};
 }
 

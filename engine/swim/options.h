@@ -56,7 +56,7 @@ struct Options {
     /// We announce protocol 1..5 speaking 2; delegate 0..255 speaking what the dialect needs.
     Versions versions{1, 5, 2, 0, 255, 0};
 
-    static Options of(Timing timing);
+    static Options preset(Timing timing);
     /// One sentence naming the setting that is out of range.
     base::Status validate() const;
 };

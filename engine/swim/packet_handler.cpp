@@ -8,7 +8,7 @@
 
 namespace swimscope::swim {
 
-void PacketHandler::datagram(const base::Endpoint& from, base::BytesView bytes) {
+void PacketHandler::handlePacket(const base::Endpoint& from, base::BytesView bytes) {
     ++m_core.counters.packetsIn;
     m_core.counters.bytesIn += bytes.size();
     m_core.source = from;
@@ -20,10 +20,10 @@ void PacketHandler::message(wire::MessageType type, base::BytesView body) {
     if (index < m_core.counters.messages.size()) {
         ++m_core.counters.messages[index];
     }
-    take(type, body);
+    dispatch(type, body);
 }
 
-void PacketHandler::take(wire::MessageType type, base::BytesView body) {
+void PacketHandler::dispatch(wire::MessageType type, base::BytesView body) {
     if (!m_core.buffers.scratch.empty()) {
         m_core.buffers.scratch.clear();
     }
@@ -53,31 +53,31 @@ void PacketHandler::take(wire::MessageType type, base::BytesView body) {
         case wire::MessageType::HasLabel:
             break;
     }
-    fault(wire::PacketFault::UnknownType, base::sentence("not a message for a packet"), body);
+    fault(wire::PacketFault::UnknownType, base::phrase("not a message for a packet"), body);
 }
 
-void PacketHandler::fault(wire::PacketFault fault, const base::Words& why, base::BytesView) {
+void PacketHandler::fault(wire::PacketFault fault, const base::LocalizedText& reason,
+                          base::BytesView) {
     const auto index = static_cast<std::size_t>(fault);
     if (index < m_core.counters.packetFaults.size()) {
         ++m_core.counters.packetFaults[index];
     }
     m_core.reject(m_core.source,
-                  base::sentence("packet dropped, {0}: {1}",
-                                 std::string_view(wire::packetFaultName(fault)), why));
+                  base::phrase("packet dropped, {0}: {1}",
+                               std::string_view(wire::packetFaultName(fault)), reason));
 }
 
-void PacketHandler::undecodable(wire::MessageType type, const base::Words& why) {
+void PacketHandler::reportUndecodable(wire::MessageType type, const base::LocalizedText& reason) {
     fault(wire::PacketFault::Undecodable,
-          base::sentence("{0}: {1}",
-                         std::string(wire::messageTypeName(static_cast<std::uint8_t>(type))), why),
+          base::phrase("{0}: {1}",
+                       std::string(wire::messageTypeName(static_cast<std::uint8_t>(type))), reason),
           {});
 }
 
-bool PacketHandler::mayAnswer(std::string_view askerName) {
-    if (m_core.options.requireNodeNames && askerName.empty()) {
-        m_core.reject(
-            m_core.source,
-            base::sentence("ping not answered: it names no node, and names are required"));
+bool PacketHandler::checkSourceName(std::string_view sourceName) {
+    if (m_core.options.requireNodeNames && sourceName.empty()) {
+        m_core.reject(m_core.source,
+                      base::phrase("ping not answered: it names no node, and names are required"));
         return false;
     }
     return true;
@@ -86,159 +86,159 @@ bool PacketHandler::mayAnswer(std::string_view askerName) {
 void PacketHandler::onPing(base::BytesView body) {
     const auto ping = wire::decodePing(body, m_core.buffers.scratch);
     if (!ping) {
-        return undecodable(wire::MessageType::Ping, ping.error());
+        return reportUndecodable(wire::MessageType::Ping, ping.error());
     }
     if (!ping->node.empty() && !m_core.isSelf(ping->node)) {
-        ++m_core.counters.pingsForOthers;
+        ++m_core.counters.misdirectedPings;
         return;
     }
-    if (!mayAnswer(ping->sourceNode)) {
+    if (!checkSourceName(ping->sourceNode)) {
         return;
     }
-    if (m_claims.nameHolder() && !ping->node.empty() && !ping->sourceNode.empty()) {
+    if (m_updater.nameHolder() && !ping->node.empty() && !ping->sourceNode.empty()) {
         // Whoever pings us by our name has taken us in at this address.
-        m_claims.nameHeldBy(m_core.options.advertise);
+        m_updater.setNameHolder(m_core.options.advertise);
     }
     const std::optional<base::Bytes> payload = m_core.delegate.ackPayload();
     wire::Ack ack{ping->seqNo, std::nullopt};
     if (payload) {
         ack.payload = base::BytesView(*payload);
     }
-    m_gossip.sendWithNews(answerTo(ping->sourceAddr, ping->sourcePort, m_core.source),
-                          wire::encoded(ack));
+    m_gossip.sendWithPiggyback(replyAddress(ping->sourceAddr, ping->sourcePort, m_core.source),
+                               wire::encoded(ack));
 }
 
 void PacketHandler::onIndirectPing(base::BytesView body) {
     const auto request = wire::decodeIndirectPing(body, m_core.buffers.scratch);
     if (!request) {
-        return undecodable(wire::MessageType::IndirectPing, request.error());
+        return reportUndecodable(wire::MessageType::IndirectPing, request.error());
     }
     const auto ip = base::IpAddress::fromBytes(request->target);
     const base::Endpoint target{ip ? ip->unmapped() : base::IpAddress{},
-                                m_core.portOf(request->port)};
+                                m_core.effectivePort(request->port)};
     if (!isSendable(target)) {
-        return m_core.reject(m_core.source,
-                             base::sentence("indirect ping for an unusable address"));
+        return m_core.reject(m_core.source, base::phrase("indirect ping for an unusable address"));
     }
-    if (!mayAnswer(request->sourceNode)) {
+    if (!checkSourceName(request->sourceNode)) {
         return;
     }
     m_prober.relay(*request, target,
-                   answerTo(request->sourceAddr, request->sourcePort, m_core.source));
+                   replyAddress(request->sourceAddr, request->sourcePort, m_core.source));
 }
 
 void PacketHandler::onAck(base::BytesView body) {
     const auto ack = wire::decodeAck(body, m_core.buffers.scratch);
     if (!ack) {
-        return undecodable(wire::MessageType::Ack, ack.error());
+        return reportUndecodable(wire::MessageType::Ack, ack.error());
     }
-    m_prober.acked(ack->seqNo, ack->payload.value_or(base::BytesView{}));
+    m_prober.handleAck(ack->seqNo, ack->payload.value_or(base::BytesView{}));
 }
 
 void PacketHandler::onNack(base::BytesView body) {
     const auto nack = wire::decodeNack(body, m_core.buffers.scratch);
     if (!nack) {
-        return undecodable(wire::MessageType::Nack, nack.error());
+        return reportUndecodable(wire::MessageType::Nack, nack.error());
     }
-    m_prober.nacked(nack->seqNo);
+    m_prober.handleNack(nack->seqNo);
 }
 
 void PacketHandler::onSuspect(base::BytesView body) {
     const auto suspect = wire::decodeSuspect(body, m_core.buffers.scratch);
     if (!suspect) {
-        return undecodable(wire::MessageType::Suspect, suspect.error());
+        return reportUndecodable(wire::MessageType::Suspect, suspect.error());
     }
-    m_claims.suspect(suspect->incarnation, suspect->node, suspect->from);
+    m_updater.handleSuspect(suspect->incarnation, suspect->node, suspect->from);
 }
 
 void PacketHandler::onDead(base::BytesView body) {
     const auto dead = wire::decodeDead(body, m_core.buffers.scratch);
     if (!dead) {
-        return undecodable(wire::MessageType::Dead, dead.error());
+        return reportUndecodable(wire::MessageType::Dead, dead.error());
     }
-    m_claims.dead(dead->incarnation, dead->node, dead->from);
+    m_updater.handleDead(dead->incarnation, dead->node, dead->from);
 }
 
-void PacketHandler::ahead(std::span<const base::BytesView> messages) {
+void PacketHandler::prefetchMessages(std::span<const base::BytesView> messages) {
     // Written over and not cleared: what is beyond the end is as it was the last time.
-    if (m_core.buffers.ahead.size() < messages.size()) {
-        m_core.buffers.ahead.resize(messages.size());
+    if (m_core.buffers.predecoded.size() < messages.size()) {
+        m_core.buffers.predecoded.resize(messages.size());
     }
-    m_core.buffers.aheadNext = 0;
-    m_core.buffers.aheadEnd = 0;
+    m_core.buffers.predecodedNext = 0;
+    m_core.buffers.predecodedEnd = 0;
     for (const base::BytesView message : messages) {
         if (message.empty() || message[0] != static_cast<std::uint8_t>(wire::MessageType::Alive)) {
             continue;
         }
         const base::BytesView body = message.subspan(1);
-        AliveAhead& one = m_core.buffers.ahead[m_core.buffers.aheadEnd];
-        if (wire::fastDecodeAlive(body, one.alive)) {
-            one.body = body.data();
-            one.hash = IdentityPool::hashOf(one.alive.node);
-            m_core.table.pools()->identities.fetchHash(one.hash);
-            ++m_core.buffers.aheadEnd;
+        PredecodedAlive& entry = m_core.buffers.predecoded[m_core.buffers.predecodedEnd];
+        if (wire::fastDecodeAlive(body, entry.alive)) {
+            entry.body = body.data();
+            entry.hash = IdentityPool::hashName(entry.alive.node);
+            m_core.table.pools()->identities.prefetchHash(entry.hash);
+            ++m_core.buffers.predecodedEnd;
         }
     }
-    for (std::size_t i = 0; i < m_core.buffers.aheadEnd; ++i) {
-        m_core.table.fetch(m_core.buffers.ahead[i].hash);
+    for (std::size_t i = 0; i < m_core.buffers.predecodedEnd; ++i) {
+        m_core.table.prefetch(m_core.buffers.predecoded[i].hash);
     }
 }
 
-const AliveAhead* PacketHandler::readAhead(base::BytesView body) {
-    if (m_core.buffers.aheadNext == m_core.buffers.aheadEnd ||
-        m_core.buffers.ahead[m_core.buffers.aheadNext].body != body.data()) {
+const PredecodedAlive* PacketHandler::takePredecoded(base::BytesView body) {
+    if (m_core.buffers.predecodedNext == m_core.buffers.predecodedEnd ||
+        m_core.buffers.predecoded[m_core.buffers.predecodedNext].body != body.data()) {
         return nullptr;
     }
-    return &m_core.buffers.ahead[m_core.buffers.aheadNext++];
+    return &m_core.buffers.predecoded[m_core.buffers.predecodedNext++];
 }
 
 void PacketHandler::onAlive(base::BytesView body) {
-    if (const AliveAhead* ahead = readAhead(body)) {
-        return heardAlive(ahead->alive, m_core.table.find(ahead->alive.node, ahead->hash));
+    if (const PredecodedAlive* predecoded = takePredecoded(body)) {
+        return processAlive(predecoded->alive,
+                            m_core.table.find(predecoded->alive.node, predecoded->hash));
     }
     const auto alive = wire::decodeAlive(body, m_core.buffers.scratch);
     if (!alive) {
-        return undecodable(wire::MessageType::Alive, alive.error());
+        return reportUndecodable(wire::MessageType::Alive, alive.error());
     }
-    heardAlive(*alive, m_core.table.find(alive->node));
+    processAlive(*alive, m_core.table.find(alive->node));
 }
 
-void PacketHandler::heardAlive(const wire::Alive& alive, Slot row) {
-    if (isOldNews(alive, row)) {
+void PacketHandler::processAlive(const wire::Alive& alive, Slot row) {
+    if (isStale(alive, row)) {
         ++m_core.counters.duplicates;
         return;
     }
     const auto ip = base::IpAddress::fromBytes(alive.addr);
     if (!ip) {
         return m_core.reject(m_core.source,
-                             base::sentence("alive about '{0}' with an address of {1} bytes",
-                                            alive.node, alive.addr.size()));
+                             base::phrase("alive about '{0}' with an address of {1} bytes",
+                                          alive.node, alive.addr.size()));
     }
     if (!m_core.options.allowed.allows(m_core.source.ip)) {
         return m_core.reject(
             m_core.source,
-            base::sentence("alive about '{0}' dropped: its sender has no allowed address",
-                           alive.node));
+            base::phrase("alive about '{0}' dropped: its sender has no allowed address",
+                         alive.node));
     }
     if (!m_core.options.allowed.allows(*ip)) {
         return m_core.reject(
-            m_core.source,
-            base::sentence("alive about '{0}' dropped: {1} is not an allowed address", alive.node,
-                           ip->toString()));
+            m_core.source, base::phrase("alive about '{0}' dropped: {1} is not an allowed address",
+                                        alive.node, ip->toString()));
     }
-    m_claims.alive(row,
-                   AliveClaim{alive.incarnation, alive.node, *ip, m_core.portOf(alive.port),
-                              alive.meta, alive.vsn},
-                   m_core.source, /*ticket=*/0);
+    m_updater.handleAlive(row,
+                          AliveUpdate{alive.incarnation, alive.node, *ip,
+                                      m_core.effectivePort(alive.port), alive.meta, alive.vsn},
+                          m_core.source, /*ticket=*/0);
 }
 
-bool PacketHandler::isOldNews(const wire::Alive& alive, Slot row) const {
-    if (row == MemberTable::kNone || row == m_core.self || m_core.options.allowed.mustCheck() ||
+bool PacketHandler::isStale(const wire::Alive& alive, Slot row) const {
+    if (row == MemberTable::kNone || row == m_core.self || m_core.options.allowed.isRestricted() ||
         alive.incarnation > m_core.table.incarnation(row)) {
         return false;
     }
     const Identity& known = m_core.table.identity(row);
-    return m_core.portOf(alive.port) == known.port() && base::equal(known.ipBytes(), alive.addr);
+    return m_core.effectivePort(alive.port) == known.port() &&
+           base::equal(known.ipBytes(), alive.addr);
 }
 
 }  // namespace swimscope::swim

@@ -13,17 +13,18 @@ namespace swimscope::swim {
 /// What each message of a datagram does (protocol.md 4.1, 4.2).
 class PacketHandler final : public wire::PacketSink {
 public:
-    PacketHandler(NodeCore& core, Gossip& gossip, Claims& claims, Prober& prober)
-        : m_core(core), m_gossip(gossip), m_claims(claims), m_prober(prober) {}
+    PacketHandler(NodeCore& core, Gossip& gossip, StateUpdater& updater, Prober& prober)
+        : m_core(core), m_gossip(gossip), m_updater(updater), m_prober(prober) {}
 
-    void datagram(const base::Endpoint& from, base::BytesView bytes);
+    void handlePacket(const base::Endpoint& from, base::BytesView bytes);
 
     void message(wire::MessageType type, base::BytesView body) override;
     /// As message(), of something that came another way than by a datagram to us: it is not counted
     /// as one.
-    void take(wire::MessageType type, base::BytesView body);
-    void ahead(std::span<const base::BytesView> messages) override;
-    void fault(wire::PacketFault fault, const base::Words& why, base::BytesView bytes) override;
+    void dispatch(wire::MessageType type, base::BytesView body);
+    void prefetchMessages(std::span<const base::BytesView> messages) override;
+    void fault(wire::PacketFault fault, const base::LocalizedText& reason,
+               base::BytesView bytes) override;
 
 private:
     void onPing(base::BytesView body);
@@ -34,18 +35,18 @@ private:
     void onAlive(base::BytesView body);
     void onDead(base::BytesView body);
     /// False, and said, when names are required and whoever asks gave none.
-    bool mayAnswer(std::string_view askerName);
+    bool checkSourceName(std::string_view sourceName);
     /// The message as it was read ahead; nothing when it was not.
-    const AliveAhead* readAhead(base::BytesView body);
-    void heardAlive(const wire::Alive& alive, Slot row);
+    const PredecodedAlive* takePredecoded(base::BytesView body);
+    void processAlive(const wire::Alive& alive, Slot row);
     /// What most messages are: one about somebody else that says nothing new, from where we know
-    /// it to be. The same verdict as judgeAlive, before anything is copied.
-    bool isOldNews(const wire::Alive& alive, Slot row) const;
-    void undecodable(wire::MessageType type, const base::Words& why);
+    /// it to be. The same verdict as evaluateAlive, before anything is copied.
+    bool isStale(const wire::Alive& alive, Slot row) const;
+    void reportUndecodable(wire::MessageType type, const base::LocalizedText& reason);
 
     NodeCore& m_core;
     Gossip& m_gossip;
-    Claims& m_claims;
+    StateUpdater& m_updater;
     Prober& m_prober;
 };
 

@@ -4,7 +4,7 @@
 
 namespace swimscope::swim {
 
-void Probe::nack() {
+void Probe::recordNack() {
     m_nacksReceived = std::min(m_nacksReceived + 1, m_nacksExpected);
 }
 

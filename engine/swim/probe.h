@@ -34,14 +34,14 @@ public:
     Step step() const { return m_step; }
 
     /// The direct ping went unanswered, or could not be sent: others are asked from here on.
-    void goIndirect() { m_step = Step::Indirect; }
+    void startIndirect() { m_step = Step::Indirect; }
     void expectNack() { ++m_nacksExpected; }
-    void nack();
-    void pingByStream(machine::ExchangeId stream) { m_stream = stream; }
-    void streamAnswered() { m_streamAnswered = true; }
+    void recordNack();
+    void setStream(machine::ExchangeId stream) { m_stream = stream; }
+    void recordStreamAck() { m_streamAcked = true; }
 
     std::optional<machine::ExchangeId> stream() const { return m_stream; }
-    bool answeredByStream() const { return m_streamAnswered; }
+    bool hasStreamAck() const { return m_streamAcked; }
     std::uint32_t nacksExpected() const { return m_nacksExpected; }
     std::uint32_t nacksReceived() const { return m_nacksReceived; }
 
@@ -60,7 +60,7 @@ private:
     std::uint32_t m_nacksExpected = 0;
     std::uint32_t m_nacksReceived = 0;
     std::optional<machine::ExchangeId> m_stream;
-    bool m_streamAnswered = false;
+    bool m_streamAcked = false;
 };
 
 }  // namespace swimscope::swim

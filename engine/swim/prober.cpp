@@ -24,17 +24,17 @@ void Prober::tick() {
     }
     m_core.timers.set({TimerKind::ProbeTick, 0}, m_tickAt);
     if (m_probe) {
-        m_tickKept = true;
+        m_tickPending = true;
         return;
     }
-    begin();
+    startProbe();
 }
 
 Slot Prober::pickTarget() {
-    for (std::size_t looked = 0; looked < m_core.table.size(); ++looked) {
+    for (std::size_t attempts = 0; attempts < m_core.table.size(); ++attempts) {
         const Slot row = m_core.table.nextInRound(m_core.random);
         if (row == MemberTable::kNone) {
-            m_claims.reap();
+            m_updater.reap();
             continue;
         }
         const State state = m_core.table.state(row);
@@ -45,14 +45,14 @@ Slot Prober::pickTarget() {
     return MemberTable::kNone;
 }
 
-void Prober::begin() {
+void Prober::startProbe() {
     const Slot row = pickTarget();
     if (row == MemberTable::kNone) {
         return;
     }
-    const MemberView member = m_core.table.view(row);
+    const MemberRef member = m_core.table.view(row);
     ++m_core.counters.probes;
-    m_target = reachedAt(*member.identity);
+    m_target = sendAddress(*member.identity);
     m_probe.emplace(std::string(member.name()), member.incarnation, m_core.nextSeqNo(), m_core.now,
                     m_core.now + m_core.awareness.scale(m_core.options.probeInterval));
     if (m_core.awareness.score() > 0) {
@@ -60,12 +60,12 @@ void Prober::begin() {
     }
     m_core.timers.set({TimerKind::ProbeDeadline, 0}, m_probe->deadline());
     if (!isSendable(m_target)) {
-        return askOthers();
+        return probeIndirectly();
     }
     m_core.timers.set({TimerKind::ProbeTimeout, 0}, m_core.now + m_core.options.probeTimeout);
-    const base::Bytes ping = pingMessage(m_probe->seqNo(), member.name());
+    const base::Bytes ping = encodePing(m_probe->seqNo(), member.name());
     if (member.state == State::Alive || !m_core.options.buddySystem) {
-        return m_gossip.sendWithNews(m_target, ping);
+        return m_gossip.sendWithPiggyback(m_target, ping);
     }
     // Whoever is suspected hears it at once, so that it can refute.
     const base::Bytes suspect =
@@ -74,23 +74,23 @@ void Prober::begin() {
     m_gossip.send(m_target, messages, /*crc=*/member.identity->versions().pMax >= 5);
 }
 
-void Prober::askOthers() {
+void Prober::probeIndirectly() {
     if (!m_probe || m_probe->step() != Probe::Step::Direct) {
         return;
     }
     m_core.timers.cancel({TimerKind::ProbeTimeout, 0});
-    m_probe->goIndirect();
+    m_probe->startIndirect();
     const Slot row = m_core.table.find(m_probe->node());
     if (row == MemberTable::kNone) {
         return;
     }
-    const auto helps = [this, row](Slot other) {
+    const auto canRelay = [this, row](Slot other) {
         return m_core.table.state(other) == State::Alive && other != row && other != m_core.self &&
-               isSendable(reachedAt(m_core.table.identity(other)));
+               isSendable(sendAddress(m_core.table.identity(other)));
     };
     const Identity& target = m_core.table.identity(row);
     for (const Slot slot :
-         m_core.table.choose(m_core.options.indirectChecks, m_core.random, helps)) {
+         m_core.table.choose(m_core.options.indirectChecks, m_core.random, canRelay)) {
         const Identity& helper = m_core.table.identity(slot);
         wire::IndirectPing request;
         request.seqNo = m_probe->seqNo();
@@ -104,26 +104,26 @@ void Prober::askOthers() {
         if (request.nack) {
             m_probe->expectNack();
         }
-        m_gossip.sendWithNews(reachedAt(helper), wire::encoded(request));
+        m_gossip.sendWithPiggyback(sendAddress(helper), wire::encoded(request));
     }
     if (target.versions().pMax >= 3 && isSendable(m_target)) {
-        pingByStream();
+        sendTcpPing();
     }
 }
 
-void Prober::answered(base::BytesView payload) {
-    ProbeAnswered answered{m_probe->node(), ProbeKind::Direct, m_probe->roundTrip(m_core.now), {}};
+void Prober::handleProbeAck(base::BytesView payload) {
+    ProbeAnswered event{m_probe->node(), ProbeKind::Direct, m_probe->roundTrip(m_core.now), {}};
     if (m_probe->step() == Probe::Step::Direct) {
-        answered.payload = base::toBytes(payload);
+        event.payload = base::toBytes(payload);
     } else {
-        answered.kind = ProbeKind::Indirect;
+        event.kind = ProbeKind::Indirect;
     }
-    m_core.emit(std::move(answered));
+    m_core.emit(std::move(event));
     m_core.applyHealth(-1);
-    end();
+    finishProbe();
 }
 
-void Prober::end() {
+void Prober::finishProbe() {
     m_core.timers.cancel({TimerKind::ProbeTimeout, 0});
     m_core.timers.cancel({TimerKind::ProbeDeadline, 0});
     m_core.counters.probeTimes.add(m_core.now - m_probe->sentAt());
@@ -132,43 +132,43 @@ void Prober::end() {
     if (stream) {
         m_exchanges.close(*stream);
     }
-    if (std::exchange(m_tickKept, false)) {
-        begin();
+    if (std::exchange(m_tickPending, false)) {
+        startProbe();
     }
 }
 
-void Prober::conclude() {
+void Prober::handleDeadline() {
     if (!m_probe) {
         return;
     }
     // With a probe timeout as long as the interval the indirect step never came.
-    askOthers();
+    probeIndirectly();
     const Probe probe = *m_probe;
-    if (probe.answeredByStream()) {
+    if (probe.hasStreamAck()) {
         m_core.emit(ProbeAnswered{probe.node(), ProbeKind::Stream, std::nullopt, {}});
         m_core.emit(UdpBlocked{probe.node()});
         m_core.applyHealth(-1);
-        return end();
+        return finishProbe();
     }
     ++m_core.counters.probesFailed;
     m_core.emit(ProbeFailed{probe.node(), probe.nacksExpected(), probe.nacksReceived()});
-    m_claims.suspect(probe.incarnation(), probe.node(), m_core.options.name);
+    m_updater.handleSuspect(probe.incarnation(), probe.node(), m_core.options.name);
     m_core.applyHealth(probe.failureDelta());
-    end();
+    finishProbe();
 }
 
-void Prober::ping(CommandId id, const Ping& command) {
-    const auto to = m_core.placeOf(id, command.node, command.to);
+void Prober::ping(CommandId id, const SendPing& command) {
+    const auto to = m_core.resolveTarget(id, command.node, command.to);
     if (!to) {
         return;
     }
     const std::uint32_t seqNo = m_core.nextSeqNo();
-    m_asked.insert_or_assign(seqNo, AskedPing{id, command.node, *to, m_core.now});
+    m_appPings.insert_or_assign(seqNo, AppPing{id, command.node, *to, m_core.now});
     m_core.timers.set({TimerKind::AppPing, seqNo}, m_core.now + m_core.options.probeTimeout);
-    m_gossip.sendWithNews(*to, pingMessage(seqNo, command.node));
+    m_gossip.sendWithPiggyback(*to, encodePing(seqNo, command.node));
 }
 
-base::Bytes Prober::pingMessage(std::uint32_t seqNo, std::string_view node) const {
+base::Bytes Prober::encodePing(std::uint32_t seqNo, std::string_view node) const {
     wire::Ping ping;
     ping.seqNo = seqNo;
     ping.node = node;
@@ -178,23 +178,23 @@ base::Bytes Prober::pingMessage(std::uint32_t seqNo, std::string_view node) cons
     return wire::encoded(ping);
 }
 
-void Prober::pingByStream() {
+void Prober::sendTcpPing() {
     const auto& disabled = m_core.options.disableTcpPingsFor;
-    const base::Duration left = m_probe->deadline() - m_core.now;
+    const base::Duration remaining = m_probe->deadline() - m_core.now;
     if (m_core.options.disableTcpPings || (disabled && disabled(m_probe->node())) ||
-        left <= base::Duration{}) {
+        remaining <= base::Duration{}) {
         return;
     }
-    m_probe->pingByStream(m_exchanges.ping(m_target, m_probe->seqNo(), m_probe->node(),
-                                           pingMessage(m_probe->seqNo(), m_probe->node()), left));
+    m_probe->setStream(m_exchanges.ping(m_target, m_probe->seqNo(), m_probe->node(),
+                                        encodePing(m_probe->seqNo(), m_probe->node()), remaining));
 }
 
-void Prober::pingTimedOut(std::uint32_t seqNo) {
-    const auto found = m_asked.find(seqNo);
-    if (found != m_asked.end()) {
-        const AskedPing ping = std::move(found->second);
-        m_asked.erase(found);
-        m_core.outcome(ping.command, false, base::sentence("no response from {0}", ping.node));
+void Prober::handlePingTimeout(std::uint32_t seqNo) {
+    const auto found = m_appPings.find(seqNo);
+    if (found != m_appPings.end()) {
+        const AppPing ping = std::move(found->second);
+        m_appPings.erase(found);
+        m_core.emitResult(ping.command, false, base::phrase("no response from {0}", ping.node));
     }
 }
 
@@ -202,15 +202,15 @@ void Prober::relay(const wire::IndirectPing& request, const base::Endpoint& targ
                    const base::Endpoint& requester) {
     if (m_relays.size() >= kMaxRelays) {
         return m_core.reject(m_core.source,
-                             base::sentence("indirect ping dropped: too many are under way"));
+                             base::phrase("indirect ping dropped: too many are under way"));
     }
     const std::uint32_t seqNo = m_core.nextSeqNo();
     m_relays.insert_or_assign(seqNo, Relay{requester, request.seqNo, request.nack});
     m_core.timers.set({TimerKind::Relay, seqNo}, m_core.now + m_core.options.probeTimeout);
-    m_gossip.sendWithNews(target, pingMessage(seqNo, request.node));
+    m_gossip.sendWithPiggyback(target, encodePing(seqNo, request.node));
 }
 
-void Prober::relayTimedOut(std::uint32_t seqNo) {
+void Prober::handleRelayTimeout(std::uint32_t seqNo) {
     const auto found = m_relays.find(seqNo);
     if (found == m_relays.end()) {
         return;
@@ -218,54 +218,56 @@ void Prober::relayTimedOut(std::uint32_t seqNo) {
     const Relay relay = found->second;
     m_relays.erase(found);
     if (relay.nack) {
-        m_gossip.sendWithNews(relay.requester, wire::encoded(wire::Nack{relay.seqNo}));
+        m_gossip.sendWithPiggyback(relay.requester, wire::encoded(wire::Nack{relay.seqNo}));
     }
 }
 
-void Prober::acked(std::uint32_t seqNo, base::BytesView payload) {
+void Prober::handleAck(std::uint32_t seqNo, base::BytesView payload) {
     if (m_probe && m_probe->seqNo() == seqNo) {
-        return answered(payload);
+        return handleProbeAck(payload);
     }
-    if (const auto found = m_asked.find(seqNo); found != m_asked.end()) {
-        const AskedPing ping = std::move(found->second);
-        m_asked.erase(found);
+    if (const auto found = m_appPings.find(seqNo); found != m_appPings.end()) {
+        const AppPing ping = std::move(found->second);
+        m_appPings.erase(found);
         m_core.timers.cancel({TimerKind::AppPing, seqNo});
-        const base::Duration took = m_core.now - ping.sentAt;
-        m_core.emit(ProbeAnswered{ping.node, ProbeKind::Application, took, base::toBytes(payload)});
-        return m_core.outcome(ping.command, true, base::sentence("answer from {0}", ping.node),
-                              took);
+        const base::Duration elapsed = m_core.now - ping.sentAt;
+        m_core.emit(
+            ProbeAnswered{ping.node, ProbeKind::Application, elapsed, base::toBytes(payload)});
+        return m_core.emitResult(ping.command, true, base::phrase("answer from {0}", ping.node),
+                                 elapsed);
     }
     if (const auto found = m_relays.find(seqNo); found != m_relays.end()) {
         const Relay relay = found->second;
         m_relays.erase(found);
         m_core.timers.cancel({TimerKind::Relay, seqNo});
-        m_gossip.sendWithNews(relay.requester, wire::encoded(wire::Ack{relay.seqNo, std::nullopt}));
+        m_gossip.sendWithPiggyback(relay.requester,
+                                   wire::encoded(wire::Ack{relay.seqNo, std::nullopt}));
     }
 }
 
-void Prober::nacked(std::uint32_t seqNo) {
+void Prober::handleNack(std::uint32_t seqNo) {
     if (m_probe && m_probe->seqNo() == seqNo) {
-        m_probe->nack();
+        m_probe->recordNack();
     }
 }
 
-void Prober::ackedByStream(std::uint32_t seqNo) {
+void Prober::handleStreamAck(std::uint32_t seqNo) {
     if (m_probe && m_probe->seqNo() == seqNo) {
-        m_probe->streamAnswered();
+        m_probe->recordStreamAck();
     }
 }
 
-void Prober::unreachable(const base::Endpoint& to, const machine::NetworkError& error) {
+void Prober::handleSendFailure(const base::Endpoint& to, const machine::NetworkError& error) {
     if (m_probe && m_probe->step() == Probe::Step::Direct && to == m_target) {
-        askOthers();
+        probeIndirectly();
     }
-    for (auto it = m_asked.begin(); it != m_asked.end();) {
+    for (auto it = m_appPings.begin(); it != m_appPings.end();) {
         if (it->second.to == to) {
             m_core.timers.cancel({TimerKind::AppPing, it->first});
-            m_core.outcome(it->second.command, false,
-                           base::sentence("the ping to {0} could not be sent: {1}", it->second.node,
-                                          error.why));
-            it = m_asked.erase(it);
+            m_core.emitResult(it->second.command, false,
+                              base::phrase("the ping to {0} could not be sent: {1}",
+                                           it->second.node, error.reason));
+            it = m_appPings.erase(it);
         } else {
             ++it;
         }

@@ -20,29 +20,29 @@ namespace swimscope::swim {
 /// probe it carries pings for others, and those that a person asks for.
 class Prober {
 public:
-    Prober(NodeCore& core, Gossip& gossip, Claims& claims, Exchanges& exchanges)
-        : m_core(core), m_gossip(gossip), m_claims(claims), m_exchanges(exchanges) {}
+    Prober(NodeCore& core, Gossip& gossip, StateUpdater& updater, ExchangeManager& exchanges)
+        : m_core(core), m_gossip(gossip), m_updater(updater), m_exchanges(exchanges) {}
 
     void start();
     /// A probe period begins.
     void tick();
     /// The direct ping was not answered in time, or could not be sent.
-    void askOthers();
+    void probeIndirectly();
     /// The probe's time is up.
-    void conclude();
+    void handleDeadline();
 
-    void ping(CommandId id, const Ping& command);
-    void pingTimedOut(std::uint32_t seqNo);
+    void ping(CommandId id, const SendPing& command);
+    void handlePingTimeout(std::uint32_t seqNo);
     /// Pings `target` for somebody else, who is at `requester`.
     void relay(const wire::IndirectPing& request, const base::Endpoint& target,
                const base::Endpoint& requester);
-    void relayTimedOut(std::uint32_t seqNo);
+    void handleRelayTimeout(std::uint32_t seqNo);
 
-    void acked(std::uint32_t seqNo, base::BytesView payload);
-    void nacked(std::uint32_t seqNo);
-    void ackedByStream(std::uint32_t seqNo);
+    void handleAck(std::uint32_t seqNo, base::BytesView payload);
+    void handleNack(std::uint32_t seqNo);
+    void handleStreamAck(std::uint32_t seqNo);
     /// No datagram gets to that address.
-    void unreachable(const base::Endpoint& to, const machine::NetworkError& error);
+    void handleSendFailure(const base::Endpoint& to, const machine::NetworkError& error);
 
     const std::optional<Probe>& probe() const { return m_probe; }
     base::Instant nextTick() const { return m_tickAt; }
@@ -55,32 +55,32 @@ private:
         bool nack = false;
     };
     /// One that a person asked for.
-    struct AskedPing {
+    struct AppPing {
         CommandId command = 0;
         std::string node;
         base::Endpoint to;
         base::Instant sentAt{};
     };
 
-    void begin();
+    void startProbe();
     /// kNone when there is nobody to probe.
     Slot pickTarget();
-    void pingByStream();
-    base::Bytes pingMessage(std::uint32_t seqNo, std::string_view node) const;
-    void answered(base::BytesView payload);
-    void end();
+    void sendTcpPing();
+    base::Bytes encodePing(std::uint32_t seqNo, std::string_view node) const;
+    void handleProbeAck(base::BytesView payload);
+    void finishProbe();
 
     NodeCore& m_core;
     Gossip& m_gossip;
-    Claims& m_claims;
-    Exchanges& m_exchanges;
+    StateUpdater& m_updater;
+    ExchangeManager& m_exchanges;
     std::optional<Probe> m_probe;
     base::Endpoint m_target;
     /// A period began while the last probe was still running.
-    bool m_tickKept = false;
+    bool m_tickPending = false;
     base::Instant m_tickAt{};
     std::map<std::uint32_t, Relay> m_relays;
-    std::map<std::uint32_t, AskedPing> m_asked;
+    std::map<std::uint32_t, AppPing> m_appPings;
 };
 
 }  // namespace swimscope::swim

@@ -6,50 +6,50 @@
 
 namespace swimscope::swim {
 
-void PushPullSchedule::start() {
+void PushPullScheduler::start() {
     const base::Duration interval = m_core.options.pushPullInterval;
     if (interval > base::Duration{}) {
         m_core.timers.set({TimerKind::PushPullStagger, 0}, m_core.now + m_core.stagger(interval));
     }
 }
 
-void PushPullSchedule::planNext() {
+void PushPullScheduler::scheduleNext() {
     m_core.timers.set(
         {TimerKind::PushPull, 0},
         m_core.now + pushPullScale(m_core.options.pushPullInterval, m_core.table.size()));
 }
 
-void PushPullSchedule::begin() {
-    planNext();
+void PushPullScheduler::runPeriodic() {
+    scheduleNext();
     if (m_last && m_exchanges.isOpen(*m_last)) {
         return;
     }
-    for (const Slot row : choose(1)) {
+    for (const Slot row : choosePeers(1)) {
         m_last = exchangeWith(row);
     }
 }
 
-void PushPullSchedule::tellNow(std::size_t others, std::span<const base::Endpoint> first) {
-    for (const base::Endpoint& to : first.first(std::min(others, first.size()))) {
+void PushPullScheduler::syncNow(std::size_t count, std::span<const base::Endpoint> preferred) {
+    for (const base::Endpoint& to : preferred.first(std::min(count, preferred.size()))) {
         m_exchanges.pushPull(to, /*join=*/0, {});
     }
-    if (!first.empty()) {
+    if (!preferred.empty()) {
         return;
     }
-    for (const Slot row : choose(others)) {
+    for (const Slot row : choosePeers(count)) {
         exchangeWith(row);
     }
 }
 
-std::vector<Slot> PushPullSchedule::choose(std::size_t others) {
-    return m_core.table.choose(others, m_core.random, [this](Slot row) {
+std::vector<Slot> PushPullScheduler::choosePeers(std::size_t count) {
+    return m_core.table.choose(count, m_core.random, [this](Slot row) {
         return m_core.table.state(row) == State::Alive && row != m_core.self &&
-               isSendable(reachedAt(m_core.table.identity(row)));
+               isSendable(sendAddress(m_core.table.identity(row)));
     });
 }
 
-machine::ExchangeId PushPullSchedule::exchangeWith(Slot row) {
-    return m_exchanges.pushPull(reachedAt(m_core.table.identity(row)), /*join=*/0,
+machine::ExchangeId PushPullScheduler::exchangeWith(Slot row) {
+    return m_exchanges.pushPull(sendAddress(m_core.table.identity(row)), /*join=*/0,
                                 m_core.table.name(row));
 }
 

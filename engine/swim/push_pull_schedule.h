@@ -12,24 +12,25 @@ namespace swimscope::swim {
 
 /// Now and then a node exchanges everything with one other, which repairs what gossip missed
 /// (protocol.md 5.10).
-class PushPullSchedule {
+class PushPullScheduler {
 public:
-    PushPullSchedule(NodeCore& core, Exchanges& exchanges) : m_core(core), m_exchanges(exchanges) {}
+    PushPullScheduler(NodeCore& core, ExchangeManager& exchanges)
+        : m_core(core), m_exchanges(exchanges) {}
 
     /// The first one comes a whole interval after a stagger.
     void start();
-    void planNext();
+    void scheduleNext();
     /// It is time; it is left out while the last one still runs.
-    void begin();
+    void runPeriodic();
     /// At once, and beside the schedule: with some of `first`, or, where that is empty, of all.
-    void tellNow(std::size_t others, std::span<const base::Endpoint> first = {});
+    void syncNow(std::size_t count, std::span<const base::Endpoint> preferred = {});
 
 private:
-    std::vector<Slot> choose(std::size_t others);
+    std::vector<Slot> choosePeers(std::size_t count);
     machine::ExchangeId exchangeWith(Slot row);
 
     NodeCore& m_core;
-    Exchanges& m_exchanges;
+    ExchangeManager& m_exchanges;
     std::optional<machine::ExchangeId> m_last;
 };
 

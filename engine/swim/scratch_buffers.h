@@ -14,7 +14,7 @@
 namespace swimscope::swim {
 
 /// An alive message of the compound in hand, read before its turn.
-struct AliveAhead {
+struct PredecodedAlive {
     /// Where its body begins.
     const std::uint8_t* body = nullptr;
     wire::Alive alive;
@@ -24,7 +24,7 @@ struct AliveAhead {
 
 /// Storage of datagrams that have been handled, for those who write the next. Whoever drives nodes
 /// may give it back here; without that it stays empty.
-class SpareBytes {
+class BufferPool {
 public:
     base::Bytes take() {
         if (m_spare.empty()) {
@@ -34,20 +34,20 @@ public:
         m_spare.pop_back();
         return bytes;
     }
-    void give(base::Bytes bytes) {
-        if (m_spare.size() < kKept && bytes.capacity() <= kKeptBytes) {
+    void recycle(base::Bytes bytes) {
+        if (m_spare.size() < kMaxBuffers && bytes.capacity() <= kMaxBufferBytes) {
             m_spare.push_back(std::move(bytes));
         }
     }
 
 private:
-    static constexpr std::size_t kKept = 256;
-    static constexpr std::size_t kKeptBytes = 4096;
+    static constexpr std::size_t kMaxBuffers = 256;
+    static constexpr std::size_t kMaxBufferBytes = 4096;
     std::vector<base::Bytes> m_spare;
 };
 
 /// A push/pull as it was last written, for as long as there is nothing else to tell.
-struct WrittenState {
+struct EncodedState {
     /// MemberTable::lastChange of the table that it tells of.
     std::uint64_t change = 0;
     bool join = false;
@@ -62,16 +62,16 @@ struct WrittenState {
 struct ScratchBuffers {
     wire::PacketDecoder packets;
     wire::Scratch scratch;
-    /// Of a datagram on its way out; borrowed from the queue, or from applicationNews.
+    /// Of a datagram on its way out; borrowed from the queue, or from userBroadcasts.
     std::vector<base::BytesView> messages;
-    std::vector<base::Bytes> applicationNews;
-    SpareBytes spare;
-    WrittenState state;
-    std::vector<BroadcastQueue::Note> notes;
-    /// In order, up to aheadEnd; those before aheadNext have had their turn.
-    std::vector<AliveAhead> ahead;
-    std::size_t aheadNext = 0;
-    std::size_t aheadEnd = 0;
+    std::vector<base::Bytes> userBroadcasts;
+    BufferPool spare;
+    EncodedState state;
+    std::vector<BroadcastQueue::TicketUpdate> ticketUpdates;
+    /// In order, up to predecodedEnd; those before predecodedNext have had their turn.
+    std::vector<PredecodedAlive> predecoded;
+    std::size_t predecodedNext = 0;
+    std::size_t predecodedEnd = 0;
 };
 
 }  // namespace swimscope::swim

@@ -22,28 +22,28 @@ struct PushPullSize {
 /// cost that then depends on the news and not on the size of the cluster; the rules are the same.
 class StateExchange {
 public:
-    StateExchange(NodeCore& core, Claims& claims) : m_core(core), m_claims(claims) {}
+    StateExchange(NodeCore& core, StateUpdater& updater) : m_core(core), m_updater(updater) {}
 
     /// Whether push/pulls hand over tables instead of bytes.
-    bool handsOverTables() const;
+    bool exchangesTables() const;
     /// Our table and the application's state, compressed if we compress; as long as neither
     /// changes it is written only once.
-    const base::Bytes& ours(bool join) const;
+    const base::Bytes& encodeLocalState(bool join) const;
 
     /// An error, and nothing changed, when one row or the application refuses the whole of it.
-    base::Status merge(const wire::PushPull& theirs, bool join, const base::Endpoint& peer);
-    base::Status merge(const TableState& theirs, bool join, const base::Endpoint& peer);
+    base::Status merge(const wire::PushPull& remote, bool join, const base::Endpoint& peer);
+    base::Status merge(const TableState& remote, bool join, const base::Endpoint& peer);
 
     /// After we sent ours: who has our name there?
-    void checkOwnName(const wire::PushPull& theirs);
-    void checkOwnName(const TableState& theirs);
+    void checkNameConflict(const wire::PushPull& remote);
+    void checkNameConflict(const TableState& remote);
 
 private:
-    base::Status askApplication(std::span<const wire::PushNodeState> rows) const;
-    void takeRow(const wire::PushNodeState& row, const base::Endpoint& peer);
+    base::Status checkMergeVeto(std::span<const wire::PushNodeState> rows) const;
+    void mergeRow(const wire::PushNodeState& row, const base::Endpoint& peer);
 
     NodeCore& m_core;
-    Claims& m_claims;
+    StateUpdater& m_updater;
 };
 
 }  // namespace swimscope::swim

@@ -24,24 +24,25 @@ std::uint32_t expectedConfirmations(std::uint32_t suspicionMult, std::size_t n) 
     return suspicionMult - 2;
 }
 
-Suspicion::Suspicion(std::string_view accuser, base::Instant start, std::uint32_t expected,
+Suspicion::Suspicion(std::string_view suspecter, base::Instant start, std::uint32_t expected,
                      base::Duration min, base::Duration max)
     : m_start(start),
       m_deadline(start + (expected >= 1 ? max : min)),
       m_min(min),
       m_max(max),
-      m_expected(std::min<std::uint32_t>(expected, kMaxAccusers)),
-      m_accusers{std::string(accuser)} {}
+      m_expected(std::min<std::uint32_t>(expected, kMaxConfirmations)),
+      m_suspecters{std::string(suspecter)} {}
 
-bool Suspicion::confirm(std::string_view accuser, base::Instant now) {
+bool Suspicion::confirm(std::string_view suspecter, base::Instant now) {
     if (m_confirmations >= m_expected ||
-        std::find(m_accusers.begin(), m_accusers.end(), accuser) != m_accusers.end()) {
+        std::find(m_suspecters.begin(), m_suspecters.end(), suspecter) != m_suspecters.end()) {
         return false;
     }
-    m_accusers.emplace_back(accuser);
+    m_suspecters.emplace_back(suspecter);
     ++m_confirmations;
-    const auto left = remainingSuspicion(m_confirmations, m_expected, now - m_start, m_min, m_max);
-    m_deadline = now + std::max(left, base::Duration{});
+    const auto remaining =
+        remainingSuspicion(m_confirmations, m_expected, now - m_start, m_min, m_max);
+    m_deadline = now + std::max(remaining, base::Duration{});
     return true;
 }
 

@@ -18,11 +18,11 @@ base::Duration remainingSuspicion(std::uint32_t confirmations, std::uint32_t k,
 class Suspicion {
 public:
     /// `expected` is how many further accusers may be hoped for (k); 0 starts at `min`.
-    Suspicion(std::string_view accuser, base::Instant start, std::uint32_t expected,
+    Suspicion(std::string_view suspecter, base::Instant start, std::uint32_t expected,
               base::Duration min, base::Duration max);
 
     /// False when the accuser is not new, or as many as count are known.
-    bool confirm(std::string_view accuser, base::Instant now);
+    bool confirm(std::string_view suspecter, base::Instant now);
     /// When the suspicion ends in death; never before the last confirmation.
     base::Instant deadline() const { return m_deadline; }
     base::Instant start() const { return m_start; }
@@ -30,10 +30,10 @@ public:
     std::uint32_t expected() const { return m_expected; }
     std::uint32_t confirmations() const { return m_confirmations; }
     /// How long it takes with all that count, and with none of them.
-    base::Duration shortest() const { return m_min; }
-    base::Duration longest() const { return m_max; }
+    base::Duration minTimeout() const { return m_min; }
+    base::Duration maxTimeout() const { return m_max; }
     /// Fewer further accusers spoke up than were hoped for.
-    bool underwitnessed() const { return m_confirmations < m_expected; }
+    bool lacksConfirmations() const { return m_confirmations < m_expected; }
 
 private:
     base::Instant m_start;
@@ -42,7 +42,7 @@ private:
     base::Duration m_max;
     std::uint32_t m_expected;
     std::uint32_t m_confirmations = 0;
-    std::vector<std::string> m_accusers;
+    std::vector<std::string> m_suspecters;
 };
 
 /// The k of a suspicion in a cluster of `n` known nodes: suspicionMult - 2, or 0 when the others

@@ -4,95 +4,96 @@ namespace swimscope::swim {
 
 namespace {
 
-bool mayBeTakenOver(const MemberView& known, const LocalNode& judge) {
+bool isReclaimable(const MemberRef& known, const TransitionContext& localNode) {
     if (known.state == State::Left) {
         return true;
     }
-    return known.state == State::Dead && judge.deadNodeReclaimTime > base::Duration{} &&
-           judge.now - known.since > judge.deadNodeReclaimTime;
+    return known.state == State::Dead && localNode.deadNodeReclaimTime > base::Duration{} &&
+           localNode.now - known.since > localNode.deadNodeReclaimTime;
 }
 
-bool isEcho(const MemberView& known, const AliveClaim& claim) {
+bool isEcho(const MemberRef& known, const AliveUpdate& update) {
     const auto versions = known.identity->versions().bytes();
-    return claim.incarnation == known.incarnation &&
-           base::equal(claim.meta, known.identity->meta()) && base::equal(claim.vsn, versions);
+    return update.incarnation == known.incarnation &&
+           base::equal(update.meta, known.identity->meta()) && base::equal(update.vsn, versions);
 }
 
 }  // namespace
 
-AliveVerdict judgeAlive(const MemberView* known, const AliveClaim& claim, const LocalNode& judge) {
-    const bool local = claim.node == judge.name;
-    if (local && judge.hasLeft) {
-        return AliveVerdict::Ignore;
+AliveAction evaluateAlive(const MemberRef* known, const AliveUpdate& update,
+                          const TransitionContext& localNode) {
+    const bool local = update.node == localNode.name;
+    if (local && localNode.hasLeft) {
+        return AliveAction::Ignore;
     }
     if (known == nullptr) {
-        return AliveVerdict::Insert;
+        return AliveAction::Insert;
     }
     bool takeover = false;
-    if (!claim.addr.consistsOf(known->identity->ipBytes()) ||
-        claim.port != known->identity->port()) {
-        if (!mayBeTakenOver(*known, judge)) {
-            return AliveVerdict::Conflict;
+    if (!update.addr.hasBytes(known->identity->ipBytes()) ||
+        update.port != known->identity->port()) {
+        if (!isReclaimable(*known, localNode)) {
+            return AliveAction::Conflict;
         }
         takeover = true;
     }
-    if (!local && !takeover && claim.incarnation <= known->incarnation) {
-        return AliveVerdict::Ignore;
+    if (!local && !takeover && update.incarnation <= known->incarnation) {
+        return AliveAction::Ignore;
     }
-    if (local && claim.incarnation < known->incarnation) {
-        return AliveVerdict::Ignore;
+    if (local && update.incarnation < known->incarnation) {
+        return AliveAction::Ignore;
     }
-    if (local && !claim.bootstrap) {
-        return isEcho(*known, claim) ? AliveVerdict::Ignore : AliveVerdict::Refute;
+    if (local && !update.bootstrap) {
+        return isEcho(*known, update) ? AliveAction::Ignore : AliveAction::Refute;
     }
-    return AliveVerdict::Apply;
+    return AliveAction::Apply;
 }
 
-bool acceptableVersions(base::BytesView vsn) {
+bool areVersionsValid(base::BytesView vsn) {
     if (vsn.empty()) {
         return true;
     }
     return vsn.size() == 6 && vsn[0] != 0 && vsn[1] != 0 && vsn[0] <= vsn[1];
 }
 
-Versions versionsFrom(base::BytesView vsn) {
+Versions parseVersions(base::BytesView vsn) {
     if (vsn.size() < 6) {
         return {};
     }
     return {vsn[0], vsn[1], vsn[2], vsn[3], vsn[4], vsn[5]};
 }
 
-SuspectVerdict judgeSuspect(const MemberView* known, std::uint32_t incarnation, bool underSuspicion,
-                            const LocalNode& judge) {
+SuspectAction evaluateSuspect(const MemberRef* known, std::uint32_t incarnation,
+                              bool underSuspicion, const TransitionContext& localNode) {
     if (known == nullptr || incarnation < known->incarnation) {
-        return SuspectVerdict::Ignore;
+        return SuspectAction::Ignore;
     }
     if (underSuspicion) {
-        return SuspectVerdict::Confirm;
+        return SuspectAction::Confirm;
     }
     if (known->state != State::Alive) {
-        return SuspectVerdict::Ignore;
+        return SuspectAction::Ignore;
     }
-    return known->name() == judge.name ? SuspectVerdict::Refute : SuspectVerdict::Apply;
+    return known->name() == localNode.name ? SuspectAction::Refute : SuspectAction::Apply;
 }
 
-DeadVerdict judgeDead(const MemberView* known, std::uint32_t incarnation, std::string_view from,
-                      const LocalNode& judge) {
+DeadAction evaluateDead(const MemberRef* known, std::uint32_t incarnation, std::string_view from,
+                        const TransitionContext& localNode) {
     if (known == nullptr || incarnation < known->incarnation) {
-        return DeadVerdict::Ignore;
+        return DeadAction::Ignore;
     }
     if (known->state == State::Dead || known->state == State::Left) {
-        return DeadVerdict::Ignore;
+        return DeadAction::Ignore;
     }
-    if (known->name() == judge.name && !judge.hasLeft) {
-        return DeadVerdict::Refute;
+    if (known->name() == localNode.name && !localNode.hasLeft) {
+        return DeadAction::Refute;
     }
-    return from == known->name() ? DeadVerdict::Leave : DeadVerdict::Die;
+    return from == known->name() ? DeadAction::Leave : DeadAction::Die;
 }
 
-std::uint32_t refutingIncarnation(std::uint32_t own, std::uint32_t accused) {
-    const std::uint32_t next = own + 1;
-    return accused >= next ? accused + 1 : next;
+std::uint32_t refutingIncarnation(std::uint32_t current, std::uint32_t accusedIncarnation) {
+    const std::uint32_t next = current + 1;
+    return accusedIncarnation >= next ? accusedIncarnation + 1 : next;
 }
 
 }  // namespace swimscope::swim

@@ -13,7 +13,7 @@
 namespace swimscope::swim {
 
 /// Who judges.
-struct LocalNode {
+struct TransitionContext {
     std::string_view name;
     /// We have left: nothing about ourselves is believed any more.
     bool hasLeft = false;
@@ -21,7 +21,7 @@ struct LocalNode {
     base::Instant now{};
 };
 
-struct AliveClaim {
+struct AliveUpdate {
     std::uint32_t incarnation = 0;
     std::string_view node;
     base::IpAddress addr;
@@ -32,7 +32,7 @@ struct AliveClaim {
     bool bootstrap = false;
 };
 
-enum class AliveVerdict : std::uint8_t {
+enum class AliveAction : std::uint8_t {
     Ignore,    ///< old news, our own echo, or about ourselves after we left
     Conflict,  ///< the name of a row that may not be taken over, from another address
     Refute,    ///< somebody tells something else about us
@@ -40,26 +40,27 @@ enum class AliveVerdict : std::uint8_t {
     Apply,
 };
 /// `known` is the row of that name, or nothing.
-AliveVerdict judgeAlive(const MemberView* known, const AliveClaim& claim, const LocalNode& judge);
+AliveAction evaluateAlive(const MemberRef* known, const AliveUpdate& update,
+                          const TransitionContext& localNode);
 
 /// Empty or six bytes with 1 <= pMin <= pMax. Anything else is neither taken nor retold: some
 /// releases of memberlist crash on it (protocol.md 10, 11).
-bool acceptableVersions(base::BytesView vsn);
-Versions versionsFrom(base::BytesView vsn);
+bool areVersionsValid(base::BytesView vsn);
+Versions parseVersions(base::BytesView vsn);
 
-enum class SuspectVerdict : std::uint8_t { Ignore, Confirm, Refute, Apply };
+enum class SuspectAction : std::uint8_t { Ignore, Confirm, Refute, Apply };
 /// `underSuspicion`: a suspicion of that row is running.
-SuspectVerdict judgeSuspect(const MemberView* known, std::uint32_t incarnation, bool underSuspicion,
-                            const LocalNode& judge);
+SuspectAction evaluateSuspect(const MemberRef* known, std::uint32_t incarnation,
+                              bool underSuspicion, const TransitionContext& localNode);
 
-enum class DeadVerdict : std::uint8_t { Ignore, Refute, Die, Leave };
-DeadVerdict judgeDead(const MemberView* known, std::uint32_t incarnation, std::string_view from,
-                      const LocalNode& judge);
+enum class DeadAction : std::uint8_t { Ignore, Refute, Die, Leave };
+DeadAction evaluateDead(const MemberRef* known, std::uint32_t incarnation, std::string_view from,
+                        const TransitionContext& localNode);
 
 /// Whoever is accused at this incarnation can not answer with a higher one.
-inline constexpr std::uint32_t kLastIncarnation = 0xffffffff;
+inline constexpr std::uint32_t kMaxIncarnation = 0xffffffff;
 /// The incarnation that answers an accusation: above our own and above the accused one. 0, which
 /// convinces nobody, when that was the last.
-std::uint32_t refutingIncarnation(std::uint32_t own, std::uint32_t accused);
+std::uint32_t refutingIncarnation(std::uint32_t current, std::uint32_t accusedIncarnation);
 
 }  // namespace swimscope::swim

@@ -15,7 +15,7 @@ struct Range {
         low = std::max(low, min);
         high = std::min(high, max);
     }
-    bool holds(std::uint8_t value) const { return low <= value && value <= high; }
+    bool contains(std::uint8_t value) const { return low <= value && value <= high; }
 };
 
 struct Ranges {
@@ -41,24 +41,23 @@ void narrow(Ranges& ranges, const MemberTable& table) {
     }
 }
 
-base::Status checkOne(std::string_view name, std::uint8_t protocol, std::uint8_t delegate,
-                      const Ranges& ranges) {
-    const bool protocolFits = ranges.protocol.holds(protocol);
-    if (protocolFits && ranges.delegate.holds(delegate)) {
+base::Status checkNode(std::string_view name, std::uint8_t protocol, std::uint8_t delegate,
+                       const Ranges& ranges) {
+    const bool protocolFits = ranges.protocol.contains(protocol);
+    if (protocolFits && ranges.delegate.contains(delegate)) {
         return {};
     }
     if (protocolFits) {
         return base::Error{
-            base::sentence("Node '{0}' delegate protocol version ({1}) is incompatible: [{2}, {3}]",
-                           name, delegate, ranges.delegate.low, ranges.delegate.high)};
+            base::phrase("Node '{0}' delegate protocol version ({1}) is incompatible: [{2}, {3}]",
+                         name, delegate, ranges.delegate.low, ranges.delegate.high)};
     }
-    return base::Error{
-        base::sentence("Node '{0}' protocol version ({1}) is incompatible: [{2}, {3}]", name,
-                       protocol, ranges.protocol.low, ranges.protocol.high)};
+    return base::Error{base::phrase("Node '{0}' protocol version ({1}) is incompatible: [{2}, {3}]",
+                                    name, protocol, ranges.protocol.low, ranges.protocol.high)};
 }
 
 /// Somebody who announces these versions.
-std::string_view nameOf(const Versions& versions, const MemberTable& table) {
+std::string_view findNodeWithVersions(const Versions& versions, const MemberTable& table) {
     for (const Slot row : table.order()) {
         if (table.identity(row).versions() == versions) {
             return table.name(row);
@@ -69,9 +68,9 @@ std::string_view nameOf(const Versions& versions, const MemberTable& table) {
 
 base::Status checkAll(const MemberTable& table, const Ranges& ranges) {
     for (const VersionCount& count : table.versionCounts()) {
-        if (!checkOne({}, count.versions.pCur, count.versions.dCur, ranges)) {
-            return checkOne(nameOf(count.versions, table), count.versions.pCur, count.versions.dCur,
-                            ranges);
+        if (!checkNode({}, count.versions.pCur, count.versions.dCur, ranges)) {
+            return checkNode(findNodeWithVersions(count.versions, table), count.versions.pCur,
+                             count.versions.dCur, ranges);
         }
     }
     return {};
@@ -80,8 +79,8 @@ base::Status checkAll(const MemberTable& table, const Ranges& ranges) {
 base::Status checkAll(std::span<const wire::PushNodeState> nodes, const Ranges& ranges) {
     for (const auto& node : nodes) {
         const bool complete = node.vsn.size() >= 6;
-        auto status = checkOne(node.name, complete ? node.vsn[2] : std::uint8_t{0},
-                               complete ? node.vsn[5] : std::uint8_t{0}, ranges);
+        auto status = checkNode(node.name, complete ? node.vsn[2] : std::uint8_t{0},
+                                complete ? node.vsn[5] : std::uint8_t{0}, ranges);
         if (!status) {
             return status;
         }

@@ -21,46 +21,46 @@
 namespace swimscope::watch {
 
 /// A node of ours beside the watcher, which gives its table without a stream.
-struct OwnNode {
-    base::Endpoint at;
+struct LocalNodeSource {
+    base::Endpoint address;
     /// As an answer from `at`; nothing when it has none. Empty: there is no such node.
-    std::function<ViewRef(base::Instant)> read = {};
+    std::function<MemberViewRef(base::Instant)> read = {};
 };
 
 /// What the activities of a watcher share. It outlives them.
-struct Context {
-    Context(Options givenOptions, wire::Security givenSecurity, std::uint64_t seed)
-        : options(givenOptions),
-          security(std::move(givenSecurity)),
+struct PollerContext {
+    PollerContext(PollerOptions initialOptions, wire::Security initialSecurity, std::uint64_t seed)
+        : options(initialOptions),
+          security(std::move(initialSecurity)),
           random(seed),
           sender(security, options.compression, random.next()),
-          contacts(options.defaultPort) {}
-    Context(const Context&) = delete;
-    Context& operator=(const Context&) = delete;
+          knownMembers(options.defaultPort) {}
+    PollerContext(const PollerContext&) = delete;
+    PollerContext& operator=(const PollerContext&) = delete;
 
     /// Says what was learnt, in order.
-    void tell(Event event) { events.push_back(std::move(event)); }
+    void emitEvent(PollerEvent event) { events.push_back(std::move(event)); }
     /// The last word on a command; each activity says it exactly once for every command that it
     /// took.
-    void settle(CommandId id, bool ok, base::Words text) {
-        tell(Outcome{id, /*final=*/true, ok, std::move(text)});
+    void completeCommand(PollerCommandId id, bool ok, base::LocalizedText text) {
+        emitEvent(PollerResult{id, /*final=*/true, ok, std::move(text)});
     }
 
     /// But for `self`, as given.
-    Options options;
+    PollerOptions options;
     /// The cluster's keys may change while it is read.
     wire::Security security;
     base::Random random;
     Sender sender;
-    KnownMembers contacts;
-    OwnNode own;
-    BorrowBudget budget{options};
-    std::vector<Event> events;
+    KnownMembers knownMembers;
+    LocalNodeSource localNode;
+    IndirectProbeLimiter probeLimiter{options};
+    std::vector<PollerEvent> events;
     // Counted by whoever does it.
-    std::uint64_t peeks = 0;
+    std::uint64_t fetches = 0;
     std::uint64_t failed = 0;
     std::uint64_t pings = 0;
-    std::uint64_t borrowed = 0;
+    std::uint64_t indirectProbes = 0;
     std::uint64_t gossip = 0;
     std::uint64_t rejected = 0;
 };
@@ -74,37 +74,45 @@ struct Context {
 /// `now` never goes backwards; early or repeated expire() is harmless; no input throws.
 class Activity {
 public:
-    explicit Activity(Context& context) : m_context(context) {}
+    explicit Activity(PollerContext& context) : m_context(context) {}
     virtual ~Activity() = default;
     Activity(const Activity&) = delete;
     Activity& operator=(const Activity&) = delete;
 
     /// True when the command is of this activity; it then says how it ended in its own time.
-    virtual bool command(base::Instant now, CommandId id, const Command& command) = 0;
+    virtual bool handleCommand(base::Instant now, PollerCommandId id,
+                               const PollerCommand& handleCommand) = 0;
     /// Ends what goes on, and settles its commands.
     virtual void stop(base::Instant now) = 0;
 
-    virtual bool ack(base::Instant, const base::Endpoint&, const wire::Ack&) { return false; }
-    virtual bool nack(base::Instant, const base::Endpoint&, const wire::Nack&) { return false; }
-    virtual bool ping(base::Instant, const base::Endpoint&, const wire::Ping&) { return false; }
+    virtual bool handleAck(base::Instant, const base::Endpoint&, const wire::Ack&) { return false; }
+    virtual bool handleNack(base::Instant, const base::Endpoint&, const wire::Nack&) {
+        return false;
+    }
+    virtual bool handlePing(base::Instant, const base::Endpoint&, const wire::Ping&) {
+        return false;
+    }
     /// Alive, suspect, dead and user messages: `body` is without the type byte and borrowed for the
     /// call. They come before the ack of the same datagram or after it, as the sender packed them.
-    virtual bool gossip(base::Instant, const base::Endpoint&, wire::MessageType, base::BytesView) {
+    virtual bool handleGossip(base::Instant, const base::Endpoint&, wire::MessageType,
+                              base::BytesView) {
         return false;
     }
     /// The network did not take a datagram of ours.
-    virtual bool undelivered(base::Instant, const base::Endpoint&, const machine::NetworkError&) {
+    virtual bool handleSendError(base::Instant, const base::Endpoint&,
+                                 const machine::NetworkError&) {
         return false;
     }
 
-    virtual bool opened(base::Instant, machine::ExchangeId) { return false; }
-    virtual bool data(base::Instant, machine::ExchangeId, base::BytesView) { return false; }
-    virtual bool ended(base::Instant, machine::ExchangeId) { return false; }
-    virtual bool failed(base::Instant, machine::ExchangeId, const machine::NetworkError&) {
+    virtual bool handleOpened(base::Instant, machine::ExchangeId) { return false; }
+    virtual bool handleData(base::Instant, machine::ExchangeId, base::BytesView) { return false; }
+    virtual bool handleEnded(base::Instant, machine::ExchangeId) { return false; }
+    virtual bool onRoundFetchFailed(base::Instant, machine::ExchangeId,
+                                    const machine::NetworkError&) {
         return false;
     }
-    virtual bool resolved(base::Instant, machine::ResolveId, std::span<const base::Endpoint>,
-                          const base::Words&) {
+    virtual bool handleResolved(base::Instant, machine::ResolveId, std::span<const base::Endpoint>,
+                                const base::LocalizedText&) {
         return false;
     }
 
@@ -113,11 +121,11 @@ public:
     virtual std::optional<base::Instant> deadline() const { return std::nullopt; }
 
 protected:
-    Context& context() { return m_context; }
-    const Context& context() const { return m_context; }
+    PollerContext& context() { return m_context; }
+    const PollerContext& context() const { return m_context; }
 
 private:
-    Context& m_context;
+    PollerContext& m_context;
 };
 
 }  // namespace swimscope::watch

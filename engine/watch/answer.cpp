@@ -10,50 +10,51 @@ namespace swimscope::watch {
 
 namespace {
 
-Belief beliefOf(std::int64_t state) {
+ReportedState toReportedState(std::int64_t state) {
     switch (state) {
         case static_cast<std::int64_t>(wire::NodeState::Alive):
-            return Belief::Alive;
+            return ReportedState::Alive;
         case static_cast<std::int64_t>(wire::NodeState::Suspect):
-            return Belief::Suspect;
+            return ReportedState::Suspect;
         case static_cast<std::int64_t>(wire::NodeState::Dead):
-            return Belief::Dead;
+            return ReportedState::Dead;
         case static_cast<std::int64_t>(wire::NodeState::Left):
-            return Belief::Left;
+            return ReportedState::Left;
         default:
-            return Belief::Unknown;
+            return ReportedState::Unknown;
     }
 }
 
 /// In order of name; of several rows with one name the last one that came stays.
-void order(std::vector<Row>& rows) {
+void sortAndDeduplicate(std::vector<ViewRow>& rows) {
     std::stable_sort(rows.begin(), rows.end(),
-                     [](const Row& a, const Row& b) { return a.name() < b.name(); });
-    std::size_t kept = 0;
+                     [](const ViewRow& a, const ViewRow& b) { return a.name() < b.name(); });
+    std::size_t count = 0;
     for (std::size_t i = 0; i < rows.size(); ++i) {
         if (i + 1 < rows.size() && rows[i].name() == rows[i + 1].name()) {
             continue;
         }
-        if (kept != i) {
-            rows[kept] = std::move(rows[i]);
+        if (count != i) {
+            rows[count] = std::move(rows[i]);
         }
-        ++kept;
+        ++count;
     }
-    rows.resize(kept);
+    rows.resize(count);
     rows.shrink_to_fit();
 }
 
-base::Sentence missingText(std::size_t missing, std::size_t read) {
-    return base::sentence("{0} of {1} announced members did not come", missing, missing + read);
+base::Phrase formatMissingRows(std::size_t missing, std::size_t read) {
+    return base::phrase("{0} of {1} announced members did not come", missing, missing + read);
 }
 
 }  // namespace
 
-Answer readAnswer(base::BytesView body, IdentityCache& identities, std::uint16_t port) {
-    Answer answer;
+FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities,
+                                 std::uint16_t port) {
+    FetchResponse response;
     wire::PushPullReader reader(body);
     std::size_t tooLong = 0;
-    while (answer.rows.size() < kMaxRows) {
+    while (response.rows.size() < kMaxRows) {
         const auto node = reader.next();
         if (!node) {
             break;
@@ -62,31 +63,31 @@ Answer readAnswer(base::BytesView body, IdentityCache& identities, std::uint16_t
             ++tooLong;
             continue;
         }
-        answer.rows.push_back(
-            {identities.identityOf(*node, port), node->incarnation, beliefOf(node->state)});
+        response.rows.push_back(
+            {identities.intern(*node, port), node->incarnation, toReportedState(node->state)});
     }
     if (reader.missing() > 0) {
-        answer.partial = true;
-        answer.why = answer.rows.size() == kMaxRows
-                         ? base::sentence("more than {0} members are not shown", kMaxRows)
-                         : missingText(reader.missing(), answer.rows.size());
+        response.partial = true;
+        response.reason = response.rows.size() == kMaxRows
+                              ? base::phrase("more than {0} members are not shown", kMaxRows)
+                              : formatMissingRows(reader.missing(), response.rows.size());
     }
-    if (!answer.partial && tooLong > 0) {
-        answer.partial = true;
-        answer.why = base::plural(
+    if (!response.partial && tooLong > 0) {
+        response.partial = true;
+        response.reason = base::plural(
             tooLong,
             "{0} member is not shown: its name or its metadata is longer than any real one",
             "{0} members are not shown: their names or their metadata are longer than any real one",
             tooLong);
     }
     const base::BytesView state = reader.userState();
-    answer.userState = base::toBytes(state.first(std::min(state.size(), kMaxKeptState)));
-    if (!answer.partial && !reader.userStateIsWhole()) {
-        answer.partial = true;
-        answer.why = base::sentence("the application's state is cut");
+    response.userState = base::toBytes(state.first(std::min(state.size(), kMaxUserStateBytes)));
+    if (!response.partial && !reader.isUserStateComplete()) {
+        response.partial = true;
+        response.reason = base::phrase("the application's state is cut");
     }
-    order(answer.rows);
-    return answer;
+    sortAndDeduplicate(response.rows);
+    return response;
 }
 
 }  // namespace swimscope::watch

@@ -11,17 +11,18 @@
 namespace swimscope::watch {
 
 /// What could be read of an answer to a peek.
-struct Answer {
+struct FetchResponse {
     /// By name, each once.
-    std::vector<Row> rows;
+    std::vector<ViewRow> rows;
     base::Bytes userState;
     /// Something that was announced is missing; `why` says what.
     bool partial = false;
-    base::Words why;
+    base::LocalizedText reason;
 };
 
-/// Reads the body of a push/pull, however much of it is there (see StreamDecoder::pushPullSoFar):
-/// at most kMaxRows rows and kMaxKeptState bytes. `port` stands in for rows that name none.
-Answer readAnswer(base::BytesView body, IdentityCache& identities, std::uint16_t port);
+/// Reads the body of a push/pull, however much of it is there (see StreamDecoder::partialPushPull):
+/// at most kMaxRows rows and kMaxUserStateBytes bytes. `port` stands in for rows that name none.
+FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities,
+                                 std::uint16_t port);
 
 }  // namespace swimscope::watch

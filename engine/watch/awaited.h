@@ -13,14 +13,14 @@ namespace swimscope::watch {
 
 /// What waits for an answer under a sequence number, each until its own time; at most kMaxWaiting.
 template <typename T>
-class Awaited {
+class PendingAcks {
 public:
     /// False when there is no room.
-    bool add(std::uint32_t seqNo, base::Instant until, T what) {
+    bool add(std::uint32_t seqNo, base::Instant until, T value) {
         if (m_waiting.size() >= kMaxWaiting) {
             return false;
         }
-        m_waiting.insert_or_assign(seqNo, std::move(what));
+        m_waiting.insert_or_assign(seqNo, std::move(value));
         m_timers.set(seqNo, until);
         return true;
     }
@@ -33,10 +33,10 @@ public:
         if (found == m_waiting.end()) {
             return std::nullopt;
         }
-        std::optional<T> what(std::move(found->second));
+        std::optional<T> value(std::move(found->second));
         m_waiting.erase(found);
         m_timers.cancel(seqNo);
-        return what;
+        return value;
     }
     /// One whose time is over.
     std::optional<T> takeDue(base::Instant now) {

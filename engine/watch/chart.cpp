@@ -4,61 +4,63 @@
 
 namespace swimscope::watch {
 
-const Reaction* Chart::find(Opening opening) const {
-    const auto found = std::find_if(reactions.rbegin(), reactions.rend(), [&](const Reaction& one) {
-        return one.tried.opening == opening;
-    });
-    return found == reactions.rend() ? nullptr : &*found;
+const CheckResponse* EndpointCheckResult::find(CheckKind kind) const {
+    const auto found =
+        std::find_if(responses.rbegin(), responses.rend(),
+                     [&](const CheckResponse& entry) { return entry.request.kind == kind; });
+    return found == responses.rend() ? nullptr : &*found;
 }
 
-Asked Chart::askedFor(const std::string& name) const {
-    Asked times;
-    for (const Reaction& reaction : reactions) {
-        if (reaction.tried.opening == Opening::NamedPing && !reaction.tried.elsewhere &&
-            reaction.tried.whom == name) {
-            times.yes += reaction.reply == Reply::Ack;
-            times.no += reaction.reply == Reply::Closed;
+NamedPingCounts EndpointCheckResult::countNamedPings(const std::string& name) const {
+    NamedPingCounts counts;
+    for (const CheckResponse& response : responses) {
+        if (response.request.kind == CheckKind::NamedPing && !response.request.otherAddress &&
+            response.request.targetName == name) {
+            counts.acked += response.reply == CheckReply::Ack;
+            counts.rejected += response.reply == CheckReply::Closed;
         }
     }
-    return times;
+    return counts;
 }
 
 namespace {
 
 /// Everybody whom the table calls alive was asked for, so that one of them should have answered.
-bool everybodyAsked(const Chart& chart) {
-    return chart.living > 1 && chart.living == chart.members.size() &&
-           std::all_of(chart.members.begin(), chart.members.end(),
-                       [&](const Listed& one) { return chart.askedFor(one.name).no > 0; });
+bool allNamesRejected(const EndpointCheckResult& result) {
+    return result.liveCount > 1 && result.liveCount == result.members.size() &&
+           std::all_of(result.members.begin(), result.members.end(),
+                       [&](const ListedMember& entry) {
+                           return result.countNamedPings(entry.name).rejected > 0;
+                       });
 }
 
-bool answersUnnamed(const Chart& chart) {
-    const Reaction* ping = chart.find(Opening::Ping);
-    return ping != nullptr && ping->reply == Reply::Ack;
+bool acksUnnamedPing(const EndpointCheckResult& result) {
+    const CheckResponse* ping = result.find(CheckKind::Ping);
+    return ping != nullptr && ping->reply == CheckReply::Ack;
 }
 
 }  // namespace
 
-Naming namingOf(const Chart& chart) {
-    Naming naming;
-    const auto hear = [&](const std::string& name, bool byDatagram) {
-        const Asked asked = chart.askedFor(name);
-        if (asked.yes == 0 && !byDatagram) {
+NameLookup lookUpName(const EndpointCheckResult& result) {
+    NameLookup lookup;
+    const auto consider = [&](const std::string& name, bool ackedByUdp) {
+        const NamedPingCounts counts = result.countNamedPings(name);
+        if (counts.acked == 0 && !ackedByUdp) {
             return;
         }
-        naming.varies = naming.varies || asked.no > 0 || !naming.who.empty();
-        (naming.who.empty() ? naming.who : naming.other) = name;
+        lookup.varies = lookup.varies || counts.rejected > 0 || !lookup.name.empty();
+        (lookup.name.empty() ? lookup.name : lookup.otherName) = name;
     };
-    if (!chart.pinged.empty()) {
-        hear(chart.pinged, chart.named.rtt.has_value());
+    if (!result.pingedName.empty()) {
+        consider(result.pingedName, result.namedPing.rtt.has_value());
     }
-    for (const Listed& one : chart.members) {
-        if (one.name != chart.pinged) {
-            hear(one.name, /*byDatagram=*/false);
+    for (const ListedMember& entry : result.members) {
+        if (entry.name != result.pingedName) {
+            consider(entry.name, /*ackedByUdp=*/false);
         }
     }
-    naming.varies = naming.varies || (everybodyAsked(chart) && answersUnnamed(chart));
-    return naming;
+    lookup.varies = lookup.varies || (allNamesRejected(result) && acksUnnamedPing(result));
+    return lookup;
 }
 
 }  // namespace swimscope::watch

@@ -12,29 +12,29 @@
 namespace swimscope::watch {
 
 /// One stream that a watcher dials to ask one question. Destroying it closes the stream.
-class Conversation {
+class TcpRequest {
 public:
     /// Dials at once, and gives up dialling after `patience`. `name` is who is expected there.
-    Conversation(Context& context, const base::Endpoint& at, std::string_view name,
-                 base::Duration patience)
+    TcpRequest(PollerContext& context, const base::Endpoint& at, std::string_view name,
+               base::Duration timeout)
         : m_context(context),
-          m_stream(context.sender.open(at, patience, name)),
-          m_tcpOnly(context.contacts.tcpOnly(at)) {}
-    virtual ~Conversation() { close(); }
-    Conversation(const Conversation&) = delete;
-    Conversation& operator=(const Conversation&) = delete;
+          m_stream(context.sender.open(at, timeout, name)),
+          m_tcpOnly(context.knownMembers.tcpOnly(at)) {}
+    virtual ~TcpRequest() { close(); }
+    TcpRequest(const TcpRequest&) = delete;
+    TcpRequest& operator=(const TcpRequest&) = delete;
 
     machine::ExchangeId stream() const { return m_stream; }
     /// Whether somebody took the connection.
     bool accepted() const { return m_accepted; }
-    bool over() const { return m_over; }
+    bool isDone() const { return m_done; }
     /// Spoken through dskit's transport.
     bool tcpOnly() const { return m_tcpOnly; }
     /// When the last byte came; long ago when none did.
-    base::Instant lastByte() const { return m_lastByte; }
+    base::Instant lastReceivedAt() const { return m_lastReceivedAt; }
 
     void opened(base::Instant now) {
-        if (m_accepted || m_over) {
+        if (m_accepted || m_done) {
             return;
         }
         m_accepted = true;
@@ -42,11 +42,11 @@ public:
             m_context.sender.dskitStream(m_stream);
         }
         m_context.sender.label(m_stream);
-        ask(now);
+        sendRequest(now);
     }
     void data(base::Instant now, base::BytesView bytes) {
-        if (m_accepted && !m_over) {
-            m_lastByte = now;
+        if (m_accepted && !m_done) {
+            m_lastReceivedAt = now;
             read(now, bytes);
         }
     }
@@ -54,21 +54,21 @@ public:
     /// The stream is gone.
     void failed(base::Instant now, const machine::NetworkError& error) {
         m_open = false;
-        broken(now, error);
+        handleError(now, error);
     }
     virtual void expire(base::Instant now) = 0;
     virtual base::Instant deadline() const = 0;
 
 protected:
     /// The connection stands: says what there is to say.
-    virtual void ask(base::Instant now) = 0;
+    virtual void sendRequest(base::Instant now) = 0;
     virtual void read(base::Instant now, base::BytesView bytes) = 0;
-    virtual void broken(base::Instant now, const machine::NetworkError& error) = 0;
+    virtual void handleError(base::Instant now, const machine::NetworkError& error) = 0;
 
-    Context& context() { return m_context; }
-    const Context& context() const { return m_context; }
+    PollerContext& context() { return m_context; }
+    const PollerContext& context() const { return m_context; }
     void finish() {
-        m_over = true;
+        m_done = true;
         close();
     }
 
@@ -80,13 +80,13 @@ private:
         }
     }
 
-    Context& m_context;
+    PollerContext& m_context;
     machine::ExchangeId m_stream;
     bool m_tcpOnly;
     bool m_open = true;
     bool m_accepted = false;
-    bool m_over = false;
-    base::Instant m_lastByte = base::Instant::min();
+    bool m_done = false;
+    base::Instant m_lastReceivedAt = base::Instant::min();
 };
 
 }  // namespace swimscope::watch

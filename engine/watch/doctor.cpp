@@ -8,98 +8,102 @@
 
 namespace swimscope::watch {
 
-template <typename Ask>
-bool Doctor::offer(Ask ask) {
-    const bool taken = std::any_of(m_patients.begin(), m_patients.end(),
-                                   [&](auto& patient) { return ask(patient->examination); });
-    dismiss();
+template <typename Handler>
+bool EndpointChecker::dispatch(Handler handler) {
+    const bool taken = std::any_of(m_checks.begin(), m_checks.end(),
+                                   [&](auto& active) { return handler(active->check); });
+    completeFinishedChecks();
     return taken;
 }
 
-void Doctor::dismiss() {
-    for (std::size_t i = 0; i < m_patients.size();) {
-        if (!m_patients[i]->examination.over()) {
+void EndpointChecker::completeFinishedChecks() {
+    for (std::size_t i = 0; i < m_checks.size();) {
+        if (!m_checks[i]->check.isDone()) {
             ++i;
             continue;
         }
-        const std::unique_ptr<Patient> patient = std::move(m_patients[i]);
-        m_patients.erase(m_patients.begin() + static_cast<std::ptrdiff_t>(i));
-        context().tell(
-            Examined{patient->id, std::make_shared<const Chart>(patient->examination.chart())});
-        context().settle(patient->id, /*ok=*/true, base::sentence("examined"));
+        const std::unique_ptr<ActiveCheck> active = std::move(m_checks[i]);
+        m_checks.erase(m_checks.begin() + static_cast<std::ptrdiff_t>(i));
+        context().emitEvent(EndpointChecked{
+            active->id, std::make_shared<const EndpointCheckResult>(active->check.result())});
+        context().completeCommand(active->id, /*ok=*/true, base::phrase("examined"));
     }
 }
 
-bool Doctor::command(base::Instant now, CommandId id, const Command& command) {
-    const auto* ask = std::get_if<Diagnose>(&command);
-    if (ask == nullptr) {
+bool EndpointChecker::handleCommand(base::Instant now, PollerCommandId id,
+                                    const PollerCommand& command) {
+    const auto* request = std::get_if<CheckEndpoint>(&command);
+    if (request == nullptr) {
         return false;
     }
-    if (m_patients.size() >= kMaxExaminations) {
-        context().settle(id, /*ok=*/false,
-                         base::sentence("too many contacts are being examined: wait for those"));
+    if (m_checks.size() >= kMaxEndpointChecks) {
+        context().completeCommand(
+            id, /*ok=*/false, base::phrase("too many contacts are being examined: wait for those"));
         return true;
     }
-    m_patients.push_back(std::make_unique<Patient>(id, context(), *ask));
-    m_patients.back()->examination.begin(now);
-    dismiss();
+    m_checks.push_back(std::make_unique<ActiveCheck>(id, context(), *request));
+    m_checks.back()->check.begin(now);
+    completeFinishedChecks();
     return true;
 }
 
-void Doctor::stop(base::Instant) {
-    for (const auto& patient : m_patients) {
-        patient->examination.abandon();
-        context().settle(patient->id, /*ok=*/false,
-                         base::sentence("stopped before there was a verdict"));
+void EndpointChecker::stop(base::Instant) {
+    for (const auto& active : m_checks) {
+        active->check.cancel();
+        context().completeCommand(active->id, /*ok=*/false,
+                                  base::phrase("stopped before there was a verdict"));
     }
-    m_patients.clear();
+    m_checks.clear();
 }
 
-bool Doctor::ping(base::Instant now, const base::Endpoint&, const wire::Ping& ping) {
-    return offer([&](Examination& one) { return one.ping(now, ping); });
+bool EndpointChecker::handlePing(base::Instant now, const base::Endpoint&, const wire::Ping& ping) {
+    return dispatch([&](EndpointCheck& check) { return check.handlePing(now, ping); });
 }
 
-bool Doctor::ack(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
-    return offer([&](Examination& one) { return one.ack(now, ack); });
+bool EndpointChecker::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
+    return dispatch([&](EndpointCheck& check) { return check.handleAck(now, ack); });
 }
 
-bool Doctor::undelivered(base::Instant now, const base::Endpoint& to,
-                         const machine::NetworkError& error) {
-    return offer([&](Examination& one) { return one.undelivered(now, to, error); });
+bool EndpointChecker::handleSendError(base::Instant now, const base::Endpoint& to,
+                                      const machine::NetworkError& error) {
+    return dispatch([&](EndpointCheck& check) { return check.handleSendError(now, to, error); });
 }
 
-bool Doctor::opened(base::Instant now, machine::ExchangeId id) {
-    return offer([&](Examination& one) { return one.opened(now, id); });
+bool EndpointChecker::handleOpened(base::Instant now, machine::ExchangeId id) {
+    return dispatch([&](EndpointCheck& check) { return check.handleOpened(now, id); });
 }
 
-bool Doctor::data(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
-    return offer([&](Examination& one) { return one.data(now, id, bytes); });
+bool EndpointChecker::handleData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
+    return dispatch([&](EndpointCheck& check) { return check.handleData(now, id, bytes); });
 }
 
-bool Doctor::ended(base::Instant now, machine::ExchangeId id) {
-    return offer([&](Examination& one) { return one.ended(now, id); });
+bool EndpointChecker::handleEnded(base::Instant now, machine::ExchangeId id) {
+    return dispatch([&](EndpointCheck& check) { return check.handleEnded(now, id); });
 }
 
-bool Doctor::failed(base::Instant now, machine::ExchangeId id, const machine::NetworkError& error) {
-    return offer([&](Examination& one) { return one.failed(now, id, error); });
+bool EndpointChecker::onRoundFetchFailed(base::Instant now, machine::ExchangeId id,
+                                         const machine::NetworkError& error) {
+    return dispatch([&](EndpointCheck& check) { return check.handleFailed(now, id, error); });
 }
 
-bool Doctor::resolved(base::Instant now, machine::ResolveId id,
-                      std::span<const base::Endpoint> addresses, const base::Words& why) {
-    return offer([&](Examination& one) { return one.resolved(now, id, addresses, why); });
+bool EndpointChecker::handleResolved(base::Instant now, machine::ResolveId id,
+                                     std::span<const base::Endpoint> addresses,
+                                     const base::LocalizedText& reason) {
+    return dispatch(
+        [&](EndpointCheck& check) { return check.handleResolved(now, id, addresses, reason); });
 }
 
-void Doctor::expire(base::Instant now) {
-    for (const auto& patient : m_patients) {
-        patient->examination.expire(now);
+void EndpointChecker::expire(base::Instant now) {
+    for (const auto& active : m_checks) {
+        active->check.expire(now);
     }
-    dismiss();
+    completeFinishedChecks();
 }
 
-std::optional<base::Instant> Doctor::deadline() const {
+std::optional<base::Instant> EndpointChecker::deadline() const {
     std::optional<base::Instant> first;
-    for (const auto& patient : m_patients) {
-        const auto due = patient->examination.deadline();
+    for (const auto& active : m_checks) {
+        const auto due = active->check.deadline();
         if (due && (!first || *due < *first)) {
             first = due;
         }

@@ -9,40 +9,42 @@
 namespace swimscope::watch {
 
 /// Finds out how a contact behaves. Each Diagnose becomes an examination, and ends in Examined and
-/// an outcome; at most kMaxExaminations at once.
-class Doctor final : public Activity {
+/// an outcome; at most kMaxEndpointChecks at once.
+class EndpointChecker final : public Activity {
 public:
     using Activity::Activity;
 
-    bool command(base::Instant now, CommandId id, const Command& command) override;
+    bool handleCommand(base::Instant now, PollerCommandId id,
+                       const PollerCommand& command) override;
     void stop(base::Instant now) override;
-    bool ping(base::Instant now, const base::Endpoint& from, const wire::Ping& ping) override;
-    bool ack(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
-    bool undelivered(base::Instant now, const base::Endpoint& to,
-                     const machine::NetworkError& error) override;
-    bool opened(base::Instant now, machine::ExchangeId id) override;
-    bool data(base::Instant now, machine::ExchangeId id, base::BytesView bytes) override;
-    bool ended(base::Instant now, machine::ExchangeId id) override;
-    bool failed(base::Instant now, machine::ExchangeId id,
-                const machine::NetworkError& error) override;
-    bool resolved(base::Instant now, machine::ResolveId id,
-                  std::span<const base::Endpoint> addresses, const base::Words& why) override;
+    bool handlePing(base::Instant now, const base::Endpoint& from, const wire::Ping& ping) override;
+    bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
+    bool handleSendError(base::Instant now, const base::Endpoint& to,
+                         const machine::NetworkError& error) override;
+    bool handleOpened(base::Instant now, machine::ExchangeId id) override;
+    bool handleData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) override;
+    bool handleEnded(base::Instant now, machine::ExchangeId id) override;
+    bool onRoundFetchFailed(base::Instant now, machine::ExchangeId id,
+                            const machine::NetworkError& error) override;
+    bool handleResolved(base::Instant now, machine::ResolveId id,
+                        std::span<const base::Endpoint> addresses,
+                        const base::LocalizedText& reason) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 
 private:
-    struct Patient {
-        Patient(CommandId givenId, Context& context, const Diagnose& ask)
-            : id(givenId), examination(context, ask) {}
+    struct ActiveCheck {
+        ActiveCheck(PollerCommandId commandId, PollerContext& context, const CheckEndpoint& request)
+            : id(commandId), check(context, request) {}
 
-        CommandId id;
-        Examination examination;
+        PollerCommandId id;
+        EndpointCheck check;
     };
-    template <typename Ask>
-    bool offer(Ask ask);
-    void dismiss();
+    template <typename Handler>
+    bool dispatch(Handler handler);
+    void completeFinishedChecks();
 
-    std::vector<std::unique_ptr<Patient>> m_patients;
+    std::vector<std::unique_ptr<ActiveCheck>> m_checks;
 };
 
 }  // namespace swimscope::watch

@@ -14,30 +14,30 @@ namespace swimscope::watch {
 namespace {
 
 /// 0a, four bytes of length, the version of the block (protocol.md 2.4).
-constexpr std::size_t kSealedHeader = 6;
+constexpr std::size_t kEncryptedHeaderSize = 6;
 
 bool startsWith(base::BytesView bytes, std::string_view text) {
     return bytes.size() >= text.size() && base::asText(bytes.first(text.size())) == text;
 }
 
-bool looksHttp(base::BytesView head) {
+bool isHttp(base::BytesView head) {
     return startsWith(head, "HTTP/") || startsWith(head, "<html") || startsWith(head, "<HTML") ||
            startsWith(head, "<!DOCTYPE") || startsWith(head, "<!doctype");
 }
 
 /// A SETTINGS frame of stream 0, with which every HTTP/2 server begins (RFC 9113 section 6.5).
-bool looksHttp2(base::BytesView head) {
+bool isHttp2(base::BytesView head) {
     return head.size() >= 9 && head[0] == 0 && head[3] == 4 && head[4] <= 1 && head[5] == 0 &&
            head[6] == 0 && head[7] == 0 && head[8] == 0;
 }
 
 /// A record of TLS: alert or handshake, version 3.x.
-bool looksTls(base::BytesView head) {
+bool isTls(base::BytesView head) {
     return head.size() >= 2 && (head[0] == 0x15 || head[0] == 0x16) && head[1] == 0x03;
 }
 
-bool looksSealed(base::BytesView head) {
-    if (head.size() < kSealedHeader || head[0] != 0x0a || head[5] > 1) {
+bool isEncrypted(base::BytesView head) {
+    if (head.size() < kEncryptedHeaderSize || head[0] != 0x0a || head[5] > 1) {
         return false;
     }
     std::size_t length = 0;
@@ -47,12 +47,12 @@ bool looksSealed(base::BytesView head) {
     return length > 0 && length <= wire::kMaxEncryptedStream;
 }
 
-bool looksLikeAnswer(base::BytesView head) {
+bool isMemberlistResponse(base::BytesView head) {
     return !head.empty() && (head[0] == 0x06 || head[0] == 0x09 || head[0] == 0x0d ||
-                             (head[0] == 0x0a && looksSealed(head)));
+                             (head[0] == 0x0a && isEncrypted(head)));
 }
 
-bool looksText(base::BytesView head) {
+bool isText(base::BytesView head) {
     const auto readable = [](std::uint8_t byte) {
         return (byte >= 0x20 && byte < 0x7f) || byte == '\r' || byte == '\n' || byte == '\t';
     };
@@ -60,9 +60,9 @@ bool looksText(base::BytesView head) {
 }
 
 /// The text of an error message that came in the clear.
-std::string plainErr(base::BytesView head) {
+std::string parsePlaintextError(base::BytesView head) {
     const wire::Security plain;
-    wire::StreamDecoder decoder(plain, wire::StreamDecoder::Role::Dialler);
+    wire::StreamDecoder decoder(plain, wire::StreamDecoder::Role::Dialer);
     if (decoder.feed(head) == wire::StreamDecoder::Progress::Done) {
         if (const auto* err = std::get_if<wire::Err>(&decoder.message())) {
             return std::string(err->error);
@@ -71,101 +71,104 @@ std::string plainErr(base::BytesView head) {
     return {};
 }
 
-Reply readDone(const wire::StreamMessage& message, bool sealed, std::string& detail) {
+CheckReply classifyMessage(const wire::StreamMessage& message, bool encrypted,
+                           std::string& detail) {
     if (std::holds_alternative<wire::PushPull>(message)) {
-        return Reply::Table;
+        return CheckReply::MemberList;
     }
     if (std::holds_alternative<wire::Ack>(message)) {
-        return Reply::Ack;
+        return CheckReply::Ack;
     }
     if (const auto* err = std::get_if<wire::Err>(&message)) {
         detail = std::string(err->error);
-        return sealed ? Reply::KeyRefused : Reply::Err;
+        return encrypted ? CheckReply::KeyRefused : CheckReply::Err;
     }
-    return Reply::Garbage;
+    return CheckReply::Garbage;
 }
 
-Reply readHead(const RawReaction& raw, std::string& detail) {
+CheckReply classifyPrefix(const RawCheckResponse& raw, std::string& detail) {
     const base::BytesView head = raw.head;
-    if (looksHttp(head)) {
-        return Reply::Http;
+    if (isHttp(head)) {
+        return CheckReply::Http;
     }
-    if (looksHttp2(head)) {
-        return Reply::Http2;
+    if (isHttp2(head)) {
+        return CheckReply::Http2;
     }
-    if (looksTls(head)) {
-        return Reply::Tls;
+    if (isTls(head)) {
+        return CheckReply::Tls;
     }
-    if (raw.fault == wire::StreamFault::NotEncrypted && looksLikeAnswer(head)) {
-        detail = plainErr(head);
-        return Reply::InTheClear;
+    if (raw.fault == wire::StreamFault::NotEncrypted && isMemberlistResponse(head)) {
+        detail = parsePlaintextError(head);
+        return CheckReply::Plaintext;
     }
-    if (looksSealed(head) && !raw.haveKey) {
-        return Reply::Sealed;
+    if (isEncrypted(head) && !raw.hasKey) {
+        return CheckReply::Encrypted;
     }
-    if (looksSealed(head) && raw.fault == wire::StreamFault::Undecryptable) {
-        return Reply::WrongKey;
+    if (isEncrypted(head) && raw.fault == wire::StreamFault::Undecryptable) {
+        return CheckReply::WrongKey;
     }
     const bool damaged =
         raw.fault == wire::StreamFault::BadMessage || raw.fault == wire::StreamFault::BadCompress;
-    if (looksLikeAnswer(head) && !damaged) {
-        detail = raw.why;
-        return Reply::BrokenOff;
+    if (isMemberlistResponse(head) && !damaged) {
+        detail = raw.reason;
+        return CheckReply::Truncated;
     }
-    if (looksText(head)) {
+    if (isText(head)) {
         detail = std::string(base::asText(head));
-        return Reply::Text;
+        return CheckReply::Text;
     }
-    detail = raw.why;
-    return Reply::Garbage;
+    detail = raw.reason;
+    return CheckReply::Garbage;
 }
 
-Reply readEnd(Opening opening, const RawReaction& raw, const wire::StreamMessage* done,
-              std::string& detail) {
-    if (raw.end == RawReaction::End::NotOpened) {
-        detail = raw.why;
-        return Reply::NotConnected;
+CheckReply classifyReply(CheckKind kind, const RawCheckResponse& raw,
+                         const wire::StreamMessage* done, std::string& detail) {
+    if (raw.end == RawCheckResponse::End::NotOpened) {
+        detail = raw.reason;
+        return CheckReply::NotConnected;
     }
-    if (raw.end == RawReaction::End::Done && done != nullptr) {
-        return readDone(*done, looksSealed(raw.head), detail);
+    if (raw.end == RawCheckResponse::End::Done && done != nullptr) {
+        return classifyMessage(*done, isEncrypted(raw.head), detail);
     }
     if (raw.received > 0) {
-        return readHead(raw, detail);
+        return classifyPrefix(raw, detail);
     }
-    detail = raw.why;
-    if (raw.end == RawReaction::End::Quiet) {
-        return Reply::Unresponsive;
+    detail = raw.reason;
+    if (raw.end == RawCheckResponse::End::TimedOut) {
+        return CheckReply::Unresponsive;
     }
-    return opening == Opening::HalfLabel && raw.nudged ? Reply::LabelRead : Reply::Closed;
+    return kind == CheckKind::PartialLabel && raw.followUpSent ? CheckReply::LabelRead
+                                                               : CheckReply::Closed;
 }
 
 }  // namespace
 
-Reaction readReaction(Experiment tried, const RawReaction& raw, const wire::StreamMessage* done) {
-    Reaction reaction;
-    reaction.reply = readEnd(tried.opening, raw, done, reaction.detail);
-    reaction.tried = std::move(tried);
-    reaction.failure = raw.failure;
-    reaction.detail = base::clipped(reaction.detail, 160);
-    reaction.bytes.assign(raw.head.begin(), raw.head.begin() + static_cast<std::ptrdiff_t>(std::min(
+CheckResponse classifyResponse(CheckRequest request, const RawCheckResponse& raw,
+                               const wire::StreamMessage* done) {
+    CheckResponse response;
+    response.reply = classifyReply(request.kind, raw, done, response.detail);
+    response.request = std::move(request);
+    response.failure = raw.failure;
+    response.detail = base::truncateText(response.detail, 160);
+    response.bytes.assign(raw.head.begin(), raw.head.begin() + static_cast<std::ptrdiff_t>(std::min(
                                                                    raw.head.size(), kMaxEvidence)));
-    reaction.received = raw.received;
-    reaction.took = raw.took;
-    return reaction;
+    response.received = raw.received;
+    response.elapsed = raw.elapsed;
+    return response;
 }
 
-bool pingsMatter(const Chart& chart) {
-    const Reaction* first = chart.find(Opening::AsConfigured);
+bool needsPingResults(const EndpointCheckResult& result) {
+    const CheckResponse* first = result.find(CheckKind::AsConfigured);
     if (first == nullptr) {
         return false;
     }
     switch (first->reply) {
-        case Reply::NotConnected:
-        case Reply::Closed:
+        case CheckReply::NotConnected:
+        case CheckReply::Closed:
             // Whether anybody is there at all, for which one ping is enough.
-            return chart.unnamed.sent < 2;
-        case Reply::Unresponsive:
-        case Reply::Table:
+            return result.unnamedPing.sent < 2;
+        case CheckReply::Unresponsive:
+        case CheckReply::MemberList:
             return true;
         default:
             return false;
@@ -175,16 +178,17 @@ bool pingsMatter(const Chart& chart) {
 namespace {
 
 /// The first of these that was not tried, until one of them is understood.
-std::optional<Experiment> firstUntried(const Chart& chart, std::span<const Opening> openings) {
-    for (const Opening opening : openings) {
-        if (opening == Opening::Unlabelled && chart.label.empty()) {
+std::optional<CheckRequest> firstUntried(const EndpointCheckResult& result,
+                                         std::span<const CheckKind> kinds) {
+    for (const CheckKind kind : kinds) {
+        if (kind == CheckKind::Unlabeled && result.label.empty()) {
             continue;
         }
-        const Reaction* tried = chart.find(opening);
+        const CheckResponse* tried = result.find(kind);
         if (tried == nullptr) {
-            return Experiment{opening};
+            return CheckRequest{kind};
         }
-        if (tried->reply != Reply::Closed && tried->reply != Reply::Unresponsive) {
+        if (tried->reply != CheckReply::Closed && tried->reply != CheckReply::Unresponsive) {
             return std::nullopt;
         }
     }
@@ -192,117 +196,122 @@ std::optional<Experiment> firstUntried(const Chart& chart, std::span<const Openi
 }
 
 /// Who answers datagrams has our label and speaks memberlist, so only its streams are in question.
-std::optional<Experiment> nextAfterClosed(const Chart& chart) {
-    constexpr std::array kStranger{Opening::Ping, Opening::Unlabelled, Opening::HalfLabel,
-                                   Opening::Dskit, Opening::TlsHello};
-    return firstUntried(chart, std::span(kStranger).first(chart.acked() ? 1 : kStranger.size()));
+std::optional<CheckRequest> nextAfterClosed(const EndpointCheckResult& result) {
+    constexpr std::array kFallbacks{CheckKind::Ping, CheckKind::Unlabeled, CheckKind::PartialLabel,
+                                    CheckKind::Dskit, CheckKind::TlsHello};
+    return firstUntried(result,
+                        std::span(kFallbacks).first(result.hasUdpAck() ? 1 : kFallbacks.size()));
 }
 
-std::optional<Experiment> nextAfterMute(const Chart& chart) {
-    constexpr std::array kStranger{Opening::Ping, Opening::TlsHello};
-    return firstUntried(chart, std::span(kStranger).first(chart.acked() ? 1 : kStranger.size()));
+std::optional<CheckRequest> nextAfterTimeout(const EndpointCheckResult& result) {
+    constexpr std::array kFallbacks{CheckKind::Ping, CheckKind::TlsHello};
+    return firstUntried(result,
+                        std::span(kFallbacks).first(result.hasUdpAck() ? 1 : kFallbacks.size()));
 }
 
-std::optional<Experiment> nextKey(const Chart& chart) {
-    const Reaction* last = chart.find(Opening::OtherKey);
-    const std::size_t next = last == nullptr ? 1 : last->tried.key + 1;
-    const bool opened = last != nullptr && last->reply == Reply::Table;
-    if (opened || next >= std::min(chart.keys, kMaxKeysTried)) {
+std::optional<CheckRequest> nextKeyRequest(const EndpointCheckResult& result) {
+    const CheckResponse* last = result.find(CheckKind::OtherKey);
+    const std::size_t next = last == nullptr ? 1 : last->request.key + 1;
+    const bool opened = last != nullptr && last->reply == CheckReply::MemberList;
+    if (opened || next >= std::min(result.keys, kMaxKeysTried)) {
         return std::nullopt;
     }
-    return Experiment{Opening::OtherKey, {}, next};
+    return CheckRequest{CheckKind::OtherKey, {}, next};
 }
 
-Experiment askFor(const std::string& name) {
-    return {Opening::NamedPing, name};
+CheckRequest makeNamedPing(const std::string& name) {
+    return {CheckKind::NamedPing, name};
 }
 
 /// Whatever came back: a server may answer a ping with anything.
-std::size_t timesAsked(const Chart& chart, const std::string& name) {
+std::size_t namedPingCount(const EndpointCheckResult& result, const std::string& name) {
     return static_cast<std::size_t>(std::count_if(
-        chart.reactions.begin(), chart.reactions.end(), [&name](const Reaction& reaction) {
-            return reaction.tried.opening == Opening::NamedPing && reaction.tried.whom == name &&
-                   !reaction.tried.elsewhere;
+        result.responses.begin(), result.responses.end(), [&name](const CheckResponse& response) {
+            return response.request.kind == CheckKind::NamedPing &&
+                   response.request.targetName == name && !response.request.otherAddress;
         }));
 }
 
 /// Somebody answers where the table places another one: does that one live at its address?
-std::optional<Experiment> crossCheck(const Chart& chart, const std::string& who) {
-    const auto home = std::find_if(chart.members.begin(), chart.members.end(),
-                                   [&](const Listed& one) { return one.name == who; });
-    const bool asked =
-        std::any_of(chart.reactions.begin(), chart.reactions.end(),
-                    [](const Reaction& reaction) { return reaction.tried.elsewhere.has_value(); });
-    if (asked || home == chart.members.end() || home->at.reaches(chart.address)) {
+std::optional<CheckRequest> swappedAddressCheck(const EndpointCheckResult& result,
+                                                const std::string& name) {
+    const auto home = std::find_if(result.members.begin(), result.members.end(),
+                                   [&](const ListedMember& entry) { return entry.name == name; });
+    const bool checked = std::any_of(
+        result.responses.begin(), result.responses.end(),
+        [](const CheckResponse& response) { return response.request.otherAddress.has_value(); });
+    if (checked || home == result.members.end() || home->address.isSameAddress(result.address)) {
         return std::nullopt;
     }
-    Experiment there = askFor(chart.here.front());
-    there.elsewhere = home->at;
-    return there;
+    CheckRequest request = makeNamedPing(result.namesAtAddress.front());
+    request.otherAddress = home->address;
+    return request;
 }
 
 /// Who lives there is asked for until somebody answers: the expected one, whom the table places
 /// there, and in a small cluster everybody.
-std::optional<Experiment> nextGuess(const Chart& chart) {
-    if (!chart.expected.empty() && timesAsked(chart, chart.expected) == 0) {
-        return askFor(chart.expected);
+std::optional<CheckRequest> nextNameGuess(const EndpointCheckResult& result) {
+    if (!result.expectedName.empty() && namedPingCount(result, result.expectedName) == 0) {
+        return makeNamedPing(result.expectedName);
     }
-    const bool everybody = chart.members.size() <= kMaxNamesAsked;
-    for (const Listed& one : chart.members) {
-        if ((everybody || one.at.reaches(chart.address)) && timesAsked(chart, one.name) == 0) {
-            return askFor(one.name);
+    const bool tryAllNames = result.members.size() <= kMaxNamesPinged;
+    for (const ListedMember& entry : result.members) {
+        if ((tryAllNames || entry.address.isSameAddress(result.address)) &&
+            namedPingCount(result, entry.name) == 0) {
+            return makeNamedPing(entry.name);
         }
     }
     // Nobody of them all: whether anybody answers at all tells why.
-    return everybody && chart.find(Opening::Ping) == nullptr
-               ? std::optional(Experiment{Opening::Ping})
+    return tryAllNames && result.find(CheckKind::Ping) == nullptr
+               ? std::optional(CheckRequest{CheckKind::Ping})
                : std::nullopt;
 }
 
 /// The table places it at the address that was dialled.
-bool places(const Chart& chart, const std::string& name) {
-    return std::find(chart.here.begin(), chart.here.end(), name) != chart.here.end();
+bool isListedAtAddress(const EndpointCheckResult& result, const std::string& name) {
+    return std::find(result.namesAtAddress.begin(), result.namesAtAddress.end(), name) !=
+           result.namesAtAddress.end();
 }
 
-std::optional<Experiment> nextAfterTable(const Chart& chart) {
-    const Reaction* last = &chart.reactions.back();
-    if (!chart.pingsOver || last->reply == Reply::NotConnected ||
-        last->reply == Reply::Unresponsive) {
+std::optional<CheckRequest> nextAfterMemberList(const EndpointCheckResult& result) {
+    const CheckResponse* last = &result.responses.back();
+    if (!result.pingsDone || last->reply == CheckReply::NotConnected ||
+        last->reply == CheckReply::Unresponsive) {
         return std::nullopt;
     }
-    const Naming naming = namingOf(chart);
-    if (naming.varies) {
+    const NameLookup lookup = lookUpName(result);
+    if (lookup.varies) {
         return std::nullopt;
     }
-    if (naming.who.empty()) {
-        return nextGuess(chart);
+    if (lookup.name.empty()) {
+        return nextNameGuess(result);
     }
-    if (!chart.here.empty() && !places(chart, naming.who)) {
-        return crossCheck(chart, naming.who);
+    if (!result.namesAtAddress.empty() && !isListedAtAddress(result, lookup.name)) {
+        return swappedAddressCheck(result, lookup.name);
     }
     // An address that nobody advertises, or two do, may lead to another member each time.
-    const bool doubtful = chart.here.size() != 1 && chart.living > 1;
-    return doubtful && timesAsked(chart, naming.who) < kMaxAskedAgain
-               ? std::optional(askFor(naming.who))
+    const bool ambiguous = result.namesAtAddress.size() != 1 && result.liveCount > 1;
+    return ambiguous && namedPingCount(result, lookup.name) < kMaxRepeatedPings
+               ? std::optional(makeNamedPing(lookup.name))
                : std::nullopt;
 }
 
 }  // namespace
 
-std::optional<Experiment> nextExperiment(const Chart& chart) {
-    const Reaction* first = chart.find(Opening::AsConfigured);
+std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result) {
+    const CheckResponse* first = result.find(CheckKind::AsConfigured);
     if (first == nullptr) {
-        return Experiment{};
+        return CheckRequest{};
     }
     switch (first->reply) {
-        case Reply::Closed:
-            return nextAfterClosed(chart);
-        case Reply::Unresponsive:
-            return nextAfterMute(chart);
-        case Reply::KeyRefused:
-            return nextKey(chart);
-        case Reply::Table:
-            return nextAfterTable(chart);
+        case CheckReply::Closed:
+            return nextAfterClosed(result);
+        case CheckReply::Unresponsive:
+            return nextAfterTimeout(result);
+        case CheckReply::KeyRefused:
+            return nextKeyRequest(result);
+        case CheckReply::MemberList:
+            return nextAfterMemberList(result);
         default:
             return std::nullopt;
     }

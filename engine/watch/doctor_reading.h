@@ -13,30 +13,31 @@
 namespace swimscope::watch {
 
 /// One stream from dialling to its end.
-struct RawReaction {
-    enum class End : std::uint8_t { NotOpened, Quiet, Closed, Done, Faulted };
+struct RawCheckResponse {
+    enum class End : std::uint8_t { NotOpened, TimedOut, Closed, Done, Faulted };
     End end = End::NotOpened;
     /// Why a connection did not come about.
     machine::Failure failure = machine::Failure::Other;
     /// The network's words, where it had any.
-    base::Words why;
+    base::LocalizedText reason;
     /// The beginning of what came.
     base::Bytes head;
     std::size_t received = 0;
-    base::Duration took{};
+    base::Duration elapsed{};
     /// After Faulted, and where the peer closed in the middle.
     std::optional<wire::StreamFault> fault;
-    bool haveKey = false;
+    bool hasKey = false;
     /// More was said after it had kept silent.
-    bool nudged = false;
+    bool followUpSent = false;
 };
 
 /// Judges bytes and ends; `done` is the message when the end is Done.
-Reaction readReaction(Experiment tried, const RawReaction& raw, const wire::StreamMessage* done);
+CheckResponse classifyResponse(CheckRequest request, const RawCheckResponse& raw,
+                               const wire::StreamMessage* done);
 
 /// The experiment that would tell more; nothing when the chart says enough.
-std::optional<Experiment> nextExperiment(const Chart& chart);
+std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result);
 /// Whether the pings have a say in the diagnosis: without them it would be worth less.
-bool pingsMatter(const Chart& chart);
+bool needsPingResults(const EndpointCheckResult& result);
 
 }  // namespace swimscope::watch

@@ -7,35 +7,38 @@
 
 namespace swimscope::watch {
 
-bool EnquiryActivity::command(base::Instant now, CommandId id, const Command& command) {
-    const auto* enquire = std::get_if<Enquire>(&command);
-    if (enquire == nullptr) {
+bool AppQueryActivity::handleCommand(base::Instant now, PollerCommandId id,
+                                     const PollerCommand& command) {
+    const auto* query = std::get_if<SendAppQuery>(&command);
+    if (query == nullptr) {
         return false;
     }
-    if (m_open.size() == kMaxEnquiries) {
-        m_open.pop_front();
+    if (m_pending.size() == kMaxAppQueries) {
+        m_pending.pop_front();
     }
-    m_open.push_back({enquire->at, enquire->answerBegins, now + kEnquiryTimeout});
-    context().sender.enquiry(enquire->at, enquire->question);
-    context().settle(id, /*ok=*/true, base::sentence("asked {0}", enquire->at.toString()));
+    m_pending.push_back({query->address, query->responseType, now + kAppQueryTimeout});
+    context().sender.appQuery(query->address, query->payload);
+    context().completeCommand(id, /*ok=*/true,
+                              base::phrase("asked {0}", query->address.toString()));
     return true;
 }
 
-bool EnquiryActivity::gossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
-                             base::BytesView body) {
-    std::erase_if(m_open, [now](const Open& open) { return open.until < now; });
-    const bool awaited = type == wire::MessageType::User && !body.empty() &&
-                         std::any_of(m_open.begin(), m_open.end(), [&](const Open& open) {
-                             return open.at.reaches(from) && open.answerBegins == body.front();
-                         });
-    if (awaited) {
-        Heard answer;
+bool AppQueryActivity::handleGossip(base::Instant now, const base::Endpoint& from,
+                                    wire::MessageType type, base::BytesView body) {
+    std::erase_if(m_pending, [now](const PendingQuery& pending) { return pending.until < now; });
+    const bool isResponse =
+        type == wire::MessageType::User && !body.empty() &&
+        std::any_of(m_pending.begin(), m_pending.end(), [&](const PendingQuery& pending) {
+            return pending.address.isSameAddress(from) && pending.responseType == body.front();
+        });
+    if (isResponse) {
+        GossipReceived answer;
         answer.kind = GossipKind::User;
-        answer.tellerAddress = from;
+        answer.senderAddress = from;
         answer.bytes.assign(body.begin(), body.end());
-        context().tell(std::move(answer));
+        context().emitEvent(std::move(answer));
     }
-    return awaited;
+    return isResponse;
 }
 
 }  // namespace swimscope::watch

@@ -2,33 +2,33 @@
 
 namespace swimscope::watch {
 
-const char* noAnswerName(NoAnswer how) {
-    switch (how) {
-        case NoAnswer::Refused:
+const char* fetchErrorName(FetchError kind) {
+    switch (kind) {
+        case FetchError::Refused:
             return "refused";
-        case NoAnswer::Unreachable:
+        case FetchError::Unreachable:
             return "unreachable";
-        case NoAnswer::NoNetwork:
+        case FetchError::NoNetwork:
             return "noNetwork";
-        case NoAnswer::Forbidden:
+        case FetchError::Forbidden:
             return "forbidden";
-        case NoAnswer::AddressGone:
+        case FetchError::AddressUnavailable:
             return "addressGone";
-        case NoAnswer::TimedOut:
+        case FetchError::TimedOut:
             return "timedOut";
-        case NoAnswer::Unresponsive:
+        case FetchError::Unresponsive:
             return "unresponsive";
-        case NoAnswer::Closed:
+        case FetchError::Closed:
             return "closed";
-        case NoAnswer::BrokenOff:
+        case FetchError::Truncated:
             return "brokenOff";
-        case NoAnswer::KeyDiffers:
+        case FetchError::KeyMismatch:
             return "keyDiffers";
-        case NoAnswer::NotUnderstood:
+        case FetchError::InvalidResponse:
             return "notUnderstood";
-        case NoAnswer::NotAsked:
+        case FetchError::Skipped:
             return "notAsked";
-        case NoAnswer::Other:
+        case FetchError::Other:
             break;
     }
     return "other";

@@ -19,66 +19,66 @@
 namespace swimscope::watch {
 
 /// Given by whoever submits a command; 0 is nobody.
-using CommandId = std::uint64_t;
+using PollerCommandId = std::uint64_t;
 
 /// A peek came back, whole or partial.
-struct Answered {
-    ViewRef view;
+struct FetchSucceeded {
+    MemberViewRef view;
 };
 /// What kept a member's table from us. The first ones are what this computer's system said.
-enum class NoAnswer : std::uint8_t {
-    Refused,        ///< its host is there, and nothing listens on the port
-    Unreachable,    ///< no way to its host, or no such host
-    NoNetwork,      ///< this computer has no way to any such address
-    Forbidden,      ///< this computer's own rules do not let us out
-    AddressGone,    ///< our own address is no longer one of this computer
-    TimedOut,       ///< nobody said anything to our dialling
-    Unresponsive,   ///< it accepted and said nothing
-    Closed,         ///< it accepted and closed without a byte
-    BrokenOff,      ///< it began to answer, and nothing of that can be used
-    KeyDiffers,     ///< it answers with another key than ours, or one of us has none
-    NotUnderstood,  ///< it answers with something else than its members
-    NotAsked,       ///< it is left alone for a while, or its name has no address
+enum class FetchError : std::uint8_t {
+    Refused,             ///< its host is there, and nothing listens on the port
+    Unreachable,         ///< no way to its host, or no such host
+    NoNetwork,           ///< this computer has no way to any such address
+    Forbidden,           ///< this computer's own rules do not let us out
+    AddressUnavailable,  ///< our own address is no longer one of this computer
+    TimedOut,            ///< nobody said anything to our dialling
+    Unresponsive,        ///< it accepted and said nothing
+    Closed,              ///< it accepted and closed without a byte
+    Truncated,           ///< it began to answer, and nothing of that can be used
+    KeyMismatch,         ///< it answers with another key than ours, or one of us has none
+    InvalidResponse,     ///< it answers with something else than its members
+    Skipped,             ///< it is left alone for a while, or its name has no address
     Other,
 };
 /// "refused", "timedOut" and so on, as JSON says it.
-const char* noAnswerName(NoAnswer how);
+const char* fetchErrorName(FetchError kind);
 /// A peek has brought nothing so far: nobody was there, or three seconds passed without a byte. An
 /// Answered may still follow, and another one of these when more is known.
-struct Unanswered {
-    base::Endpoint asked;
+struct FetchFailed {
+    base::Endpoint address;
     /// Who was expected there; "" when nobody knows.
     std::string name;
     /// One sentence.
-    base::Words why;
-    NoAnswer how = NoAnswer::Other;
+    base::LocalizedText reason;
+    FetchError error = FetchError::Other;
     /// Nobody calls it living: it was asked only to be sure, and no round counts it.
-    bool heldGone = false;
+    bool presumedDown = false;
 };
 /// How far a sweep has come; `done` exactly once per round.
-struct SweepProgress {
-    CommandId id = 0;
+struct PollProgress {
+    PollerCommandId id = 0;
     /// From 1; a repeated sweep counts its rounds.
     std::uint64_t round = 1;
     std::size_t known = 0;
-    std::size_t asked = 0;
+    std::size_t requested = 0;
     std::size_t answered = 0;
     std::size_t failed = 0;
-    /// Not counted above: outside of the seeds' networks, and more than Options::strangers.
-    std::size_t leftAlone = 0;
+    /// Not counted above: outside of the seeds' networks, and more than Options::maxOutsideHosts.
+    std::size_t skipped = 0;
     bool done = false;
-    base::Duration took{};
+    base::Duration elapsed{};
     /// Between two rounds; 0 for a single one.
-    base::Duration every{};
+    base::Duration interval{};
 };
 
 enum class GossipKind : std::uint8_t { Alive, Suspect, Dead, User };
 /// Gossip that rode on an ack to one of our pings.
-struct Heard {
+struct GossipReceived {
     GossipKind kind = GossipKind::Alive;
     /// Who told us, and where it is.
-    std::string teller;
-    base::Endpoint tellerAddress;
+    std::string sender;
+    base::Endpoint senderAddress;
     /// About whom; "" for a user message.
     std::string node;
     std::uint32_t incarnation = 0;
@@ -89,8 +89,8 @@ struct Heard {
     /// Metadata of an alive, bytes of a user message.
     base::Bytes bytes;
     /// The first time that we hear exactly this, and from how many tellers so far.
-    bool first = true;
-    std::size_t tellers = 1;
+    bool isFirst = true;
+    std::size_t senderCount = 1;
 };
 /// The same gossip as it came: a message without its type byte.
 struct GossipMessage {
@@ -99,7 +99,7 @@ struct GossipMessage {
     base::Bytes body;
 };
 /// A ping by name: of the tap, or to somebody whose table could not be read.
-struct Pinged {
+struct PingCompleted {
     std::string node;
     base::Endpoint address;
     /// Nothing: no answer within the timeout.
@@ -107,16 +107,16 @@ struct Pinged {
     /// Of the ack; Serf's coordinate, for one.
     base::Bytes payload;
     /// It went over a stream of its own and not as a datagram.
-    bool byStream = false;
+    bool viaTcp = false;
     /// This computer did not let it out, or there was no connection.
-    std::optional<machine::Failure> refused = {};
+    std::optional<machine::Failure> failure = {};
 };
 
 /// One member was asked to ping another.
 struct LinkProbed {
     enum class Verdict : std::uint8_t {
-        Reaches,             ///< the helper relayed an ack
-        DoesNot,             ///< the helper sent a nack
+        Reachable,           ///< the helper relayed an ack
+        Unreachable,         ///< the helper sent a nack
         HelperUnresponsive,  ///< neither came: the helper is unreachable for us or does not relay
     };
     std::string from;
@@ -127,28 +127,28 @@ struct LinkProbed {
     /// The helper's probe timeout, read off the time that its nack took.
     std::optional<base::Duration> probeTimeout;
     /// Whether a datagram of `from` arrives at `to`, tested for itself; nothing when it was not. An
-    /// ack takes both directions, so a path that is cut one way only gives DoesNot for both pairs,
-    /// and this alone tells them apart.
-    std::optional<bool> delivers;
+    /// ack takes both directions, so a path that is cut one way only gives Unreachable for both
+    /// pairs, and this alone tells them apart.
+    std::optional<bool> oneWayDelivered;
 };
 /// Pings of a member's own between two pulses.
 struct ProbeCount {
     double probes = 0;
-    base::Duration over{};
+    base::Duration period{};
 
-    double perSecond() const { return probes / base::toSeconds(over); }
+    double perSecond() const { return probes / base::toSeconds(period); }
 };
 /// A member pinged us because we asked it to.
-struct PulseTaken {
+struct ReverseProbeReceived {
     std::string node;
     /// What the ping said: its sender's name and the address it believes to have.
-    std::string claimedName;
-    base::Endpoint claimedAddress;
+    std::string advertisedName;
+    base::Endpoint advertisedAddress;
     /// Where the ping came from.
     base::Endpoint source;
     std::uint32_t seqNo = 0;
     /// Since the last pulse; nothing at the first one.
-    std::optional<ProbeCount> probed;
+    std::optional<ProbeCount> probeCount;
     /// The number fell: the process was started anew.
     bool restarted = false;
     /// We do not answer its ping; the nack that it then sends comes this long after.
@@ -156,24 +156,25 @@ struct PulseTaken {
 };
 
 /// All that an examined contact did; engine/diagnosis says what follows from it.
-struct Examined {
-    CommandId id = 0;
-    std::shared_ptr<const Chart> chart;
+struct EndpointChecked {
+    PollerCommandId id = 0;
+    std::shared_ptr<const EndpointCheckResult> result;
 };
 /// A peer's bytes that we could not use, in one sentence.
-struct Rejected {
+struct InputRejected {
     base::Endpoint from;
-    base::Words reason;
+    base::LocalizedText reason;
 };
 /// Progress or end of a command; `final` is said exactly once per command id.
-struct Outcome {
-    CommandId id = 0;
+struct PollerResult {
+    PollerCommandId id = 0;
     bool final = true;
     bool ok = true;
-    base::Words text;
+    base::LocalizedText text;
 };
 
-using Event = std::variant<Answered, Unanswered, SweepProgress, Heard, Pinged, LinkProbed,
-                           PulseTaken, Examined, Rejected, Outcome>;
+using PollerEvent =
+    std::variant<FetchSucceeded, FetchFailed, PollProgress, GossipReceived, PingCompleted,
+                 LinkProbed, ReverseProbeReceived, EndpointChecked, InputRejected, PollerResult>;
 
 }  // namespace swimscope::watch

@@ -12,359 +12,367 @@ namespace {
 
 constexpr std::size_t kPingTries = 3;
 /// With the number of the request behind it: for whom the contact's pings to us are.
-constexpr const char* kBackToken = "swimscope-back-";
+constexpr const char* kReverseProbePrefix = "swimscope-back-";
 /// How long a stream is read on after it is known not to be memberlist's: to see what it says.
-constexpr base::Duration kSettle = std::chrono::milliseconds(200);
+constexpr base::Duration kDrainTime = std::chrono::milliseconds(200);
 /// How long half a label stands alone. Whoever knows no labels has closed by then.
-constexpr base::Duration kHalfLabel = std::chrono::milliseconds(500);
+constexpr base::Duration kPartialLabelDelay = std::chrono::milliseconds(500);
 
 /// Ours with this key first.
-wire::Security sealedBy(const wire::Security& security, base::BytesView primary) {
-    wire::Security ours;
+wire::Security withPrimaryKey(const wire::Security& security, base::BytesView primary) {
+    wire::Security copy;
     // The keys come from a ring: they make one again.
     if (auto ring = wire::Keyring::create(security.keyring.keys(), primary)) {
-        ours.keyring = std::move(*ring);
+        copy.keyring = std::move(*ring);
     }
-    ours.label = security.label;
-    ours.verifyIncoming = security.verifyIncoming;
-    ours.verifyOutgoing = security.verifyOutgoing;
-    ours.protocolVersion = security.protocolVersion;
-    return ours;
+    copy.label = security.label;
+    copy.verifyIncoming = security.verifyIncoming;
+    copy.verifyOutgoing = security.verifyOutgoing;
+    copy.protocolVersion = security.protocolVersion;
+    return copy;
 }
 
 }  // namespace
 
-Examination::Examination(Context& context, const Diagnose& ask)
+EndpointCheck::EndpointCheck(PollerContext& context, const CheckEndpoint& command)
     : m_context(context),
-      m_versions(ask.versions),
-      m_unlabelled(sealedBy(context.security, context.security.keyring.primary())) {
-    m_unlabelled.label.clear();
-    m_chart.asked = ask.at;
-    m_chart.expected = ask.name;
-    m_chart.wantsBack = ask.back;
-    m_chart.keys = context.security.keyring.keys().size();
-    m_chart.label = context.security.label;
+      m_versions(command.versions),
+      m_unlabeled(withPrimaryKey(context.security, context.security.keyring.primary())) {
+    m_unlabeled.label.clear();
+    m_result.target = command.address;
+    m_result.expectedName = command.name;
+    m_result.reversePingRequested = command.reverseProbe;
+    m_result.keys = context.security.keyring.keys().size();
+    m_result.label = context.security.label;
 }
 
-base::Duration Examination::step() const {
+base::Duration EndpointCheck::stepTimeout() const {
     return m_context.options.streamTimeout / 4;
 }
 
-const wire::Security& Examination::securityOf(Opening opening) const {
-    return opening == Opening::Unlabelled ? m_unlabelled
-           : opening == Opening::OtherKey ? m_otherKey
-                                          : m_context.security;
+const wire::Security& EndpointCheck::securityFor(CheckKind kind) const {
+    return kind == CheckKind::Unlabeled  ? m_unlabeled
+           : kind == CheckKind::OtherKey ? m_otherKey
+                                         : m_context.security;
 }
 
-void Examination::begin(base::Instant now) {
-    const auto seed = base::parseSeed(m_chart.asked, m_context.options.defaultPort);
+void EndpointCheck::begin(base::Instant now) {
+    const auto seed = base::parseSeed(m_result.target, m_context.options.defaultPort);
     if (!seed || seed->port == 0) {
-        m_chart.unresolved = true;
-        m_chart.resolveWhy =
-            seed ? base::Words(base::sentence("there is no port 0")) : seed.error();
-        m_over = true;
+        m_result.unresolved = true;
+        m_result.resolveError =
+            seed ? base::LocalizedText(base::phrase("there is no port 0")) : seed.error();
+        m_done = true;
         return;
     }
-    if (m_chart.expected.empty()) {
-        m_chart.expected = seed->name;
+    if (m_result.expectedName.empty()) {
+        m_result.expectedName = seed->name;
     }
     if (seed->ip) {
-        take(now, {base::Endpoint{*seed->ip, seed->port}});
+        startWithAddresses(now, {base::Endpoint{*seed->ip, seed->port}});
         return;
     }
     m_resolving = m_context.sender.resolve(seed->host, seed->port);
-    m_resolveDue = now + step();
+    m_resolveDue = now + stepTimeout();
 }
 
-void Examination::abandon() {
-    if (m_talk) {
-        m_context.sender.close(m_talk->id);
-        m_talk.reset();
+void EndpointCheck::cancel() {
+    if (m_connection) {
+        m_context.sender.close(m_connection->id);
+        m_connection.reset();
     }
-    m_over = true;
+    m_done = true;
 }
 
-bool Examination::resolved(base::Instant now, machine::ResolveId id,
-                           std::span<const base::Endpoint> addresses, const base::Words& why) {
+bool EndpointCheck::handleResolved(base::Instant now, machine::ResolveId id,
+                                   std::span<const base::Endpoint> addresses,
+                                   const base::LocalizedText& reason) {
     if (m_resolving != id) {
         return false;
     }
     m_resolving.reset();
     if (addresses.empty()) {
-        m_chart.unresolved = true;
-        m_chart.resolveWhy = why;
-        m_over = true;
+        m_result.unresolved = true;
+        m_result.resolveError = reason;
+        m_done = true;
         return true;
     }
-    take(now, {addresses.begin(), addresses.begin() + static_cast<std::ptrdiff_t>(std::min(
-                                                          addresses.size(), kMaxAddressesTried))});
+    startWithAddresses(
+        now, {addresses.begin(), addresses.begin() + static_cast<std::ptrdiff_t>(std::min(
+                                                         addresses.size(), kMaxAddressesTried))});
     return true;
 }
 
-void Examination::take(base::Instant now, std::vector<base::Endpoint> addresses) {
+void EndpointCheck::startWithAddresses(base::Instant now, std::vector<base::Endpoint> addresses) {
     m_addresses = std::move(addresses);
-    m_chart.address = m_addresses.front();
+    m_result.address = m_addresses.front();
     startPings(now);
-    proceed(now);
+    advance(now);
 }
 
-void Examination::startPings(base::Instant now) {
-    m_chart.pingsOver = false;
-    m_chart.unnamed = {};
-    m_chart.named = {};
-    m_chart.back = {};
+void EndpointCheck::startPings(base::Instant now) {
+    m_result.pingsDone = false;
+    m_result.unnamedPing = {};
+    m_result.namedPing = {};
+    m_result.reversePing = {};
     m_unnamed = {};
     m_named = {};
-    m_back = {};
-    sendPing(now, m_unnamed, m_chart.unnamed);
+    m_reverse = {};
+    sendPing(now, m_unnamed, m_result.unnamedPing);
     // An address of the other family is no way back, and says nothing about one.
-    const Options& options = m_context.options;
-    if (m_chart.wantsBack && options.self &&
-        options.selfFor(m_chart.address).ip.isV4() == m_chart.address.ip.isV4()) {
-        m_chart.self = options.selfFor(m_chart.address);
-        m_back.back = true;
-        sendPing(now, m_back, m_chart.back);
+    const PollerOptions& options = m_context.options;
+    if (m_result.reversePingRequested && options.self &&
+        options.selfFor(m_result.address).ip.isV4() == m_result.address.ip.isV4()) {
+        m_result.self = options.selfFor(m_result.address);
+        m_reverse.reverse = true;
+        sendPing(now, m_reverse, m_result.reversePing);
     }
-    if (!m_chart.expected.empty()) {
-        m_chart.pinged = m_chart.expected;
-        m_named.name = m_chart.expected;
-        sendPing(now, m_named, m_chart.named);
+    if (!m_result.expectedName.empty()) {
+        m_result.pingedName = m_result.expectedName;
+        m_named.name = m_result.expectedName;
+        sendPing(now, m_named, m_result.namedPing);
     }
 }
 
-void Examination::sendPing(base::Instant now, Pinger& pinger, PingsReading& reading) {
+void EndpointCheck::sendPing(base::Instant now, Pinger& pinger, PingResult& pings) {
     const std::uint32_t seqNo = m_context.sender.nextSeqNo();
-    if (pinger.back) {
-        m_context.budget.spend(now, m_chart.address);
-        m_context.sender.borrowedPing(m_chart.address, seqNo, m_chart.self,
-                                      kBackToken + std::to_string(seqNo));
-        ++m_context.borrowed;
+    if (pinger.reverse) {
+        m_context.probeLimiter.recordRequest(now, m_result.address);
+        m_context.sender.indirectPing(m_result.address, seqNo, m_result.self,
+                                      kReverseProbePrefix + std::to_string(seqNo));
+        ++m_context.indirectProbes;
     } else {
-        m_context.sender.ping(m_chart.address, seqNo, pinger.name);
+        m_context.sender.ping(m_result.address, seqNo, pinger.name);
         ++m_context.pings;
     }
-    ++reading.sent;
+    ++pings.sent;
     pinger.seqNos.push_back(seqNo);
     pinger.sentAt.push_back(now);
     pinger.due = now + m_context.options.pingTimeout;
-    pinger.over = false;
+    pinger.done = false;
 }
 
-void Examination::tend(base::Instant now, Pinger& pinger, PingsReading& reading) {
-    if (pinger.over || now < pinger.due) {
+void EndpointCheck::retryPing(base::Instant now, Pinger& pinger, PingResult& pings) {
+    if (pinger.done || now < pinger.due) {
         return;
     }
     if (pinger.seqNos.size() < kPingTries) {
-        sendPing(now, pinger, reading);
+        sendPing(now, pinger, pings);
     } else {
-        pinger.over = true;
+        pinger.done = true;
     }
 }
 
-bool Examination::hear(base::Instant now, const Pinger& pinger, PingsReading& reading,
-                       std::uint32_t seqNo) {
+bool EndpointCheck::recordReply(base::Instant now, const Pinger& pinger, PingResult& pings,
+                                std::uint32_t seqNo) {
     const auto found = std::find(pinger.seqNos.begin(), pinger.seqNos.end(), seqNo);
     if (found == pinger.seqNos.end()) {
         return false;
     }
-    if (!reading.rtt) {
-        reading.rtt = now - pinger.sentAt[static_cast<std::size_t>(found - pinger.seqNos.begin())];
+    if (!pings.rtt) {
+        pings.rtt = now - pinger.sentAt[static_cast<std::size_t>(found - pinger.seqNos.begin())];
     }
     return true;
 }
 
-bool Examination::ping(base::Instant now, const wire::Ping& ping) {
-    const auto asked = std::find_if(
-        m_back.seqNos.begin(), m_back.seqNos.end(),
-        [&ping](std::uint32_t seqNo) { return ping.node == kBackToken + std::to_string(seqNo); });
-    if (asked == m_back.seqNos.end()) {
+bool EndpointCheck::handlePing(base::Instant now, const wire::Ping& handlePing) {
+    const auto match = std::find_if(
+        m_reverse.seqNos.begin(), m_reverse.seqNos.end(), [&handlePing](std::uint32_t seqNo) {
+            return handlePing.node == kReverseProbePrefix + std::to_string(seqNo);
+        });
+    if (match == m_reverse.seqNos.end()) {
         return false;
     }
-    hear(now, m_back, m_chart.back, *asked);
-    m_back.over = true;
-    proceed(now);
+    recordReply(now, m_reverse, m_result.reversePing, *match);
+    m_reverse.done = true;
+    advance(now);
     return true;
 }
 
-bool Examination::ack(base::Instant now, const wire::Ack& ack) {
-    if (hear(now, m_unnamed, m_chart.unnamed, ack.seqNo)) {
-        m_unnamed.over = true;
-    } else if (hear(now, m_named, m_chart.named, ack.seqNo)) {
-        m_named.over = true;
+bool EndpointCheck::handleAck(base::Instant now, const wire::Ack& handleAck) {
+    if (recordReply(now, m_unnamed, m_result.unnamedPing, handleAck.seqNo)) {
+        m_unnamed.done = true;
+    } else if (recordReply(now, m_named, m_result.namedPing, handleAck.seqNo)) {
+        m_named.done = true;
     } else {
         return false;
     }
-    proceed(now);
+    advance(now);
     return true;
 }
 
-bool Examination::undelivered(base::Instant now, const base::Endpoint& to,
-                              const machine::NetworkError& error) {
-    if (!to.reaches(m_chart.address)) {
+bool EndpointCheck::handleSendError(base::Instant now, const base::Endpoint& to,
+                                    const machine::NetworkError& error) {
+    if (!to.isSameAddress(m_result.address)) {
         return false;
     }
-    m_chart.unnamed.failed = error;
+    m_result.unnamedPing.sendError = error;
     // What this computer refuses to send once it refuses again.
-    m_unnamed.over = true;
-    m_named.over = true;
-    m_back.over = true;
-    proceed(now);
+    m_unnamed.done = true;
+    m_named.done = true;
+    m_reverse.done = true;
+    advance(now);
     return true;
 }
 
-void Examination::open(base::Instant now, Experiment experiment) {
-    if (experiment.opening == Opening::OtherKey) {
+void EndpointCheck::open(base::Instant now, CheckRequest request) {
+    if (request.kind == CheckKind::OtherKey) {
         m_otherKey =
-            sealedBy(m_context.security, m_context.security.keyring.keys()[experiment.key]);
+            withPrimaryKey(m_context.security, m_context.security.keyring.keys()[request.key]);
     }
-    m_talk.emplace(Talk{});
-    Talk& talk = *m_talk;
-    talk.began = now;
-    talk.due = now + step();
-    talk.id = m_context.sender.open(experiment.elsewhere.value_or(m_chart.address), step(),
-                                    experiment.whom.empty() ? m_chart.expected : experiment.whom);
-    talk.raw.haveKey = m_chart.keys > 0;
-    talk.decoder = std::make_unique<wire::StreamDecoder>(securityOf(experiment.opening),
-                                                         wire::StreamDecoder::Role::Dialler);
-    talk.tried = std::move(experiment);
+    m_connection.emplace(Connection{});
+    Connection& connection = *m_connection;
+    connection.startedAt = now;
+    connection.due = now + stepTimeout();
+    connection.id = m_context.sender.open(
+        request.otherAddress.value_or(m_result.address), stepTimeout(),
+        request.targetName.empty() ? m_result.expectedName : request.targetName);
+    connection.raw.hasKey = m_result.keys > 0;
+    connection.decoder = std::make_unique<wire::StreamDecoder>(securityFor(request.kind),
+                                                               wire::StreamDecoder::Role::Dialer);
+    connection.request = std::move(request);
 }
 
-void Examination::say(const Experiment& experiment) {
+void EndpointCheck::sendRequest(const CheckRequest& request) {
     Sender& sender = m_context.sender;
-    const machine::ExchangeId id = m_talk->id;
-    switch (experiment.opening) {
-        case Opening::AsConfigured:
+    const machine::ExchangeId id = m_connection->id;
+    switch (request.kind) {
+        case CheckKind::AsConfigured:
             sender.label(id);
             return sender.emptyPushPull(id);
-        case Opening::OtherKey:
+        case CheckKind::OtherKey:
             sender.label(id);
             return sender.emptyPushPull(id, m_otherKey);
-        case Opening::Unlabelled:
-            return sender.emptyPushPull(id, m_unlabelled);
-        case Opening::HalfLabel:
-            return sender.labelBegins(id);
-        case Opening::Dskit:
+        case CheckKind::Unlabeled:
+            return sender.emptyPushPull(id, m_unlabeled);
+        case CheckKind::PartialLabel:
+            return sender.labelPrefix(id);
+        case CheckKind::Dskit:
             sender.dskitStream(id);
             sender.label(id);
             return sender.emptyPushPull(id);
-        case Opening::TlsHello:
+        case CheckKind::TlsHello:
             return sender.tlsHello(id);
-        case Opening::Ping:
-        case Opening::NamedPing:
+        case CheckKind::Ping:
+        case CheckKind::NamedPing:
             sender.label(id);
-            return sender.streamPing(id, sender.nextSeqNo(), experiment.whom);
+            return sender.streamPing(id, sender.nextSeqNo(), request.targetName);
     }
 }
 
-bool Examination::opened(base::Instant now, machine::ExchangeId id) {
-    if (!isTalk(id)) {
+bool EndpointCheck::handleOpened(base::Instant now, machine::ExchangeId id) {
+    if (!isCurrentStream(id)) {
         return false;
     }
-    m_talk->open = true;
-    m_talk->due = now + (m_talk->tried.opening == Opening::HalfLabel ? kHalfLabel : step() / 2);
-    m_talk->end = now + m_context.options.streamTimeout;
-    say(m_talk->tried);
+    m_connection->open = true;
+    m_connection->due =
+        now + (m_connection->request.kind == CheckKind::PartialLabel ? kPartialLabelDelay
+                                                                     : stepTimeout() / 2);
+    m_connection->hardDeadline = now + m_context.options.streamTimeout;
+    sendRequest(m_connection->request);
     return true;
 }
 
-bool Examination::data(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
-    if (!isTalk(id)) {
+bool EndpointCheck::handleData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
+    if (!isCurrentStream(id)) {
         return false;
     }
-    Talk& talk = *m_talk;
-    const std::size_t room = kMaxHead - talk.raw.head.size();
-    const base::BytesView kept = bytes.first(std::min(bytes.size(), room));
-    talk.raw.head.insert(talk.raw.head.end(), kept.begin(), kept.end());
-    talk.raw.received += bytes.size();
-    if (talk.read) {
+    Connection& connection = *m_connection;
+    const std::size_t space = kMaxHead - connection.raw.head.size();
+    const base::BytesView prefix = bytes.first(std::min(bytes.size(), space));
+    connection.raw.head.insert(connection.raw.head.end(), prefix.begin(), prefix.end());
+    connection.raw.received += bytes.size();
+    if (connection.decoderDone) {
         return true;
     }
-    switch (talk.decoder->feed(bytes)) {
+    switch (connection.decoder->feed(bytes)) {
         case wire::StreamDecoder::Progress::Done:
-            conclude(now, RawReaction::End::Done);
+            finishRequest(now, RawCheckResponse::End::Done);
             return true;
         case wire::StreamDecoder::Progress::Failed:
-            talk.read = true;
-            talk.raw.fault = talk.decoder->fault();
-            talk.raw.why = talk.decoder->why();
-            talk.due = now + kSettle;
+            connection.decoderDone = true;
+            connection.raw.fault = connection.decoder->fault();
+            connection.raw.reason = connection.decoder->reason();
+            connection.due = now + kDrainTime;
             return true;
         case wire::StreamDecoder::Progress::NeedMore:
             break;
     }
-    talk.due = std::min(now + step(), talk.end);
-    if (talk.raw.received > kMaxExamined) {
-        talk.raw.why = base::sentence("it is larger than any cluster's table should be");
-        conclude(now, RawReaction::End::Faulted);
+    connection.due = std::min(now + stepTimeout(), connection.hardDeadline);
+    if (connection.raw.received > kMaxCheckResponseBytes) {
+        connection.raw.reason = base::phrase("it is larger than any cluster's table should be");
+        finishRequest(now, RawCheckResponse::End::Faulted);
     }
     return true;
 }
 
-bool Examination::ended(base::Instant now, machine::ExchangeId id) {
-    if (!isTalk(id)) {
+bool EndpointCheck::handleEnded(base::Instant now, machine::ExchangeId id) {
+    if (!isCurrentStream(id)) {
         return false;
     }
-    Talk& talk = *m_talk;
-    if (!talk.read && talk.raw.received > 0 &&
-        talk.decoder->endOfInput() == wire::StreamDecoder::Progress::Failed) {
-        talk.raw.fault = talk.decoder->fault();
-        talk.raw.why = talk.decoder->why();
+    Connection& connection = *m_connection;
+    if (!connection.decoderDone && connection.raw.received > 0 &&
+        connection.decoder->endOfInput() == wire::StreamDecoder::Progress::Failed) {
+        connection.raw.fault = connection.decoder->fault();
+        connection.raw.reason = connection.decoder->reason();
     }
-    conclude(now, RawReaction::End::Closed);
+    finishRequest(now, RawCheckResponse::End::Closed);
     return true;
 }
 
-bool Examination::failed(base::Instant now, machine::ExchangeId id,
-                         const machine::NetworkError& error) {
-    if (!isTalk(id)) {
+bool EndpointCheck::handleFailed(base::Instant now, machine::ExchangeId id,
+                                 const machine::NetworkError& error) {
+    if (!isCurrentStream(id)) {
         return false;
     }
-    Talk& talk = *m_talk;
-    if (!talk.read) {
-        talk.raw.why = error.why;
-        talk.raw.failure = error.how;
+    Connection& connection = *m_connection;
+    if (!connection.decoderDone) {
+        connection.raw.reason = error.reason;
+        connection.raw.failure = error.kind;
     }
-    conclude(now, talk.open ? RawReaction::End::Closed : RawReaction::End::NotOpened);
+    finishRequest(
+        now, connection.open ? RawCheckResponse::End::Closed : RawCheckResponse::End::NotOpened);
     return true;
 }
 
-void Examination::conclude(base::Instant now, RawReaction::End end) {
-    Talk talk = std::move(*m_talk);
-    m_talk.reset();
-    m_context.sender.close(talk.id);
-    talk.raw.end = end;
-    talk.raw.took = now - talk.began;
-    const bool done = end == RawReaction::End::Done;
-    const Opening opening = talk.tried.opening;
-    const base::Endpoint at = talk.tried.elsewhere.value_or(m_chart.address);
-    Reaction reaction =
-        readReaction(std::move(talk.tried), talk.raw, done ? &talk.decoder->message() : nullptr);
-    reaction.at = at;
-    if (done && reaction.reply == Reply::Table &&
-        (opening == Opening::AsConfigured || opening == Opening::OtherKey)) {
-        readTable(std::get<wire::PushPull>(talk.decoder->message()));
+void EndpointCheck::finishRequest(base::Instant now, RawCheckResponse::End end) {
+    Connection connection = std::move(*m_connection);
+    m_connection.reset();
+    m_context.sender.close(connection.id);
+    connection.raw.end = end;
+    connection.raw.elapsed = now - connection.startedAt;
+    const bool done = end == RawCheckResponse::End::Done;
+    const CheckKind kind = connection.request.kind;
+    const base::Endpoint at = connection.request.otherAddress.value_or(m_result.address);
+    CheckResponse response = classifyResponse(std::move(connection.request), connection.raw,
+                                              done ? &connection.decoder->message() : nullptr);
+    response.address = at;
+    if (done && response.reply == CheckReply::MemberList &&
+        (kind == CheckKind::AsConfigured || kind == CheckKind::OtherKey)) {
+        readMemberList(std::get<wire::PushPull>(connection.decoder->message()));
     }
-    m_chart.reactions.push_back(std::move(reaction));
-    if (opening == Opening::AsConfigured && end == RawReaction::End::NotOpened &&
+    m_result.responses.push_back(std::move(response));
+    if (kind == CheckKind::AsConfigured && end == RawCheckResponse::End::NotOpened &&
         m_address + 1 < m_addresses.size()) {
-        m_chart.address = m_addresses[++m_address];
+        m_result.address = m_addresses[++m_address];
         startPings(now);
-        open(now, Experiment{});
+        open(now, CheckRequest{});
         return;
     }
     // Whoever needs a name in every ping answers to the one that its table gives it.
-    if (!m_chart.here.empty() && m_chart.expected.empty() && m_named.seqNos.empty()) {
-        m_chart.pinged = m_chart.here.front();
-        m_named.name = m_chart.pinged;
-        sendPing(now, m_named, m_chart.named);
+    if (!m_result.namesAtAddress.empty() && m_result.expectedName.empty() &&
+        m_named.seqNos.empty()) {
+        m_result.pingedName = m_result.namesAtAddress.front();
+        m_named.name = m_result.pingedName;
+        sendPing(now, m_named, m_result.namedPing);
     }
-    proceed(now);
+    advance(now);
 }
 
-void Examination::readTable(const wire::PushPull& table) {
-    std::vector<Row> rows;
+void EndpointCheck::readMemberList(const wire::PushPull& table) {
+    std::vector<ViewRow> rows;
     rows.reserve(std::min(table.nodes.size(), kMaxRows));
-    std::vector<std::string> gone;
+    std::vector<std::string> nonLive;
     while (rows.size() < std::min(table.nodes.size(), kMaxRows)) {
         const wire::PushNodeState node = table.nodes[rows.size()];
         const auto ip = base::IpAddress::fromBytes(node.addr);
@@ -372,109 +380,110 @@ void Examination::readTable(const wire::PushPull& table) {
                                 node.port == 0 ? m_context.options.defaultPort : node.port};
         const bool alive = node.state == static_cast<std::int64_t>(wire::NodeState::Alive);
         if (alive) {
-            list({std::string(node.name), at});
-        } else if (gone.empty() && at.reaches(m_chart.address)) {
-            gone.emplace_back(node.name);
+            addLiveMember({std::string(node.name), at});
+        } else if (nonLive.empty() && at.isSameAddress(m_result.address)) {
+            nonLive.emplace_back(node.name);
         }
-        rows.push_back({wire::Identity::of(node.name, {}, {}, node.vsn), node.incarnation,
-                        alive ? Belief::Alive : Belief::Dead});
+        rows.push_back({wire::Identity::create(node.name, {}, {}, node.vsn), node.incarnation,
+                        alive ? ReportedState::Alive : ReportedState::Dead});
     }
-    if (m_chart.here.empty()) {
-        m_chart.here = std::move(gone);
+    if (m_result.namesAtAddress.empty()) {
+        m_result.namesAtAddress = std::move(nonLive);
     }
-    m_chart.rows = table.nodes.size();
-    m_chart.clash = findVersionClash(rows);
+    m_result.rows = table.nodes.size();
+    m_result.versionConflict = findVersionConflict(rows);
     if (!m_versions.empty()) {
-        m_chart.ourClash = findNewcomerClash(rows, m_versions);
+        m_result.localVersionConflict = findJoinVersionConflict(rows, m_versions);
     }
-    m_chart.table = std::move(rows);
+    m_result.memberList = std::move(rows);
 }
 
 /// Whoever is placed at the dialled address or expected there comes first and is never left out.
-void Examination::list(Listed member) {
-    ++m_chart.living;
-    const bool here = member.at.reaches(m_chart.address);
-    const bool wanted =
-        member.name == m_chart.expected || (here && m_chart.here.size() < kMaxListedHere);
-    if (here && wanted) {
-        m_chart.here.push_back(member.name);
+void EndpointCheck::addLiveMember(ListedMember member) {
+    ++m_result.liveCount;
+    const bool atAddress = member.address.isSameAddress(m_result.address);
+    const bool include = member.name == m_result.expectedName ||
+                         (atAddress && m_result.namesAtAddress.size() < kMaxNamesAtAddress);
+    if (atAddress && include) {
+        m_result.namesAtAddress.push_back(member.name);
     }
-    std::vector<Listed>& members = m_chart.members;
-    if (wanted) {
+    std::vector<ListedMember>& members = m_result.members;
+    if (include) {
         members.insert(members.begin(), std::move(member));
     } else if (members.size() < kMaxNameGuesses) {
         members.push_back(std::move(member));
     }
 }
 
-void Examination::proceed(base::Instant now) {
-    if (m_over || m_talk || m_addresses.empty()) {
+void EndpointCheck::advance(base::Instant now) {
+    if (m_done || m_connection || m_addresses.empty()) {
         return;
     }
-    m_chart.pingsOver = m_unnamed.over && m_named.over;
-    if (auto next = nextExperiment(m_chart)) {
+    m_result.pingsDone = m_unnamed.done && m_named.done;
+    if (auto next = nextCheckRequest(m_result)) {
         open(now, *std::move(next));
         return;
     }
-    m_over = (m_chart.pingsOver && m_back.over) || !pingsMatter(m_chart);
+    m_done = (m_result.pingsDone && m_reverse.done) || !needsPingResults(m_result);
 }
 
-void Examination::expire(base::Instant now) {
-    if (m_over) {
+void EndpointCheck::expire(base::Instant now) {
+    if (m_done) {
         return;
     }
     if (m_resolving && now >= m_resolveDue) {
         m_resolving.reset();
-        m_chart.unresolved = true;
-        m_chart.resolveWhy = "the resolver did not answer";
-        m_over = true;
+        m_result.unresolved = true;
+        m_result.resolveError = "the resolver did not answer";
+        m_done = true;
         return;
     }
-    tend(now, m_unnamed, m_chart.unnamed);
-    tend(now, m_named, m_chart.named);
-    tend(now, m_back, m_chart.back);
-    if (m_talk && now >= m_talk->due) {
-        Talk& talk = *m_talk;
-        if (talk.open && !talk.raw.nudged && talk.raw.received == 0) {
-            nudge(now);
+    retryPing(now, m_unnamed, m_result.unnamedPing);
+    retryPing(now, m_named, m_result.namedPing);
+    retryPing(now, m_reverse, m_result.reversePing);
+    if (m_connection && now >= m_connection->due) {
+        Connection& connection = *m_connection;
+        if (connection.open && !connection.raw.followUpSent && connection.raw.received == 0) {
+            sendFollowUp(now);
         } else {
-            if (!talk.open) {
-                talk.raw.why = base::sentence("timed out");
-            } else if (talk.raw.why.empty()) {
-                talk.raw.why = base::sentence("the rest did not come in time");
+            if (!connection.open) {
+                connection.raw.reason = base::phrase("timed out");
+            } else if (connection.raw.reason.empty()) {
+                connection.raw.reason = base::phrase("the rest did not come in time");
             }
-            conclude(now, talk.open ? RawReaction::End::Quiet : RawReaction::End::NotOpened);
+            finishRequest(now, connection.open ? RawCheckResponse::End::TimedOut
+                                               : RawCheckResponse::End::NotOpened);
         }
     }
-    proceed(now);
+    advance(now);
 }
 
-void Examination::nudge(base::Instant now) {
-    m_talk->raw.nudged = true;
-    m_talk->due = now + step() / 2;
-    if (m_talk->tried.opening == Opening::HalfLabel) {
-        m_context.sender.labelEnds(m_talk->id);
+void EndpointCheck::sendFollowUp(base::Instant now) {
+    m_connection->raw.followUpSent = true;
+    m_connection->due = now + stepTimeout() / 2;
+    if (m_connection->request.kind == CheckKind::PartialLabel) {
+        m_context.sender.labelSuffix(m_connection->id);
     } else {
         // A server that reads lines still waits for the end of the first.
-        m_context.sender.lineEnds(m_talk->id);
+        m_context.sender.lineTerminators(m_connection->id);
     }
 }
 
-std::optional<base::Instant> Examination::deadline() const {
-    if (m_over) {
+std::optional<base::Instant> EndpointCheck::deadline() const {
+    if (m_done) {
         return std::nullopt;
     }
     std::optional<base::Instant> first;
-    const auto consider = [&](bool wanted, base::Instant due) {
-        if (wanted && (!first || due < *first)) {
+    const auto consider = [&](bool include, base::Instant due) {
+        if (include && (!first || due < *first)) {
             first = due;
         }
     };
     consider(m_resolving.has_value(), m_resolveDue);
-    consider(m_talk.has_value(), m_talk ? m_talk->due : base::Instant{});
-    consider(!m_unnamed.over, m_unnamed.due);
-    consider(!m_named.over, m_named.due);
-    consider(!m_back.over, m_back.due);
+    consider(m_connection.has_value(), m_connection ? m_connection->due : base::Instant{});
+    consider(!m_unnamed.done, m_unnamed.due);
+    consider(!m_named.done, m_named.due);
+    consider(!m_reverse.done, m_reverse.due);
     return first;
 }
 

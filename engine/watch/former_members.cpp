@@ -6,17 +6,17 @@
 
 namespace swimscope::watch {
 
-void FormerMembers::add(base::Instant now, std::span<const KnownMember> forgotten) {
-    for (const KnownMember& contact : forgotten) {
-        add(std::string(contact.name()), {contact.address(), now, contact.livedLast});
+void FormerMembers::add(base::Instant now, std::span<const KnownMember> reaped) {
+    for (const KnownMember& member : reaped) {
+        add(std::string(member.name()), {member.address(), now, member.wasLive});
     }
 }
 
 void FormerMembers::add(base::Instant now, const std::string& name, const base::Endpoint& address) {
-    add(name, {address, now, /*lived=*/false});
+    add(name, {address, now, /*wasLive=*/false});
 }
 
-void FormerMembers::add(const std::string& name, Former former) {
+void FormerMembers::add(const std::string& name, Record former) {
     m_all[name] = former;
     if (m_all.size() > kMaxFormer) {
         m_all.erase(std::min_element(m_all.begin(), m_all.end(), [](const auto& a, const auto& b) {
@@ -25,9 +25,10 @@ void FormerMembers::add(const std::string& name, Former former) {
     }
 }
 
-void FormerMembers::tidy(base::Instant now, const KnownMembers& contacts) {
+void FormerMembers::prune(base::Instant now, const KnownMembers& knownMembers) {
     std::erase_if(m_all, [&](const auto& entry) {
-        return now - entry.second.since > kFormerKept || contacts.find(entry.first) != nullptr;
+        return now - entry.second.since > kFormerRetention ||
+               knownMembers.find(entry.first) != nullptr;
     });
 }
 

@@ -11,19 +11,19 @@ namespace swimscope::watch {
 namespace {
 
 /// FNV-1a; a length goes before each part, so that parts do not run into each other.
-class Mix {
+class FieldHasher {
 public:
-    explicit Mix(std::uint64_t seed) : m_value(14695981039346656037ull ^ seed) {}
+    explicit FieldHasher(std::uint64_t seed) : m_value(14695981039346656037ull ^ seed) {}
 
-    Mix& add(base::BytesView bytes) {
+    FieldHasher& add(base::BytesView bytes) {
         add(bytes.size());
         for (const std::uint8_t byte : bytes) {
             step(byte);
         }
         return *this;
     }
-    Mix& add(std::string_view text) { return add(base::asBytes(text)); }
-    Mix& add(std::uint64_t number) {
+    FieldHasher& add(std::string_view text) { return add(base::asBytes(text)); }
+    FieldHasher& add(std::uint64_t number) {
         for (int shift = 0; shift < 64; shift += 8) {
             step(static_cast<std::uint8_t>(number >> shift));
         }
@@ -37,39 +37,39 @@ private:
     std::uint64_t m_value;
 };
 
-std::uint64_t mixed(const Heard& heard, std::uint64_t seed) {
-    return Mix(seed)
-        .add(static_cast<std::uint64_t>(heard.kind))
-        .add(heard.node)
-        .add(heard.incarnation)
-        .add(heard.from)
-        .add(heard.address.ip.bytes())
-        .add(heard.address.port)
-        .add(heard.bytes)
+std::uint64_t hashMessage(const GossipReceived& gossip, std::uint64_t seed) {
+    return FieldHasher(seed)
+        .add(static_cast<std::uint64_t>(gossip.kind))
+        .add(gossip.node)
+        .add(gossip.incarnation)
+        .add(gossip.from)
+        .add(gossip.address.ip.bytes())
+        .add(gossip.address.port)
+        .add(gossip.bytes)
         .value();
 }
 
 }  // namespace
 
-GossipBook::Digest GossipBook::digestOf(const Heard& heard) {
-    return {mixed(heard, 0), mixed(heard, 0x9e3779b97f4a7c15ull)};
+GossipDeduplicator::Digest GossipDeduplicator::computeDigest(const GossipReceived& gossip) {
+    return {hashMessage(gossip, 0), hashMessage(gossip, 0x9e3779b97f4a7c15ull)};
 }
 
-void GossipBook::enter(Heard& heard) {
-    const Digest digest = digestOf(heard);
+void GossipDeduplicator::record(GossipReceived& gossip) {
+    const Digest digest = computeDigest(gossip);
     const auto [entry, isNew] = m_known.try_emplace(digest);
     if (isNew) {
         m_order.push_back(digest);
     }
-    std::vector<std::uint64_t>& tellers = entry->second;
-    const std::uint64_t teller =
-        Mix(0).add(heard.tellerAddress.ip.bytes()).add(heard.tellerAddress.port).value();
-    if (tellers.size() < kMaxTellers &&
-        std::find(tellers.begin(), tellers.end(), teller) == tellers.end()) {
-        tellers.push_back(teller);
+    std::vector<std::uint64_t>& senders = entry->second;
+    const std::uint64_t sender =
+        FieldHasher(0).add(gossip.senderAddress.ip.bytes()).add(gossip.senderAddress.port).value();
+    if (senders.size() < kMaxGossipSenders &&
+        std::find(senders.begin(), senders.end(), sender) == senders.end()) {
+        senders.push_back(sender);
     }
-    heard.first = isNew;
-    heard.tellers = tellers.size();
+    gossip.isFirst = isNew;
+    gossip.senderCount = senders.size();
     if (m_order.size() > kMaxGossip) {
         m_known.erase(m_order.front());
         m_order.pop_front();

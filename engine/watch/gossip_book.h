@@ -11,12 +11,12 @@
 namespace swimscope::watch {
 
 /// Tells the first hearing of a gossip message from the next ones. Remembers digests, the last
-/// kMaxGossip of them, and of each at most kMaxTellers who told it: beyond these a gossip message
-/// counts as new again, and a teller as known.
-class GossipBook {
+/// kMaxGossip of them, and of each at most kMaxGossipSenders who told it: beyond these a gossip
+/// message counts as new again, and a teller as known.
+class GossipDeduplicator {
 public:
     /// Fills in `first` and `tellers`.
-    void enter(Heard& heard);
+    void record(GossipReceived& gossip);
     std::size_t size() const { return m_known.size(); }
 
 private:
@@ -26,7 +26,7 @@ private:
         std::uint64_t b = 0;
         auto operator<=>(const Digest&) const = default;
     };
-    static Digest digestOf(const Heard& heard);
+    static Digest computeDigest(const GossipReceived& gossip);
 
     std::map<Digest, std::vector<std::uint64_t>> m_known;
     std::deque<Digest> m_order;

@@ -16,14 +16,14 @@ public:
     IdentityCache();
 
     /// `port` stands in where the node names none.
-    wire::IdentityRef identityOf(const wire::PushNodeState& node, std::uint16_t port);
+    wire::IdentityRef intern(const wire::PushNodeState& node, std::uint16_t port);
 
 private:
-    void dropSomeUnused();
+    void evictUnused();
 
     std::vector<wire::IdentityRef> m_slots;
-    /// Where dropSomeUnused goes on.
-    std::size_t m_swept = 0;
+    /// Where evictUnused goes on.
+    std::size_t m_evictionCursor = 0;
 };
 
 }  // namespace swimscope::watch

@@ -8,16 +8,16 @@ namespace swimscope::watch {
 
 namespace {
 
-constexpr unsigned kGreetings = 3;
+constexpr unsigned kPingAttempts = 3;
 
 }  // namespace
 
-void LinkMembers::gather(base::Instant now, const std::set<std::string>& among) {
+void LinkMembers::collect(base::Instant now, const std::set<std::string>& nodeNames) {
     clear();
-    for (const KnownMember& contact : m_context.contacts.all()) {
-        const bool wanted = among.empty() || among.contains(std::string(contact.name()));
-        if (wanted && m_context.contacts.mayBePinged(contact)) {
-            m_members.push_back({std::string(contact.name()), contact.address(), std::nullopt});
+    for (const KnownMember& member : m_context.knownMembers.all()) {
+        const bool selected = nodeNames.empty() || nodeNames.contains(std::string(member.name()));
+        if (selected && m_context.knownMembers.canPing(member)) {
+            m_members.push_back({std::string(member.name()), member.address(), std::nullopt});
         }
     }
     m_next = now;
@@ -25,48 +25,48 @@ void LinkMembers::gather(base::Instant now, const std::set<std::string>& among) 
 
 void LinkMembers::clear() {
     m_members.clear();
-    m_greetings.clear();
-    m_greeted = 0;
+    m_pending.clear();
+    m_pingedCount = 0;
 }
 
-bool LinkMembers::lives(std::size_t place) const {
-    const KnownMember* contact = m_context.contacts.find(m_members[place].name);
-    return contact != nullptr && contact->living();
+bool LinkMembers::isLive(std::size_t index) const {
+    const KnownMember* member = m_context.knownMembers.find(m_members[index].name);
+    return member != nullptr && member->isLive();
 }
 
-void LinkMembers::greet(base::Instant now, std::size_t place, unsigned attempt) {
+void LinkMembers::sendPing(base::Instant now, std::size_t index, unsigned attempt) {
     const std::uint32_t seqNo = m_context.sender.nextSeqNo();
-    if (m_greetings.add(seqNo, now + m_context.options.pingTimeout, {place, attempt, now})) {
+    if (m_pending.add(seqNo, now + m_context.options.pingTimeout, {index, attempt, now})) {
         ++m_context.pings;
-        m_context.sender.ping(m_members[place].address, seqNo, m_members[place].name);
+        m_context.sender.ping(m_members[index].address, seqNo, m_members[index].name);
     }
 }
 
-bool LinkMembers::ack(base::Instant now, const wire::Ack& ack) {
-    const auto greeting = m_greetings.take(ack.seqNo);
-    if (!greeting) {
+bool LinkMembers::handleAck(base::Instant now, const wire::Ack& handleAck) {
+    const auto ping = m_pending.take(handleAck.seqNo);
+    if (!ping) {
         return false;
     }
-    Member& member = m_members[greeting->place];
-    member.rtt = now - greeting->at;
+    Member& member = m_members[ping->index];
+    member.rtt = now - ping->sentAt;
     return true;
 }
 
 void LinkMembers::expire(base::Instant now) {
-    while (const auto lost = m_greetings.takeDue(now)) {
-        if (lost->attempt < kGreetings) {
-            greet(now, lost->place, lost->attempt + 1);
+    while (const auto lost = m_pending.takeDue(now)) {
+        if (lost->attempt < kPingAttempts) {
+            sendPing(now, lost->index, lost->attempt + 1);
         }
     }
-    if (m_greeted < m_members.size() && now >= m_next) {
-        greet(now, m_greeted++, 1);
-        m_next = now + betweenAt(m_context.options.linksPerSecond);
+    if (m_pingedCount < m_members.size() && now >= m_next) {
+        sendPing(now, m_pingedCount++, 1);
+        m_next = now + intervalForRate(m_context.options.linksPerSecond);
     }
 }
 
 std::optional<base::Instant> LinkMembers::deadline() const {
-    const auto lost = m_greetings.deadline();
-    if (m_greeted == m_members.size()) {
+    const auto lost = m_pending.deadline();
+    if (m_pingedCount == m_members.size()) {
         return lost;
     }
     return lost ? std::min(*lost, m_next) : m_next;

@@ -21,41 +21,41 @@ public:
         std::optional<base::Duration> rtt;
     };
 
-    explicit LinkMembers(Context& context) : m_context(context) {}
+    explicit LinkMembers(PollerContext& context) : m_context(context) {}
 
     /// Takes in everybody who lives now, or of these names only; pings leave with expire().
-    void gather(base::Instant now, const std::set<std::string>& among);
+    void collect(base::Instant now, const std::set<std::string>& nodeNames);
     void clear();
 
     std::size_t size() const { return m_members.size(); }
-    const Member& operator[](std::size_t place) const { return m_members[place]; }
+    const Member& operator[](std::size_t index) const { return m_members[index]; }
     /// Whether contacts still say that it lives.
-    bool lives(std::size_t place) const;
+    bool isLive(std::size_t index) const;
 
     /// Every member has answered or been given up.
-    bool measured() const { return m_greeted == m_members.size() && m_greetings.empty(); }
-    bool someAnswered() const {
+    bool isDone() const { return m_pingedCount == m_members.size() && m_pending.empty(); }
+    bool hasAnyAck() const {
         return std::any_of(m_members.begin(), m_members.end(),
                            [](const Member& member) { return member.rtt.has_value(); });
     }
     /// True when it was for one of these pings.
-    bool ack(base::Instant now, const wire::Ack& ack);
+    bool handleAck(base::Instant now, const wire::Ack& handleAck);
     void expire(base::Instant now);
     std::optional<base::Instant> deadline() const;
 
 private:
-    struct Greeting {
-        std::size_t place = 0;
+    struct BaselinePing {
+        std::size_t index = 0;
         unsigned attempt = 1;
-        base::Instant at{};
+        base::Instant sentAt{};
     };
-    void greet(base::Instant now, std::size_t place, unsigned attempt);
+    void sendPing(base::Instant now, std::size_t index, unsigned attempt);
 
-    Context& m_context;
+    PollerContext& m_context;
     std::vector<Member> m_members;
-    std::size_t m_greeted = 0;
+    std::size_t m_pingedCount = 0;
     base::Instant m_next{};
-    Awaited<Greeting> m_greetings;
+    PendingAcks<BaselinePing> m_pending;
 };
 
 }  // namespace swimscope::watch

@@ -15,7 +15,7 @@ struct LinkTask {
 
     /// Who is asked: one direction is tried by the one that it ends at.
     std::size_t helper() const { return oneWay ? to : from; }
-    LinkTask again() const { return {from, to, attempt + 1, oneWay}; }
+    LinkTask retry() const { return {from, to, attempt + 1, oneWay}; }
 };
 
 /// The ordered pairs of `members` in an order in which each helper is used once before any is used
@@ -28,17 +28,17 @@ public:
     std::size_t pairs() const { return m_members < 2 ? 0 : m_members * (m_members - 1); }
     /// The next pair, which stays the next one until it is passed.
     std::optional<LinkTask> next() const {
-        if (m_at >= pairs()) {
+        if (m_index >= pairs()) {
             return std::nullopt;
         }
-        const std::size_t from = m_at % m_members;
-        return LinkTask{from, (from + 1 + m_at / m_members) % m_members};
+        const std::size_t from = m_index % m_members;
+        return LinkTask{from, (from + 1 + m_index / m_members) % m_members};
     }
-    void pass() { ++m_at; }
+    void advance() { ++m_index; }
 
 private:
     std::size_t m_members = 0;
-    std::size_t m_at = 0;
+    std::size_t m_index = 0;
 };
 
 }  // namespace swimscope::watch

@@ -9,12 +9,12 @@ namespace swimscope::watch {
 namespace {
 
 /// Longer than the longest probe timeout that is usual: 3 s, of memberlist's WAN profile.
-constexpr base::Duration kAnswerWait = std::chrono::seconds(5);
+constexpr base::Duration kReplyTimeout = std::chrono::seconds(5);
 constexpr unsigned kAttempts = 2;
 /// Between two looks whether anybody is known by now.
-constexpr base::Duration kPatience = std::chrono::seconds(1);
+constexpr base::Duration kMemberRecheckInterval = std::chrono::seconds(1);
 /// Tasks that wait for their own helper while others go on.
-constexpr std::size_t kMaxPutOff = 256;
+constexpr std::size_t kMaxDeferredTasks = 256;
 constexpr const char* kToken = "swimscope-link-";
 
 std::optional<base::Instant> earlier(std::optional<base::Instant> a,
@@ -27,124 +27,126 @@ std::optional<base::Instant> earlier(std::optional<base::Instant> a,
 
 }  // namespace
 
-bool LinkSurvey::command(base::Instant now, CommandId id, const Command& command) {
-    const auto* ask = std::get_if<MeasureLinks>(&command);
-    if (ask == nullptr) {
+bool ConnectivityActivity::handleCommand(base::Instant now, PollerCommandId id,
+                                         const PollerCommand& command) {
+    const auto* sendProbe = std::get_if<MeasureConnectivity>(&command);
+    if (sendProbe == nullptr) {
         return false;
     }
     if (m_id) {
         stop(now);
     }
-    if (context().contacts.pingableAfter("") == nullptr && context().contacts.living() > 1) {
-        context().settle(
+    if (context().knownMembers.nextPingable("") == nullptr &&
+        context().knownMembers.liveCount() > 1) {
+        context().completeCommand(
             id, /*ok=*/false,
-            base::sentence("links are measured by datagrams, and this cluster takes none"));
+            base::phrase("links are measured by datagrams, and this cluster takes none"));
         return true;
     }
-    if (ask->every <= base::Duration::zero() && context().contacts.living() < 2) {
-        context().settle(
+    if (sendProbe->interval <= base::Duration::zero() && context().knownMembers.liveCount() < 2) {
+        context().completeCommand(
             id, /*ok=*/false,
-            base::sentence("fewer than two living members are known: peek or sweep first"));
+            base::phrase("fewer than two living members are known: peek or sweep first"));
         return true;
     }
     m_id = id;
-    m_every = ask->every;
-    m_among = ask->among;
+    m_interval = sendProbe->interval;
+    m_nodeNames = sendProbe->nodeNames;
     beginRound(now);
     return true;
 }
 
-void LinkSurvey::stop(base::Instant) {
+void ConnectivityActivity::stop(base::Instant) {
     if (m_id) {
-        context().settle(*m_id, /*ok=*/true, base::sentence("stopped"));
+        context().completeCommand(*m_id, /*ok=*/true, base::phrase("stopped"));
     }
     m_id.reset();
-    m_part = Part::Idle;
+    m_phase = Phase::Idle;
     m_members.clear();
-    m_asked.clear();
+    m_pending.clear();
     m_tasks.clear();
 }
 
-void LinkSurvey::beginRound(base::Instant now) {
-    m_members.gather(now, m_among);
+void ConnectivityActivity::beginRound(base::Instant now) {
+    m_members.collect(now, m_nodeNames);
     m_failed.clear();
     m_planned.clear();
     m_tasks.clear();
     m_counts = {};
     m_round = LinkRound(m_members.size());
     if (m_members.size() < 2) {
-        m_part = Part::Waiting;
-        m_nextRound = now + kPatience;
+        m_phase = Phase::Waiting;
+        m_nextRound = now + kMemberRecheckInterval;
         return;
     }
-    context().tell(
-        Outcome{*m_id, /*final=*/false, /*ok=*/true,
-                base::sentence("{0} members, {1} pairs", m_members.size(), m_round.pairs())});
-    m_part = Part::Greeting;
+    context().emitEvent(
+        PollerResult{*m_id, /*final=*/false, /*ok=*/true,
+                     base::phrase("{0} members, {1} pairs", m_members.size(), m_round.pairs())});
+    m_phase = Phase::Baseline;
     advance(now);
 }
 
-void LinkSurvey::endRound(base::Instant now) {
-    base::Sentence text =
-        base::sentence("{0} pairs reach each other, {1} do not, {2} helpers' answers are missing",
-                       m_counts.reach, m_counts.fail, m_counts.unresponsive);
+void ConnectivityActivity::endRound(base::Instant now) {
+    base::Phrase text =
+        base::phrase("{0} pairs reach each other, {1} do not, {2} helpers' answers are missing",
+                     m_counts.reachable, m_counts.unreachable, m_counts.unresponsive);
     if (m_counts.skipped > 0) {
-        text = base::sentence("{0}, {1} pairs were gone before their turn", text, m_counts.skipped);
+        text = base::phrase("{0}, {1} pairs were gone before their turn", text, m_counts.skipped);
     }
-    conclude(now, /*ok=*/true, std::move(text));
+    reportResult(now, /*ok=*/true, std::move(text));
 }
 
-void LinkSurvey::conclude(base::Instant now, bool ok, base::Sentence text) {
-    if (m_every <= base::Duration::zero()) {
-        context().settle(*m_id, ok, std::move(text));
+void ConnectivityActivity::reportResult(base::Instant now, bool ok, base::Phrase text) {
+    if (m_interval <= base::Duration::zero()) {
+        context().completeCommand(*m_id, ok, std::move(text));
         m_id.reset();
-        m_part = Part::Idle;
+        m_phase = Phase::Idle;
         return;
     }
-    context().tell(Outcome{*m_id, /*final=*/false, ok, std::move(text)});
-    m_part = Part::Waiting;
-    m_nextRound = now + m_every;
+    context().emitEvent(PollerResult{*m_id, /*final=*/false, ok, std::move(text)});
+    m_phase = Phase::Waiting;
+    m_nextRound = now + m_interval;
 }
 
 /// Does what may be done now, through as many parts of the round as are over.
-void LinkSurvey::advance(base::Instant now) {
-    if (m_part == Part::Waiting && now >= m_nextRound) {
+void ConnectivityActivity::advance(base::Instant now) {
+    if (m_phase == Phase::Waiting && now >= m_nextRound) {
         beginRound(now);
         return;
     }
-    if (m_part == Part::Greeting) {
+    if (m_phase == Phase::Baseline) {
         m_members.expire(now);
-        if (m_members.measured() && !m_members.someAnswered()) {
-            return conclude(
+        if (m_members.isDone() && !m_members.hasAnyAck()) {
+            return reportResult(
                 now, /*ok=*/false,
-                base::sentence("no member answers a ping of ours, so no link can be measured: UDP "
-                               "is closed between this computer and the cluster"));
+                base::phrase("no member answers a ping of ours, so no link can be measured: UDP "
+                             "is closed between this computer and the cluster"));
         }
-        if (m_members.measured()) {
-            m_part = Part::Asking;
+        if (m_members.isDone()) {
+            m_phase = Phase::Probing;
         }
     }
-    if (m_part == Part::Asking) {
-        askMore(now);
-        if (m_tasks.empty() && m_asked.empty() && !m_round.next()) {
+    if (m_phase == Phase::Probing) {
+        sendReadyProbes(now);
+        if (m_tasks.empty() && m_pending.empty() && !m_round.next()) {
             planRemainingDirections();
-            m_part = Part::Directions;
+            m_phase = Phase::OneWayTests;
         }
     }
-    if (m_part == Part::Directions) {
-        askMore(now);
-        if (m_tasks.empty() && m_asked.empty()) {
+    if (m_phase == Phase::OneWayTests) {
+        sendReadyProbes(now);
+        if (m_tasks.empty() && m_pending.empty()) {
             endRound(now);
         }
     }
 }
 
-std::optional<LinkTask> LinkSurvey::takeReady(base::Instant now) {
-    if (context().budget.readyAtAll() > now) {
+std::optional<LinkTask> ConnectivityActivity::takeReady(base::Instant now) {
+    if (context().probeLimiter.globalReadyAt() > now) {
         return std::nullopt;
     }
     const auto ready = [&](const LinkTask& task) {
-        return context().budget.readyAt(now, m_members[task.helper()].address) <= now;
+        return context().probeLimiter.readyAt(now, m_members[task.helper()].address) <= now;
     };
     const auto found = std::find_if(m_tasks.begin(), m_tasks.end(), ready);
     if (found != m_tasks.end()) {
@@ -152,71 +154,71 @@ std::optional<LinkTask> LinkSurvey::takeReady(base::Instant now) {
         m_tasks.erase(found);
         return task;
     }
-    while (const auto next = m_part == Part::Asking ? m_round.next() : std::nullopt) {
-        if (!m_members.lives(next->from) || !m_members.lives(next->to)) {
+    while (const auto next = m_phase == Phase::Probing ? m_round.next() : std::nullopt) {
+        if (!m_members.isLive(next->from) || !m_members.isLive(next->to)) {
             ++m_counts.skipped;
-            m_round.pass();
+            m_round.advance();
             continue;
         }
         if (ready(*next)) {
-            m_round.pass();
+            m_round.advance();
             return next;
         }
         // A helper that was asked for something else must not hold up all the others.
-        if (m_tasks.size() >= kMaxPutOff) {
+        if (m_tasks.size() >= kMaxDeferredTasks) {
             return std::nullopt;
         }
         m_tasks.push_back(*next);
-        m_round.pass();
+        m_round.advance();
     }
     return std::nullopt;
 }
 
-std::optional<base::Instant> LinkSurvey::readyAt(base::Instant now) const {
+std::optional<base::Instant> ConnectivityActivity::readyAt(base::Instant now) const {
     std::optional<base::Instant> first;
     const auto consider = [&](std::size_t helper) {
-        first = earlier(first, context().budget.readyAt(now, m_members[helper].address));
+        first = earlier(first, context().probeLimiter.readyAt(now, m_members[helper].address));
     };
     for (const LinkTask& task : m_tasks) {
         consider(task.helper());
         // It gets no earlier, and this is asked after every event.
-        if (first <= context().budget.readyAtAll()) {
+        if (first <= context().probeLimiter.globalReadyAt()) {
             return first;
         }
     }
-    if (const auto next = m_part == Part::Asking ? m_round.next() : std::nullopt) {
+    if (const auto next = m_phase == Phase::Probing ? m_round.next() : std::nullopt) {
         consider(next->helper());
     }
     return first;
 }
 
-void LinkSurvey::askMore(base::Instant now) {
-    while (m_asked.size() < kMaxWaiting) {
+void ConnectivityActivity::sendReadyProbes(base::Instant now) {
+    while (m_pending.size() < kMaxWaiting) {
         const auto task = takeReady(now);
         if (!task) {
             return;
         }
         if (task->oneWay) {
-            askDirection(now, *task);
+            sendOneWayProbe(now, *task);
         } else {
-            ask(now, *task);
+            sendProbe(now, *task);
         }
     }
 }
 
-void LinkSurvey::ask(base::Instant now, const LinkTask& task) {
+void ConnectivityActivity::sendProbe(base::Instant now, const LinkTask& task) {
     const LinkMembers::Member& helper = m_members[task.from];
     const LinkMembers::Member& target = m_members[task.to];
     const std::uint32_t seqNo = context().sender.nextSeqNo();
-    m_asked.add(seqNo, now + kAnswerWait, {task, now, {}, false});
-    ++context().borrowed;
-    context().budget.spend(now, helper.address);
-    context().sender.borrowedPing(helper.address, seqNo, target.address, target.name);
+    m_pending.add(seqNo, now + kReplyTimeout, {task, now, {}, false});
+    ++context().indirectProbes;
+    context().probeLimiter.recordRequest(now, helper.address);
+    context().sender.indirectPing(helper.address, seqNo, target.address, target.name);
 }
 
-void LinkSurvey::planDirections(std::size_t a, std::size_t b) {
-    const bool weReachBoth = m_members[a].rtt && m_members[b].rtt;
-    if (!context().options.self || !weReachBoth || m_planned.size() >= kMaxDirections ||
+void ConnectivityActivity::planDirections(std::size_t a, std::size_t b) {
+    const bool bothReachable = m_members[a].rtt && m_members[b].rtt;
+    if (!context().options.self || !bothReachable || m_planned.size() >= kMaxDirections ||
         !m_planned.insert(std::minmax(a, b)).second) {
         return;
     }
@@ -225,24 +227,25 @@ void LinkSurvey::planDirections(std::size_t a, std::size_t b) {
 }
 
 /// Of those of whom only one does not reach the other.
-void LinkSurvey::planRemainingDirections() {
+void ConnectivityActivity::planRemainingDirections() {
     for (const auto& [pair, link] : m_failed) {
         planDirections(pair.first, pair.second);
     }
 }
 
-void LinkSurvey::askDirection(base::Instant now, const LinkTask& task) {
+void ConnectivityActivity::sendOneWayProbe(base::Instant now, const LinkTask& task) {
     const LinkMembers::Member& helper = m_members[task.to];
     const std::uint32_t seqNo = context().sender.nextSeqNo();
     std::string token = kToken + std::to_string(seqNo);
-    ++context().borrowed;
-    context().budget.spend(now, helper.address);
-    context().sender.borrowedPing(helper.address, seqNo, context().options.selfFor(helper.address),
+    ++context().indirectProbes;
+    context().probeLimiter.recordRequest(now, helper.address);
+    context().sender.indirectPing(helper.address, seqNo, context().options.selfFor(helper.address),
                                   token);
-    m_asked.add(seqNo, now + kAnswerWait, {task, now, std::move(token), false});
+    m_pending.add(seqNo, now + kReplyTimeout, {task, now, std::move(token), false});
 }
 
-bool LinkSurvey::ping(base::Instant, const base::Endpoint&, const wire::Ping& ping) {
+bool ConnectivityActivity::handlePing(base::Instant, const base::Endpoint&,
+                                      const wire::Ping& ping) {
     const std::string_view prefix = kToken;
     if (ping.node.substr(0, prefix.size()) != prefix) {
         return false;
@@ -251,146 +254,150 @@ bool LinkSurvey::ping(base::Instant, const base::Endpoint&, const wire::Ping& pi
     for (const char digit : ping.node.substr(prefix.size())) {
         seqNo = seqNo * 10 + static_cast<std::uint32_t>(digit - '0');
     }
-    Asked* asked = m_asked.find(seqNo);
-    if (asked == nullptr || asked->token != ping.node || asked->seen) {
+    PendingProbe* probe = m_pending.find(seqNo);
+    if (probe == nullptr || probe->token != ping.node || probe->pingReceived) {
         return true;
     }
-    asked->seen = true;
-    const LinkMembers::Member& from = m_members[asked->task.from];
-    const LinkMembers::Member& to = m_members[asked->task.to];
+    probe->pingReceived = true;
+    const LinkMembers::Member& from = m_members[probe->task.from];
+    const LinkMembers::Member& to = m_members[probe->task.to];
     // Twice, for one may get lost on our side of the test.
     for (int i = 0; i < 2; ++i) {
         ++context().pings;
-        context().sender.pingAnsweredTo(from.address, ping.seqNo, from.name, to.address, to.name);
+        context().sender.pingWithReplyTo(from.address, ping.seqNo, from.name, to.address, to.name);
     }
     return true;
 }
 
-LinkProbed LinkSurvey::linkOf(const LinkTask& task) const {
+LinkProbed ConnectivityActivity::makeLinkEvent(const LinkTask& task) const {
     LinkProbed link;
     link.from = m_members[task.from].name;
     link.to = m_members[task.to].name;
     return link;
 }
 
-base::Duration LinkSurvey::lessOurs(const Asked& asked, base::Instant now) const {
-    const base::Duration ours = m_members[asked.task.from].rtt.value_or(base::Duration::zero());
-    return std::max(base::Duration::zero(), now - asked.at - ours);
+base::Duration ConnectivityActivity::adjustedElapsed(const PendingProbe& probe,
+                                                     base::Instant now) const {
+    const base::Duration helperRtt =
+        m_members[probe.task.from].rtt.value_or(base::Duration::zero());
+    return std::max(base::Duration::zero(), now - probe.sentAt - helperRtt);
 }
 
-void LinkSurvey::answered(base::Instant now, const Asked& asked) {
-    if (asked.task.oneWay) {
-        tellDirection(asked, /*delivers=*/true);
+void ConnectivityActivity::handleProbeAck(base::Instant now, const PendingProbe& probe) {
+    if (probe.task.oneWay) {
+        emitOneWayResult(probe, /*delivers=*/true);
         return;
     }
-    ++m_counts.reach;
-    LinkProbed link = linkOf(asked.task);
-    link.verdict = LinkProbed::Verdict::Reaches;
-    if (m_members[asked.task.from].rtt) {
-        link.rtt = lessOurs(asked, now);
+    ++m_counts.reachable;
+    LinkProbed link = makeLinkEvent(probe.task);
+    link.verdict = LinkProbed::Verdict::Reachable;
+    if (m_members[probe.task.from].rtt) {
+        link.rtt = adjustedElapsed(probe, now);
     }
-    context().tell(std::move(link));
+    context().emitEvent(std::move(link));
 }
 
-void LinkSurvey::refused(base::Instant now, const Asked& asked) {
-    if (asked.task.attempt < kAttempts) {
-        m_tasks.push_back(asked.task.again());
+void ConnectivityActivity::handleProbeNack(base::Instant now, const PendingProbe& probe) {
+    if (probe.task.attempt < kAttempts) {
+        m_tasks.push_back(probe.task.retry());
         return;
     }
-    if (asked.task.oneWay) {
+    if (probe.task.oneWay) {
         // Without its ping to us there was nothing that could have been answered.
-        if (asked.seen) {
-            tellDirection(asked, /*delivers=*/false);
+        if (probe.pingReceived) {
+            emitOneWayResult(probe, /*delivers=*/false);
         }
         return;
     }
-    ++m_counts.fail;
-    LinkProbed link = linkOf(asked.task);
-    link.verdict = LinkProbed::Verdict::DoesNot;
-    if (m_members[asked.task.from].rtt) {
-        link.probeTimeout = lessOurs(asked, now);
+    ++m_counts.unreachable;
+    LinkProbed link = makeLinkEvent(probe.task);
+    link.verdict = LinkProbed::Verdict::Unreachable;
+    if (m_members[probe.task.from].rtt) {
+        link.probeTimeout = adjustedElapsed(probe, now);
     }
-    context().tell(link);
+    context().emitEvent(link);
     if (m_failed.size() >= kMaxFailedLinks) {
         return;
     }
-    m_failed[{asked.task.from, asked.task.to}] = std::move(link);
-    if (m_failed.contains({asked.task.to, asked.task.from})) {
-        planDirections(asked.task.from, asked.task.to);
+    m_failed[{probe.task.from, probe.task.to}] = std::move(link);
+    if (m_failed.contains({probe.task.to, probe.task.from})) {
+        planDirections(probe.task.from, probe.task.to);
     }
 }
 
-void LinkSurvey::silent(const Asked& asked) {
-    if (asked.task.attempt < kAttempts) {
-        m_tasks.push_back(asked.task.again());
+void ConnectivityActivity::handleProbeTimeout(const PendingProbe& probe) {
+    if (probe.task.attempt < kAttempts) {
+        m_tasks.push_back(probe.task.retry());
         return;
     }
-    if (asked.task.oneWay) {
+    if (probe.task.oneWay) {
         return;
     }
     ++m_counts.unresponsive;
-    LinkProbed link = linkOf(asked.task);
+    LinkProbed link = makeLinkEvent(probe.task);
     link.verdict = LinkProbed::Verdict::HelperUnresponsive;
-    context().tell(std::move(link));
+    context().emitEvent(std::move(link));
 }
 
-void LinkSurvey::tellDirection(const Asked& asked, bool delivers) {
-    const auto failed = m_failed.find({asked.task.from, asked.task.to});
-    LinkProbed link = failed != m_failed.end() ? failed->second : linkOf(asked.task);
+void ConnectivityActivity::emitOneWayResult(const PendingProbe& probe, bool delivers) {
+    const auto failed = m_failed.find({probe.task.from, probe.task.to});
+    LinkProbed link = failed != m_failed.end() ? failed->second : makeLinkEvent(probe.task);
     if (failed == m_failed.end()) {
-        link.verdict = LinkProbed::Verdict::Reaches;
+        link.verdict = LinkProbed::Verdict::Reachable;
     }
-    link.delivers = delivers;
-    context().tell(std::move(link));
+    link.oneWayDelivered = delivers;
+    context().emitEvent(std::move(link));
 }
 
-bool LinkSurvey::ack(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
-    if (m_members.ack(now, ack)) {
+bool ConnectivityActivity::handleAck(base::Instant now, const base::Endpoint&,
+                                     const wire::Ack& ack) {
+    if (m_members.handleAck(now, ack)) {
         advance(now);
         return true;
     }
-    if (const auto asked = m_asked.take(ack.seqNo)) {
-        answered(now, *asked);
+    if (const auto probe = m_pending.take(ack.seqNo)) {
+        handleProbeAck(now, *probe);
         advance(now);
         return true;
     }
     return false;
 }
 
-bool LinkSurvey::nack(base::Instant now, const base::Endpoint&, const wire::Nack& nack) {
-    const auto asked = m_asked.take(nack.seqNo);
-    if (!asked) {
+bool ConnectivityActivity::handleNack(base::Instant now, const base::Endpoint&,
+                                      const wire::Nack& nack) {
+    const auto probe = m_pending.take(nack.seqNo);
+    if (!probe) {
         return false;
     }
-    refused(now, *asked);
+    handleProbeNack(now, *probe);
     advance(now);
     return true;
 }
 
-void LinkSurvey::expire(base::Instant now) {
-    if (m_part == Part::Idle) {
+void ConnectivityActivity::expire(base::Instant now) {
+    if (m_phase == Phase::Idle) {
         return;
     }
-    while (const auto asked = m_asked.takeDue(now)) {
-        silent(*asked);
+    while (const auto probe = m_pending.takeDue(now)) {
+        handleProbeTimeout(*probe);
     }
     advance(now);
 }
 
-std::optional<base::Instant> LinkSurvey::deadline() const {
-    switch (m_part) {
-        case Part::Idle:
+std::optional<base::Instant> ConnectivityActivity::deadline() const {
+    switch (m_phase) {
+        case Phase::Idle:
             return std::nullopt;
-        case Part::Waiting:
+        case Phase::Waiting:
             return m_nextRound;
-        case Part::Greeting:
+        case Phase::Baseline:
             return m_members.deadline();
-        case Part::Asking:
-        case Part::Directions:
+        case Phase::Probing:
+        case Phase::OneWayTests:
             break;
     }
-    return earlier(m_asked.deadline(),
-                   m_asked.size() < kMaxWaiting ? readyAt(base::Instant::min()) : std::nullopt);
+    return earlier(m_pending.deadline(),
+                   m_pending.size() < kMaxWaiting ? readyAt(base::Instant::min()) : std::nullopt);
 }
 
 }  // namespace swimscope::watch

@@ -24,30 +24,31 @@ namespace swimscope::watch {
 ///    asked to ping us, which shows the number that it waits for, and `from` gets a ping with that
 ///    number whose ack is to go to `to`. What `to` then relays to us says whether it arrived. A
 ///    ping alone can not tell, because its ack needs the other direction.
-class LinkSurvey final : public Activity {
+class ConnectivityActivity final : public Activity {
 public:
     using Activity::Activity;
 
-    bool command(base::Instant now, CommandId id, const Command& command) override;
+    bool handleCommand(base::Instant now, PollerCommandId id,
+                       const PollerCommand& command) override;
     void stop(base::Instant now) override;
-    bool ack(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
-    bool nack(base::Instant now, const base::Endpoint& from, const wire::Nack& nack) override;
-    bool ping(base::Instant now, const base::Endpoint& from, const wire::Ping& ping) override;
+    bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
+    bool handleNack(base::Instant now, const base::Endpoint& from, const wire::Nack& nack) override;
+    bool handlePing(base::Instant now, const base::Endpoint& from, const wire::Ping& ping) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 
 private:
-    enum class Part { Idle, Waiting, Greeting, Asking, Directions };
-    struct Asked {
+    enum class Phase { Idle, Waiting, Baseline, Probing, OneWayTests };
+    struct PendingProbe {
         LinkTask task;
-        base::Instant at{};
+        base::Instant sentAt{};
         /// Of a direction: who its ping is for, and whether it came.
         std::string token;
-        bool seen = false;
+        bool pingReceived = false;
     };
     struct Counts {
-        std::size_t reach = 0;
-        std::size_t fail = 0;
+        std::size_t reachable = 0;
+        std::size_t unreachable = 0;
         std::size_t unresponsive = 0;
         std::size_t skipped = 0;
     };
@@ -55,27 +56,27 @@ private:
     void beginRound(base::Instant now);
     void endRound(base::Instant now);
     /// Ends it with what came of it, or waits for the next one.
-    void conclude(base::Instant now, bool ok, base::Sentence text);
+    void reportResult(base::Instant now, bool ok, base::Phrase text);
     void advance(base::Instant now);
     /// The first task that may leave now, or when one may.
     std::optional<LinkTask> takeReady(base::Instant now);
     std::optional<base::Instant> readyAt(base::Instant now) const;
-    void askMore(base::Instant now);
-    void ask(base::Instant now, const LinkTask& task);
-    void askDirection(base::Instant now, const LinkTask& task);
+    void sendReadyProbes(base::Instant now);
+    void sendProbe(base::Instant now, const LinkTask& task);
+    void sendOneWayProbe(base::Instant now, const LinkTask& task);
     void planDirections(std::size_t a, std::size_t b);
     void planRemainingDirections();
-    void answered(base::Instant now, const Asked& asked);
-    void refused(base::Instant now, const Asked& asked);
-    void silent(const Asked& asked);
-    void tellDirection(const Asked& asked, bool delivers);
-    LinkProbed linkOf(const LinkTask& task) const;
-    base::Duration lessOurs(const Asked& asked, base::Instant now) const;
+    void handleProbeAck(base::Instant now, const PendingProbe& probe);
+    void handleProbeNack(base::Instant now, const PendingProbe& probe);
+    void handleProbeTimeout(const PendingProbe& probe);
+    void emitOneWayResult(const PendingProbe& probe, bool delivers);
+    LinkProbed makeLinkEvent(const LinkTask& task) const;
+    base::Duration adjustedElapsed(const PendingProbe& probe, base::Instant now) const;
 
-    std::optional<CommandId> m_id;
-    base::Duration m_every{};
-    std::set<std::string> m_among;
-    Part m_part = Part::Idle;
+    std::optional<PollerCommandId> m_id;
+    base::Duration m_interval{};
+    std::set<std::string> m_nodeNames;
+    Phase m_phase = Phase::Idle;
     base::Instant m_nextRound{};
 
     LinkMembers m_members{context()};
@@ -83,7 +84,7 @@ private:
     LinkRound m_round;
     /// Second tries, and directions.
     std::deque<LinkTask> m_tasks;
-    Awaited<Asked> m_asked;
+    PendingAcks<PendingProbe> m_pending;
     using Pair = std::pair<std::size_t, std::size_t>;
     /// At most kMaxFailedLinks.
     std::map<Pair, LinkProbed> m_failed;

@@ -14,77 +14,77 @@ namespace {
 using namespace std::chrono_literals;
 
 /// How long somebody may say nothing.
-struct Patience {
+struct Timeouts {
     /// Until it is pinged by datagram, so many times at most, and by stream if it takes streams.
-    base::Duration untilPinged;
+    base::Duration udpPingAfter;
     unsigned pings;
-    base::Duration untilPingedByStream;
+    base::Duration tcpPingAfter;
     /// Until it is said that nothing comes.
-    base::Duration untilTold;
+    base::Duration reportAfter;
     /// The system knows after three seconds that no such host is on its link.
-    base::Duration untilDialled;
+    base::Duration connectTimeout;
 };
-constexpr Patience kUsual{1s, 2, 1s, 3s, base::Duration::max()};
-constexpr Patience kShort{500ms, 1, 500ms, 1s, 4s};
+constexpr Timeouts kDefaultTimeouts{1s, 2, 1s, 3s, base::Duration::max()};
+constexpr Timeouts kShortTimeouts{500ms, 1, 500ms, 1s, 4s};
 /// Whoever says nothing for this long does not keep others waiting.
 constexpr base::Duration kIdle = 500ms;
 /// A table does not wait longer for the name of its observer.
-constexpr base::Duration kNamePatience = 1s;
+constexpr base::Duration kNameSearchWait = 1s;
 
-const Patience& patienceWith(const MemberReading::Task& task) {
-    return task.heldGone ? kShort : kUsual;
+const Timeouts& timeoutsFor(const MemberFetch::Task& task) {
+    return task.presumedDown ? kShortTimeouts : kDefaultTimeouts;
 }
 
 /// Who may have given this table, the likeliest first: who answered there before, whom the table
 /// places there, then everybody else who lives, or, where nobody lives, who left: nobody suspects
 /// itself. Names up to `after` were tried in vain by earlier rounds.
-std::deque<std::string> likelyNames(const View& found, const std::string& first,
-                                    const std::string& after) {
-    std::deque<std::string> here;
-    std::deque<std::string> others;
-    for (const Belief belief : {Belief::Alive, Belief::Left}) {
-        for (const Row& row : found.rows) {
-            if (row.belief != belief || row.name() == first || row.name().empty()) {
+std::deque<std::string> candidateNames(const MemberView& view, const std::string& first,
+                                       const std::string& after) {
+    std::deque<std::string> atAddress;
+    std::deque<std::string> remaining;
+    for (const ReportedState state : {ReportedState::Alive, ReportedState::Left}) {
+        for (const ViewRow& row : view.rows) {
+            if (row.state != state || row.name() == first || row.name().empty()) {
                 continue;
             }
-            if (row.identity->address().reaches(found.asked)) {
-                here.emplace_back(row.name());
+            if (row.identity->address().isSameAddress(view.address)) {
+                atAddress.emplace_back(row.name());
             } else if (row.name() > after) {
-                others.emplace_back(row.name());
+                remaining.emplace_back(row.name());
             }
         }
-        if (!here.empty() || !others.empty() || !first.empty()) {
+        if (!atAddress.empty() || !remaining.empty() || !first.empty()) {
             break;
         }
     }
     if (!first.empty()) {
-        here.push_front(first);
+        atAddress.push_front(first);
     }
-    here.insert(here.end(), others.begin(), others.end());
-    here.resize(std::min(here.size(), kMaxNameGuesses));
-    return here;
+    atAddress.insert(atAddress.end(), remaining.begin(), remaining.end());
+    atAddress.resize(std::min(atAddress.size(), kMaxNameGuesses));
+    return atAddress;
 }
 
 /// Whom the table places where it was asked: who is expected there, or the first by name.
-std::string placedAt(const View& found, const std::string& expected) {
+std::string nameAtAddress(const MemberView& view, const std::string& expectedName) {
     std::string name;
-    for (const Row& row : found.rows) {
-        if (!livingBelief(row.belief) || !row.identity->address().reaches(found.asked)) {
+    for (const ViewRow& row : view.rows) {
+        if (!isLiveState(row.state) || !row.identity->address().isSameAddress(view.address)) {
             continue;
         }
-        if (row.name() == expected) {
-            return expected;
+        if (row.name() == expectedName) {
+            return expectedName;
         }
         name = name.empty() ? row.name() : name;
     }
-    return name.empty() ? expected : name;
+    return name.empty() ? expectedName : name;
 }
 
 /// The one living member that the table places where it was asked; "" for none and for several.
-std::string onlyOneAt(const View& found) {
+std::string soleNameAtAddress(const MemberView& view) {
     std::string name;
-    for (const Row& row : found.rows) {
-        if (livingBelief(row.belief) && row.identity->address().reaches(found.asked)) {
+    for (const ViewRow& row : view.rows) {
+        if (isLiveState(row.state) && row.identity->address().isSameAddress(view.address)) {
             if (!name.empty()) {
                 return {};
             }
@@ -95,10 +95,10 @@ std::string onlyOneAt(const View& found) {
 }
 
 /// An address that is one member's own is not a balancer's.
-bool isHome(const View& found, const std::string& name) {
+bool isSoleAdvertiser(const MemberView& view, const std::string& name) {
     bool home = false;
-    for (const Row& row : found.rows) {
-        if (livingBelief(row.belief) && row.identity->address().reaches(found.asked)) {
+    for (const ViewRow& row : view.rows) {
+        if (isLiveState(row.state) && row.identity->address().isSameAddress(view.address)) {
             if (row.name() != name) {
                 return false;
             }
@@ -108,313 +108,317 @@ bool isHome(const View& found, const std::string& name) {
     return home;
 }
 
-MemberReading::Trouble silence(const Conversation& with, base::Duration waited) {
-    return with.accepted()
-               ? MemberReading::Trouble{NoAnswer::Unresponsive,
-                                        base::sentence("it accepts connections and is "
+MemberFetch::FailureInfo makeTimeoutFailure(const TcpRequest& request, base::Duration waited) {
+    return request.accepted()
+               ? MemberFetch::FailureInfo{FetchError::Unresponsive,
+                                          base::phrase("it accepts connections and is "
                                                        "unresponsive: not a byte within {0}",
-                                                       waitText(waited))}
-               : MemberReading::Trouble{
-                     NoAnswer::TimedOut,
-                     base::sentence("it can not be reached: no connection within {0}",
-                                    waitText(waited))};
+                                                       formatTimeout(waited))}
+               : MemberFetch::FailureInfo{
+                     FetchError::TimedOut,
+                     base::phrase("it can not be reached: no connection within {0}",
+                                  formatTimeout(waited))};
 }
 
 }  // namespace
 
-MemberReading::MemberReading(base::Instant now, Context& context, IdentityCache& identities,
-                             Task task)
-    : m_context(context), m_identities(identities), m_task(std::move(task)), m_askedAt(now) {
-    Resident& resident = m_task.resident;
-    if (resident.name.empty()) {
-        resident.name = m_task.expected;
+MemberFetch::MemberFetch(base::Instant now, PollerContext& context, IdentityCache& identities,
+                         Task task)
+    : m_context(context), m_identities(identities), m_task(std::move(task)), m_requestedAt(now) {
+    ResponderHistory& responder = m_task.responder;
+    if (responder.name.empty()) {
+        responder.name = m_task.expectedName;
     }
-    if (resident.name.empty() || resident.familiar()) {
-        readTable(now);
+    if (responder.name.empty() || responder.isStable()) {
+        startFetch(now);
     } else {
         dial(now);
     }
-    watchSilence(now);
+    checkTimeouts(now);
 }
 
-void MemberReading::dial(base::Instant now) {
-    const base::Duration patience =
-        std::min(m_context.options.streamTimeout, patienceWith(m_task).untilDialled);
-    const base::Duration left = patience - (now - m_askedAt);
-    const std::string& name = m_task.resident.name;
-    if (m_step == Step::AskingName) {
-        m_ping = std::make_unique<StreamPing>(now, m_context, m_task.at, name, left);
+void MemberFetch::dial(base::Instant now) {
+    const base::Duration timeout =
+        std::min(m_context.options.streamTimeout, timeoutsFor(m_task).connectTimeout);
+    const base::Duration left = timeout - (now - m_requestedAt);
+    const std::string& name = m_task.responder.name;
+    if (m_step == Step::VerifyingName) {
+        m_ping = std::make_unique<StreamPing>(now, m_context, m_task.address, name, left);
     } else {
-        m_table = std::make_unique<PeekTalk>(now, m_context, m_identities, m_task.at, name, left);
+        m_request = std::make_unique<PushPullRequest>(now, m_context, m_identities, m_task.address,
+                                                      name, left);
     }
 }
 
-Conversation* MemberReading::on(machine::ExchangeId id) {
+TcpRequest* MemberFetch::findRequest(machine::ExchangeId id) {
     if (m_ping && m_ping->stream() == id) {
         return m_ping.get();
     }
-    if (m_table && m_table->stream() == id) {
-        return m_table.get();
+    if (m_request && m_request->stream() == id) {
+        return m_request.get();
     }
-    if (StreamPing* ping = m_search ? m_search->pingOn(id) : nullptr) {
+    if (StreamPing* ping = m_search ? m_search->findPing(id) : nullptr) {
         return ping;
     }
-    return m_check ? m_check->pingOn(id) : nullptr;
+    return m_check ? m_check->findPing(id) : nullptr;
 }
 
-bool MemberReading::ack(base::Instant now, const wire::Ack& ack) {
-    if (!m_check || !m_check->ack(now, ack)) {
+bool MemberFetch::handleAck(base::Instant now, const wire::Ack& handleAck) {
+    if (!m_check || !m_check->handleAck(now, handleAck)) {
         return false;
     }
     // Whoever answers a ping is there, so the dialling was lost, and the system repeats it only
     // after waits that double.
-    if (waits() && !waitedFor().accepted()) {
+    if (isWaiting() && !pendingRequest().accepted()) {
         dial(now);
     }
     return true;
 }
 
-bool MemberReading::undelivered(const base::Endpoint& to, const machine::NetworkError& error) {
-    return m_check && m_check->undelivered(to, error);
+bool MemberFetch::handleSendError(const base::Endpoint& to, const machine::NetworkError& error) {
+    return m_check && m_check->handleSendError(to, error);
 }
 
-void MemberReading::expire(base::Instant now) {
+void MemberFetch::expire(base::Instant now) {
     if (m_ping) {
         m_ping->expire(now);
     }
-    if (m_table) {
-        m_table->expire(now);
+    if (m_request) {
+        m_request->expire(now);
     }
     if (m_search) {
         m_search->expire(now);
     }
-    proceed(now);
+    advance(now);
     if (m_check) {
         m_check->expire(now);
     }
 }
 
-MemberReading::News MemberReading::takeNews() {
-    News news = std::exchange(m_news, {});
-    if (m_check && (m_told || !waits())) {
-        news.pings = m_check->takeResults();
+MemberFetch::Updates MemberFetch::takeUpdates() {
+    Updates updates = std::exchange(m_updates, {});
+    if (m_check && (m_failure || !isWaiting())) {
+        updates.pings = m_check->takeResults();
     }
-    return news;
+    return updates;
 }
 
-void MemberReading::proceed(base::Instant now) {
-    if (m_ping && m_ping->over()) {
-        nameAsked(now);
+void MemberFetch::advance(base::Instant now) {
+    if (m_ping && m_ping->isDone()) {
+        handleNamePingDone(now);
     }
-    if (m_table && m_table->over()) {
-        tableRead(now);
+    if (m_request && m_request->isDone()) {
+        handleFetchDone(now);
     }
-    if (m_search && m_search->over()) {
-        named();
+    if (m_search && m_search->isDone()) {
+        handleNameSearchDone();
     }
-    if (m_search && !m_shown && now >= m_found->answeredAt + kNamePatience) {
-        m_shown = true;
-        m_news.view = std::make_shared<const View>(*m_found);
+    if (m_search && !m_viewEmitted && now >= m_view->receivedAt + kNameSearchWait) {
+        m_viewEmitted = true;
+        m_updates.view = std::make_shared<const MemberView>(*m_view);
     }
-    if (waits()) {
-        watchSilence(now);
+    if (isWaiting()) {
+        checkTimeouts(now);
     }
 }
 
-void MemberReading::nameAsked(base::Instant now) {
+void MemberFetch::handleNamePingDone(base::Instant now) {
     const std::unique_ptr<StreamPing> ping = std::move(m_ping);
-    if (const auto& refusal = ping->refusal()) {
-        return giveUp(
-            now,
-            {noAnswerOf(refusal->how), base::sentence("it can not be reached: {0}", refusal->why)},
-            /*accepted=*/false);
+    if (const auto& refusal = ping->connectError()) {
+        return fail(now,
+                    {toFetchError(refusal->kind),
+                     base::phrase("it can not be reached: {0}", refusal->reason)},
+                    /*accepted=*/false);
     }
-    if (ping->silent()) {
-        return giveUp(now, silence(*ping, m_context.options.streamTimeout), ping->accepted());
+    if (ping->timedOut()) {
+        return fail(now, makeTimeoutFailure(*ping, m_context.options.streamTimeout),
+                    ping->accepted());
     }
-    m_before = ping->rtt() ? ping->name() : std::string();
-    readTable(now);
+    m_nameBefore = ping->rtt() ? ping->name() : std::string();
+    startFetch(now);
 }
 
-void MemberReading::readTable(base::Instant now) {
-    m_step = Step::Reading;
-    m_askedAt = now;
+void MemberFetch::startFetch(base::Instant now) {
+    m_step = Step::Fetching;
+    m_requestedAt = now;
     dial(now);
 }
 
-void MemberReading::tableRead(base::Instant now) {
-    const std::unique_ptr<PeekTalk> table = std::move(m_table);
-    if (!table->view()) {
-        if (!asksOtherwise(now, *table)) {
-            giveUp(now, m_firstTrouble.value_or(Trouble{table->how(), table->why()}),
-                   table->accepted());
+void MemberFetch::handleFetchDone(base::Instant now) {
+    const std::unique_ptr<PushPullRequest> request = std::move(m_request);
+    if (!request->view()) {
+        if (!tryOtherTransport(now, *request)) {
+            fail(now, m_firstFailure.value_or(FailureInfo{request->errorKind(), request->reason()}),
+                 request->accepted());
         }
         return;
     }
-    m_task.resident.closesAnyway = false;
-    m_found = std::move(table->view());
-    m_found->expected = placedAt(*m_found, m_task.expected);
-    m_step = Step::Naming;
-    searchName(now);
+    m_task.responder.closesOnBothTransports = false;
+    m_view = std::move(request->view());
+    m_view->expectedName = nameAtAddress(*m_view, m_task.expectedName);
+    m_step = Step::Identifying;
+    startNameSearch(now);
 }
 
 /// Whoever closes without a byte may listen behind dskit's transport, or no longer: it is asked
 /// once more in the other way, and not again while it closes both.
-bool MemberReading::asksOtherwise(base::Instant now, const PeekTalk& table) {
-    const bool closed = table.accepted() && table.how() == NoAnswer::Closed;
-    if (!m_firstTrouble && (!closed || m_task.resident.closesAnyway)) {
+bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& request) {
+    const bool closed = request.accepted() && request.errorKind() == FetchError::Closed;
+    if (!m_firstFailure && (!closed || m_task.responder.closesOnBothTransports)) {
         return false;
     }
-    m_context.contacts.setTcpOnly(m_task.at, !table.tcpOnly());
-    if (m_firstTrouble) {
-        m_task.resident.closesAnyway = true;
+    m_context.knownMembers.setTcpOnly(m_task.address, !request.tcpOnly());
+    if (m_firstFailure) {
+        m_task.responder.closesOnBothTransports = true;
         return false;
     }
-    m_firstTrouble = {table.how(), table.why()};
-    readTable(now);
+    m_firstFailure = {request.errorKind(), request.reason()};
+    startFetch(now);
     return true;
 }
 
-void MemberReading::searchName(base::Instant now) {
-    const Resident& resident = m_task.resident;
-    NameSearch::Question question;
-    question.at = m_task.at;
-    question.beforeIsOld = resident.familiar();
-    question.before = question.beforeIsOld ? resident.name : m_before;
-    const bool begun = resident.triedAmong == m_found->rows.size();
-    question.names =
-        likelyNames(*m_found, question.before, begun ? resident.triedUpTo : std::string());
-    if (question.names.empty()) {
+void MemberFetch::startNameSearch(base::Instant now) {
+    const ResponderHistory& responder = m_task.responder;
+    NameSearch::Params params;
+    params.address = m_task.address;
+    params.beforeIsStale = responder.isStable();
+    params.before = params.beforeIsStale ? responder.name : m_nameBefore;
+    const bool begun = responder.triedRowCount == m_view->rows.size();
+    params.names =
+        candidateNames(*m_view, params.before, begun ? responder.triedUpTo : std::string());
+    if (params.names.empty()) {
         // All were tried; who answers there may have changed meanwhile.
-        question.names = likelyNames(*m_found, question.before, {});
+        params.names = candidateNames(*m_view, params.before, {});
     }
-    question.oneIsEnough = resident.familiar() || isHome(*m_found, question.before);
-    m_search = std::make_unique<NameSearch>(now, m_context, std::move(question));
+    params.singleAckSuffices = responder.isStable() || isSoleAdvertiser(*m_view, params.before);
+    m_search = std::make_unique<NameSearch>(now, m_context, std::move(params));
 }
 
 /// Nobody is left to ask for: the table is told with what is known of its observer.
-void MemberReading::named() {
+void MemberFetch::handleNameSearchDone() {
     const std::unique_ptr<NameSearch> search = std::move(m_search);
-    View& found = *m_found;
-    found.before = search->before();
-    found.after = search->after();
-    found.observer = found.before == found.after ? found.after : std::string();
+    MemberView& view = *m_view;
+    view.nameBefore = search->before();
+    view.nameAfter = search->after();
+    view.observer = view.nameBefore == view.nameAfter ? view.nameAfter : std::string();
     if (search->ignoresNames()) {
-        found.observer = onlyOneAt(found);
+        view.observer = soleNameAtAddress(view);
     }
-    m_task.resident.learn(found, search->lastTried());
-    if (!m_shown || !found.observer.empty()) {
-        m_shown = true;
-        m_news.view = std::make_shared<const View>(std::move(found));
+    m_task.responder.update(view, search->lastTried());
+    if (!m_viewEmitted || !view.observer.empty()) {
+        m_viewEmitted = true;
+        m_updates.view = std::make_shared<const MemberView>(std::move(view));
     }
-    m_found.reset();
-    m_step = Step::Over;
+    m_view.reset();
+    m_step = Step::Done;
 }
 
-const Conversation& MemberReading::waitedFor() const {
-    return m_ping ? static_cast<const Conversation&>(*m_ping) : *m_table;
+const TcpRequest& MemberFetch::pendingRequest() const {
+    return m_ping ? static_cast<const TcpRequest&>(*m_ping) : *m_request;
 }
 
-base::Instant MemberReading::lastSign() const {
-    return std::max(m_askedAt, waitedFor().lastByte());
+base::Instant MemberFetch::lastActivity() const {
+    return std::max(m_requestedAt, pendingRequest().lastReceivedAt());
 }
 
-base::Instant MemberReading::idleFrom() const {
-    if (waits()) {
-        return lastSign() + kIdle;
+base::Instant MemberFetch::idleFrom() const {
+    if (isWaiting()) {
+        return lastActivity() + kIdle;
     }
-    return m_step == Step::Over || m_shown ? base::Instant::min() : base::Instant::max();
+    return m_step == Step::Done || m_viewEmitted ? base::Instant::min() : base::Instant::max();
 }
 
-void MemberReading::watchSilence(base::Instant now) {
-    const Patience& patience = patienceWith(m_task);
-    const base::Duration silent = now - lastSign();
-    if (!m_check && silent >= patience.untilPinged) {
-        check(now);
+void MemberFetch::checkTimeouts(base::Instant now) {
+    const Timeouts& timeouts = timeoutsFor(m_task);
+    const base::Duration silent = now - lastActivity();
+    if (!m_check && silent >= timeouts.udpPingAfter) {
+        startPresenceCheck(now);
     }
-    if (m_check && !m_check->askedByStream() && waitedFor().accepted() &&
-        silent >= patience.untilPingedByStream) {
-        m_check->askByStream(now);
+    if (m_check && !m_check->hasTcpPing() && pendingRequest().accepted() &&
+        silent >= timeouts.tcpPingAfter) {
+        m_check->startTcpPing(now);
     }
-    if (!m_told && silent >= patience.untilTold) {
-        tell(held() > 0 ? Trouble{NoAnswer::BrokenOff,
-                                  base::sentence("its answer stands still: not a byte within {0}",
-                                                 waitText(patience.untilTold))}
-                        : silence(waitedFor(), patience.untilTold));
+    if (!m_failure && silent >= timeouts.reportAfter) {
+        reportFailure(
+            bufferedBytes() > 0
+                ? FailureInfo{FetchError::Truncated,
+                              base::phrase("its answer stands still: not a byte within {0}",
+                                           formatTimeout(timeouts.reportAfter))}
+                : makeTimeoutFailure(pendingRequest(), timeouts.reportAfter));
     }
 }
 
-base::Instant MemberReading::deadline() const {
+base::Instant MemberFetch::deadline() const {
     base::Instant due = base::Instant::max();
-    const auto sooner = [&due](base::Instant when) { due = std::min(due, when); };
-    if (m_check && !m_check->over()) {
-        sooner(*m_check->deadline());
+    const auto consider = [&due](base::Instant when) { due = std::min(due, when); };
+    if (m_check && !m_check->isDone()) {
+        consider(*m_check->deadline());
     }
     if (m_search) {
-        sooner(m_search->deadline());
-        sooner(m_shown ? due : m_found->answeredAt + kNamePatience);
+        consider(m_search->deadline());
+        consider(m_viewEmitted ? due : m_view->receivedAt + kNameSearchWait);
     }
-    if (!waits()) {
+    if (!isWaiting()) {
         return due;
     }
-    const Patience& patience = patienceWith(m_task);
-    const base::Instant sign = lastSign();
-    sooner(waitedFor().deadline());
+    const Timeouts& timeouts = timeoutsFor(m_task);
+    const base::Instant lastActive = lastActivity();
+    consider(pendingRequest().deadline());
     if (!m_check) {
-        sooner(sign + patience.untilPinged);
-    } else if (!m_check->askedByStream() && waitedFor().accepted()) {
-        sooner(sign + patience.untilPingedByStream);
+        consider(lastActive + timeouts.udpPingAfter);
+    } else if (!m_check->hasTcpPing() && pendingRequest().accepted()) {
+        consider(lastActive + timeouts.tcpPingAfter);
     }
-    if (!m_told) {
-        sooner(sign + patience.untilTold);
+    if (!m_failure) {
+        consider(lastActive + timeouts.reportAfter);
     }
     return due;
 }
 
-void MemberReading::askAgain(base::Instant now) {
-    if (m_told) {
-        m_told.reset();
-        if (m_check && m_check->over()) {
+void MemberFetch::rearmFailureReport(base::Instant now) {
+    if (m_failure) {
+        m_failure.reset();
+        if (m_check && m_check->isDone()) {
             m_check.reset();
         }
-        watchSilence(now);
+        checkTimeouts(now);
     }
 }
 
-void MemberReading::cut(base::Instant now, const base::Words& why) {
-    if (m_table) {
-        m_table->cut(now, why);
-        proceed(now);
+void MemberFetch::truncate(base::Instant now, const base::LocalizedText& reason) {
+    if (m_request) {
+        m_request->truncate(now, reason);
+        advance(now);
     }
 }
 
-void MemberReading::check(base::Instant now) {
-    m_check = std::make_unique<PresenceCheck>(now, m_context, m_task.at, m_task.resident.name,
-                                              patienceWith(m_task).pings);
+void MemberFetch::startPresenceCheck(base::Instant now) {
+    m_check = std::make_unique<PresenceCheck>(now, m_context, m_task.address, m_task.responder.name,
+                                              timeoutsFor(m_task).pings);
 }
 
-void MemberReading::tell(Trouble trouble) {
-    if (!m_told || m_told->how != trouble.how) {
-        m_news.trouble = trouble;
+void MemberFetch::reportFailure(FailureInfo failure) {
+    if (!m_failure || m_failure->kind != failure.kind) {
+        m_updates.failure = failure;
     }
-    m_told = std::move(trouble);
+    m_failure = std::move(failure);
 }
 
-void MemberReading::giveUp(base::Instant now, Trouble trouble, bool accepted) {
-    m_step = Step::Over;
+void MemberFetch::fail(base::Instant now, FailureInfo failure, bool accepted) {
+    m_step = Step::Done;
     // Who is gone may return as another program.
-    bool& closesAnyway = m_task.resident.closesAnyway;
-    closesAnyway = closesAnyway && trouble.how == NoAnswer::Closed;
+    bool& closesOnBothTransports = m_task.responder.closesOnBothTransports;
+    closesOnBothTransports = closesOnBothTransports && failure.kind == FetchError::Closed;
     // Whoever uses another key than ours does not understand our pings either.
-    if (trouble.how != NoAnswer::KeyDiffers) {
+    if (failure.kind != FetchError::KeyMismatch) {
         if (!m_check) {
-            check(now);
+            startPresenceCheck(now);
         }
-        if (accepted && !m_check->askedByStream()) {
-            m_check->askByStream(now);
+        if (accepted && !m_check->hasTcpPing()) {
+            m_check->startTcpPing(now);
         }
     }
-    tell(std::move(trouble));
+    reportFailure(std::move(failure));
 }
 
 }  // namespace swimscope::watch

@@ -21,100 +21,102 @@ namespace swimscope::watch {
 ///
 /// Its owner takes the news after every input. Destroying it closes its streams. One class because
 /// what either way learns decides what is asked on the other.
-class MemberReading {
+class MemberFetch {
 public:
     struct Task {
-        base::Endpoint at;
+        base::Endpoint address;
         /// Whom the tables place there; "" nobody.
-        std::string expected;
+        std::string expectedName;
         /// Who is asked for by name.
-        Resident resident;
+        ResponderHistory responder;
         /// Everybody holds it dead or has forgotten it: patience is short.
-        bool heldGone = false;
+        bool presumedDown = false;
     };
-    struct Trouble {
-        NoAnswer how = NoAnswer::Other;
-        base::Words why;
+    struct FailureInfo {
+        FetchError kind = FetchError::Other;
+        base::LocalizedText reason;
     };
-    struct News {
+    struct Updates {
         /// The table, once; and once more when its observer was found only after it had been told.
-        ViewRef view;
+        MemberViewRef view;
         /// Why there is none, as soon as that is known, and again when more is known.
-        std::optional<Trouble> trouble;
+        std::optional<FailureInfo> failure;
         /// Of the second way; never before the trouble that it explains.
-        std::vector<Pinged> pings;
+        std::vector<PingCompleted> pings;
     };
 
-    MemberReading(base::Instant now, Context& context, IdentityCache& identities, Task task);
+    MemberFetch(base::Instant now, PollerContext& context, IdentityCache& identities, Task task);
 
     /// The conversation on that stream; nothing when it is not one of this reading. Whoever tells
     /// it something calls expire() then.
-    Conversation* on(machine::ExchangeId id);
-    bool ack(base::Instant now, const wire::Ack& ack);
-    bool undelivered(const base::Endpoint& to, const machine::NetworkError& error);
+    TcpRequest* findRequest(machine::ExchangeId id);
+    bool handleAck(base::Instant now, const wire::Ack& handleAck);
+    bool handleSendError(const base::Endpoint& to, const machine::NetworkError& error);
     void expire(base::Instant now);
     base::Instant deadline() const;
     /// Another round asks for whoever has not answered yet: says again how it stands.
-    void askAgain(base::Instant now);
+    void rearmFailureReport(base::Instant now);
 
     /// Bytes held for an answer that is not whole yet.
-    std::size_t held() const { return m_table ? m_table->held() : 0; }
+    std::size_t bufferedBytes() const { return m_request ? m_request->bufferedBytes() : 0; }
     /// Ends the reading now; what came is shown as partial.
-    void cut(base::Instant now, const base::Words& why);
+    void truncate(base::Instant now, const base::LocalizedText& reason);
 
-    News takeNews();
+    Updates takeUpdates();
     /// It has answered, or nothing more is to be learnt for the moment.
-    bool settled() const { return m_shown || (m_told && (!m_check || m_check->over())); }
+    bool isSettled() const {
+        return m_viewEmitted || (m_failure && (!m_check || m_check->isDone()));
+    }
     /// From when on it costs nobody anything but waiting, unless a byte comes.
     base::Instant idleFrom() const;
     /// It still waits for a table.
-    bool waits() const { return m_step == Step::AskingName || m_step == Step::Reading; }
+    bool isWaiting() const { return m_step == Step::VerifyingName || m_step == Step::Fetching; }
     /// No table will come.
-    bool gaveUp() const { return m_step == Step::Over && !m_shown; }
-    bool over() const { return m_step == Step::Over && (!m_check || m_check->over()); }
+    bool hasFailed() const { return m_step == Step::Done && !m_viewEmitted; }
+    bool isDone() const { return m_step == Step::Done && (!m_check || m_check->isDone()); }
 
     const Task& task() const { return m_task; }
     /// Once told that nothing comes.
-    const std::optional<Trouble>& trouble() const { return m_told; }
+    const std::optional<FailureInfo>& failure() const { return m_failure; }
 
 private:
-    enum class Step : std::uint8_t { AskingName, Reading, Naming, Over };
+    enum class Step : std::uint8_t { VerifyingName, Fetching, Identifying, Done };
 
     void dial(base::Instant now);
-    void proceed(base::Instant now);
-    void nameAsked(base::Instant now);
-    void readTable(base::Instant now);
-    void tableRead(base::Instant now);
-    bool asksOtherwise(base::Instant now, const PeekTalk& table);
-    void searchName(base::Instant now);
-    void named();
-    const Conversation& waitedFor() const;
-    base::Instant lastSign() const;
-    void watchSilence(base::Instant now);
-    void check(base::Instant now);
-    void tell(Trouble trouble);
-    void giveUp(base::Instant now, Trouble trouble, bool accepted);
+    void advance(base::Instant now);
+    void handleNamePingDone(base::Instant now);
+    void startFetch(base::Instant now);
+    void handleFetchDone(base::Instant now);
+    bool tryOtherTransport(base::Instant now, const PushPullRequest& request);
+    void startNameSearch(base::Instant now);
+    void handleNameSearchDone();
+    const TcpRequest& pendingRequest() const;
+    base::Instant lastActivity() const;
+    void checkTimeouts(base::Instant now);
+    void startPresenceCheck(base::Instant now);
+    void reportFailure(FailureInfo failure);
+    void fail(base::Instant now, FailureInfo failure, bool accepted);
 
-    Context& m_context;
+    PollerContext& m_context;
     IdentityCache& m_identities;
     Task m_task;
-    Step m_step = Step::AskingName;
+    Step m_step = Step::VerifyingName;
     /// When what it waits for was asked.
-    base::Instant m_askedAt;
+    base::Instant m_requestedAt;
     /// Who answered to its name before the table was read.
-    std::string m_before;
+    std::string m_nameBefore;
     std::unique_ptr<StreamPing> m_ping;
-    std::unique_ptr<PeekTalk> m_table;
+    std::unique_ptr<PushPullRequest> m_request;
     /// Why there was no table before it was asked for through the other transport.
-    std::optional<Trouble> m_firstTrouble;
+    std::optional<FailureInfo> m_firstFailure;
     std::unique_ptr<NameSearch> m_search;
     std::unique_ptr<PresenceCheck> m_check;
     /// The table while its observer is looked for.
-    std::optional<View> m_found;
-    bool m_shown = false;
-    News m_news;
+    std::optional<MemberView> m_view;
+    bool m_viewEmitted = false;
+    Updates m_updates;
     /// How it stands, once nothing seems to come.
-    std::optional<Trouble> m_told;
+    std::optional<FailureInfo> m_failure;
 };
 
 }  // namespace swimscope::watch

@@ -6,20 +6,18 @@
 
 namespace swimscope::watch {
 
-NameSearch::NameSearch(base::Instant now, Context& context, Question question)
-    : m_context(context),
-      m_question(std::move(question)),
-      m_end(now + context.options.streamTimeout) {
-    answered(now, /*byName=*/false);
+NameSearch::NameSearch(base::Instant now, PollerContext& context, Params params)
+    : m_context(context), m_params(std::move(params)), m_end(now + context.options.streamTimeout) {
+    handlePingResult(now, /*acked=*/false);
 }
 
-StreamPing* NameSearch::pingOn(machine::ExchangeId id) {
+StreamPing* NameSearch::findPing(machine::ExchangeId id) {
     return m_ping && m_ping->stream() == id ? m_ping.get() : nullptr;
 }
 
-void NameSearch::ask(base::Instant now, std::string name) {
+void NameSearch::sendPing(base::Instant now, std::string name) {
     m_lastTried = name;
-    m_ping = std::make_unique<StreamPing>(now, m_context, m_question.at, std::move(name),
+    m_ping = std::make_unique<StreamPing>(now, m_context, m_params.address, std::move(name),
                                           m_context.options.pingTimeout);
 }
 
@@ -28,56 +26,56 @@ void NameSearch::expire(base::Instant now) {
         return;
     }
     m_ping->expire(now);
-    if (m_ping->over()) {
+    if (m_ping->isDone()) {
         // Who has another name closes the stream; silence may be a lost packet.
-        const auto& refusal = m_ping->refusal();
+        const auto& refusal = m_ping->connectError();
         const bool silent =
-            m_ping->silent() || (refusal && noAnswerOf(refusal->how) == NoAnswer::TimedOut);
+            m_ping->timedOut() || (refusal && toFetchError(refusal->kind) == FetchError::TimedOut);
         if (silent && !m_repeated && now < m_end) {
             m_repeated = true;
-            return ask(now, m_lastTried);
+            return sendPing(now, m_lastTried);
         }
-        const bool byName = m_ping->rtt().has_value();
-        const bool gone = m_ping->refusal().has_value();
+        const bool acked = m_ping->rtt().has_value();
+        const bool connectFailed = m_ping->connectError().has_value();
         m_ignoresNames = m_ignoresNames || m_ping->ignoresNames();
         m_ping.reset();
-        if (gone) {
-            m_question.names.clear();
+        if (connectFailed) {
+            m_params.names.clear();
         }
-        answered(now, byName);
+        handlePingResult(now, acked);
     }
 }
 
-void NameSearch::answered(base::Instant now, bool byName) {
-    std::string& before = m_question.before;
+void NameSearch::handlePingResult(base::Instant now, bool acked) {
+    std::string& before = m_params.before;
     if (!m_after.empty()) {
         // The same one was asked again.
         if (before.empty()) {
             before = m_after;
         }
-        if (!byName) {
+        if (!acked) {
             m_after.clear();
         }
-    } else if (byName) {
-        found(now);
-    } else if (!m_question.names.empty() && now < m_end) {
-        std::string next = std::move(m_question.names.front());
-        m_question.names.pop_front();
-        ask(now, std::move(next));
-    } else if (m_question.beforeIsOld) {
+    } else if (acked) {
+        handleMatch(now);
+    } else if (!m_params.names.empty() && now < m_end) {
+        std::string next = std::move(m_params.names.front());
+        m_params.names.pop_front();
+        sendPing(now, std::move(next));
+    } else if (m_params.beforeIsStale) {
         before.clear();
     }
 }
 
-void NameSearch::found(base::Instant now) {
-    std::string& before = m_question.before;
+void NameSearch::handleMatch(base::Instant now) {
+    std::string& before = m_params.before;
     m_after = m_lastTried;
-    if (before != m_after && m_question.beforeIsOld) {
+    if (before != m_after && m_params.beforeIsStale) {
         before.clear();
     }
     const bool contradicts = !before.empty() && before != m_after;
-    if (!contradicts && (before.empty() || !m_question.oneIsEnough)) {
-        ask(now, m_after);
+    if (!contradicts && (before.empty() || !m_params.singleAckSuffices)) {
+        sendPing(now, m_after);
     }
 }
 

@@ -13,29 +13,29 @@ namespace swimscope::watch {
 /// connection elsewhere, and one with two members behind it is caught by the second ping only.
 class NameSearch {
 public:
-    struct Question {
-        base::Endpoint at;
+    struct Params {
+        base::Endpoint address;
         /// Whom to try, the likeliest first.
         std::deque<std::string> names;
         /// Who answered to its name before the table was read; "" when nobody did.
         std::string before;
         /// That was in an earlier round: it counts only if the same one answers now.
-        bool beforeIsOld = false;
+        bool beforeIsStale = false;
         /// One answer is enough, as long as it is of whoever answered before.
-        bool oneIsEnough = false;
+        bool singleAckSuffices = false;
     };
 
-    NameSearch(base::Instant now, Context& context, Question question);
+    NameSearch(base::Instant now, PollerContext& context, Params params);
 
-    StreamPing* pingOn(machine::ExchangeId id);
+    StreamPing* findPing(machine::ExchangeId id);
     /// To be called after every input.
     void expire(base::Instant now);
     base::Instant deadline() const { return m_ping->deadline(); }
-    bool over() const { return !m_ping; }
+    bool isDone() const { return !m_ping; }
 
     /// Who answered to its name just before the table and just after it; "" when nobody did. Where
     /// nobody was known to ask for before, both come after it.
-    const std::string& before() const { return m_question.before; }
+    const std::string& before() const { return m_params.before; }
     const std::string& after() const { return m_after; }
     /// Whoever is there does not know pings by name: only its table can tell who it is.
     bool ignoresNames() const { return m_ignoresNames; }
@@ -43,12 +43,12 @@ public:
     const std::string& lastTried() const { return m_lastTried; }
 
 private:
-    void ask(base::Instant now, std::string name);
-    void answered(base::Instant now, bool byName);
-    void found(base::Instant now);
+    void sendPing(base::Instant now, std::string name);
+    void handlePingResult(base::Instant now, bool acked);
+    void handleMatch(base::Instant now);
 
-    Context& m_context;
-    Question m_question;
+    PollerContext& m_context;
+    Params m_params;
     std::unique_ptr<StreamPing> m_ping;
     std::string m_after;
     std::string m_lastTried;

@@ -10,7 +10,7 @@
 namespace swimscope::watch {
 
 /// How much a watcher may cost the cluster and us. Rates are upper bounds.
-struct Options {
+struct PollerOptions {
     std::uint16_t defaultPort = 7946;
     /// Where a member can ping us; nothing: pulses are refused with a sentence.
     std::optional<base::Endpoint> self;
@@ -27,14 +27,14 @@ struct Options {
     base::Duration minInterval = std::chrono::milliseconds(500);
     /// Members read at once, beside those who say nothing.
     std::size_t concurrent = 16;
-    double peeksPerSecond = 200;
+    double fetchesPerSecond = 200;
     /// Hosts outside of the seeds' networks (/24, or /64 of IPv6) that members' tables may send us
     /// to. Where they name more, none of these is asked: a table is a stranger's word.
-    std::size_t strangers = kMaxHosts;
+    std::size_t maxOutsideHosts = kMaxHosts;
     /// Pings of the tap in all. Each takes one retransmission of each broadcast that rides on its
     /// ack.
-    double tapPerSecond = 5;
-    double maxTapPerSecond = 50;
+    double samplesPerSecond = 5;
+    double maxSamplesPerSecond = 50;
     /// Borrowed pings: to one helper, and in all.
     double linksPerHelper = 1;
     double linksPerSecond = 50;

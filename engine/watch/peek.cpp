@@ -13,178 +13,184 @@ namespace {
 using Progress = wire::StreamDecoder::Progress;
 
 /// Of a peer's own words in a sentence of ours.
-constexpr std::size_t kQuoted = 160;
+constexpr std::size_t kMaxQuotedLength = 160;
 
 }  // namespace
 
-NoAnswer noAnswerOf(machine::Failure failure) {
+FetchError toFetchError(machine::Failure failure) {
     using machine::Failure;
     switch (failure) {
         case Failure::Refused:
-            return NoAnswer::Refused;
+            return FetchError::Refused;
         case Failure::Unreachable:
-            return NoAnswer::Unreachable;
+            return FetchError::Unreachable;
         case Failure::NoNetwork:
-            return NoAnswer::NoNetwork;
+            return FetchError::NoNetwork;
         case Failure::Forbidden:
-            return NoAnswer::Forbidden;
-        case Failure::AddressGone:
-            return NoAnswer::AddressGone;
+            return FetchError::Forbidden;
+        case Failure::AddressUnavailable:
+            return FetchError::AddressUnavailable;
         case Failure::TimedOut:
-            return NoAnswer::TimedOut;
+            return FetchError::TimedOut;
         case Failure::Reset:
-            return NoAnswer::Closed;
+            return FetchError::Closed;
         case Failure::Other:
             break;
     }
-    return NoAnswer::Other;
+    return FetchError::Other;
 }
 
-std::string waitText(base::Duration waited) {
+std::string formatTimeout(base::Duration waited) {
     const auto milliseconds = std::chrono::duration_cast<std::chrono::milliseconds>(waited).count();
     return milliseconds % 1000 == 0 ? std::to_string(milliseconds / 1000) + " s"
                                     : std::to_string(milliseconds) + " ms";
 }
 
-PeekTalk::PeekTalk(base::Instant now, Context& context, IdentityCache& identities,
-                   const base::Endpoint& asked, std::string_view expected, base::Duration patience)
-    : Conversation(context, asked, expected, patience),
+PushPullRequest::PushPullRequest(base::Instant now, PollerContext& context,
+                                 IdentityCache& identities, const base::Endpoint& address,
+                                 std::string_view expected, base::Duration timeout)
+    : TcpRequest(context, address, expected, timeout),
       m_identities(identities),
-      m_asked(asked),
-      m_patience(patience),
-      m_askedAt(now),
+      m_address(address),
+      m_timeout(timeout),
+      m_requestedAt(now),
       // The driver gives up dialling by itself; this only guards against one that forgets.
-      m_deadline(now + 2 * patience) {}
+      m_deadline(now + 2 * timeout) {}
 
-void PeekTalk::ask(base::Instant now) {
-    m_patience = context().options.streamTimeout;
-    m_deadline = now + m_patience;
-    m_askedAt = now;
-    m_decoder = std::make_unique<wire::StreamDecoder>(context().security,
-                                                      wire::StreamDecoder::Role::Dialler,
-                                                      wire::StreamDecoder::Nodes::LeftInPlace);
+void PushPullRequest::sendRequest(base::Instant now) {
+    m_timeout = context().options.streamTimeout;
+    m_deadline = now + m_timeout;
+    m_requestedAt = now;
+    m_decoder =
+        std::make_unique<wire::StreamDecoder>(context().security, wire::StreamDecoder::Role::Dialer,
+                                              wire::StreamDecoder::NodeParsing::Deferred);
     context().sender.emptyPushPull(stream());
 }
 
-void PeekTalk::read(base::Instant now, base::BytesView bytes) {
-    progressed(now, m_decoder->feed(bytes));
+void PushPullRequest::read(base::Instant now, base::BytesView bytes) {
+    handleProgress(now, m_decoder->feed(bytes));
 }
 
-void PeekTalk::ended(base::Instant now) {
+void PushPullRequest::ended(base::Instant now) {
     if (m_decoder) {
-        progressed(now, m_decoder->endOfInput());
+        handleProgress(now, m_decoder->endOfInput());
     } else {
-        broken(now, {machine::Failure::Reset, base::sentence("closed")});
+        handleError(now, {machine::Failure::Reset, base::phrase("closed")});
     }
 }
 
-void PeekTalk::progressed(base::Instant now, Progress progress) {
+void PushPullRequest::handleProgress(base::Instant now, Progress progress) {
     if (progress == Progress::NeedMore) {
         return;
     }
     if (progress == Progress::Failed) {
-        return answered(now, faultKind(), faultText());
+        return finishResponse(now, faultKind(), faultText());
     }
     if (const auto* err = std::get_if<wire::Err>(&m_decoder->message())) {
-        return giveUp(NoAnswer::NotUnderstood, base::sentence("it answers with an error: {0}",
-                                                              base::clipped(err->error, kQuoted)));
+        return fail(FetchError::InvalidResponse,
+                    base::phrase("it answers with an error: {0}",
+                                 base::truncateText(err->error, kMaxQuotedLength)));
     }
     if (!std::holds_alternative<wire::PushPull>(m_decoder->message())) {
-        return giveUp(NoAnswer::NotUnderstood,
-                      base::sentence("it answers with something else than its members"));
+        return fail(FetchError::InvalidResponse,
+                    base::phrase("it answers with something else than its members"));
     }
-    answered(now, NoAnswer::NotUnderstood, {});
+    finishResponse(now, FetchError::InvalidResponse, {});
 }
 
-void PeekTalk::broken(base::Instant now, const machine::NetworkError& error) {
+void PushPullRequest::handleError(base::Instant now, const machine::NetworkError& error) {
     if (!m_decoder) {
-        return giveUp(noAnswerOf(error.how),
-                      base::sentence("it can not be reached: {0}", error.why));
+        return fail(toFetchError(error.kind),
+                    base::phrase("it can not be reached: {0}", error.reason));
     }
     if (m_decoder->received() == 0) {
-        return giveUp(NoAnswer::Closed,
-                      base::sentence("it broke off before the first byte: {0}", error.why));
+        return fail(FetchError::Closed,
+                    base::phrase("it broke off before the first byte: {0}", error.reason));
     }
-    answered(now, NoAnswer::BrokenOff, base::sentence("the answer broke off: {0}", error.why));
+    finishResponse(now, FetchError::Truncated,
+                   base::phrase("the answer broke off: {0}", error.reason));
 }
 
-void PeekTalk::expire(base::Instant now) {
-    if (over() || now < m_deadline) {
+void PushPullRequest::expire(base::Instant now) {
+    if (isDone() || now < m_deadline) {
         return;
     }
     if (!m_decoder) {
-        return giveUp(NoAnswer::TimedOut,
-                      base::sentence("it can not be reached: no connection within {0}",
-                                     waitText(m_patience)));
+        return fail(FetchError::TimedOut,
+                    base::phrase("it can not be reached: no connection within {0}",
+                                 formatTimeout(m_timeout)));
     }
     if (m_decoder->received() == 0) {
-        return giveUp(
-            NoAnswer::Unresponsive,
-            base::sentence("it accepts connections and is unresponsive: not a byte within {0}",
-                           waitText(m_patience)));
+        return fail(
+            FetchError::Unresponsive,
+            base::phrase("it accepts connections and is unresponsive: not a byte within {0}",
+                         formatTimeout(m_timeout)));
     }
-    answered(now, NoAnswer::BrokenOff,
-             base::sentence("the answer was not whole within {0}", waitText(m_patience)));
+    finishResponse(now, FetchError::Truncated,
+                   base::phrase("the answer was not whole within {0}", formatTimeout(m_timeout)));
 }
 
-void PeekTalk::cut(base::Instant now, const base::Words& why) {
-    if (m_decoder && !over()) {
-        answered(now, NoAnswer::BrokenOff, why);
+void PushPullRequest::truncate(base::Instant now, const base::LocalizedText& reason) {
+    if (m_decoder && !isDone()) {
+        finishResponse(now, FetchError::Truncated, reason);
     }
 }
 
 /// Takes what can be read. An answer that shows nobody is no answer.
-void PeekTalk::answered(base::Instant now, NoAnswer how, const base::Words& cutBecause) {
-    Answer answer =
-        readAnswer(m_decoder->pushPullSoFar(), m_identities, context().options.defaultPort);
-    if (answer.rows.empty()) {
-        return giveUp(how, !cutBecause.empty() ? cutBecause
-                           : answer.partial
-                               ? base::sentence("the answer can not be read: {0}", answer.why)
-                               : base::sentence("the answer lists nobody, not even itself"));
+void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
+                                     const base::LocalizedText& truncationReason) {
+    FetchResponse response = parseFetchResponse(m_decoder->partialPushPull(), m_identities,
+                                                context().options.defaultPort);
+    if (response.rows.empty()) {
+        return fail(errorKind,
+                    !truncationReason.empty() ? truncationReason
+                    : response.partial
+                        ? base::phrase("the answer can not be read: {0}", response.reason)
+                        : base::phrase("the answer lists nobody, not even itself"));
     }
-    View& found = m_view.emplace();
-    found.asked = m_asked;
-    found.rows = std::move(answer.rows);
-    found.userState = std::move(answer.userState);
-    found.askedAt = m_askedAt;
-    found.answeredAt = now;
-    found.wireBytes = m_decoder->received();
-    found.encrypted = m_decoder->openedBy().has_value();
-    found.key = m_decoder->openedBy().value_or(0);
-    found.compressed = m_decoder->wasCompressed();
-    found.tcpOnly = tcpOnly();
-    found.partial = answer.partial || !cutBecause.empty();
-    if (found.partial) {
-        found.why = cutBecause.empty()   ? answer.why
-                    : answer.why.empty() ? cutBecause
-                                         : base::sentence("{0}; {1}", cutBecause, answer.why);
+    MemberView& result = m_view.emplace();
+    result.address = m_address;
+    result.rows = std::move(response.rows);
+    result.userState = std::move(response.userState);
+    result.requestedAt = m_requestedAt;
+    result.receivedAt = now;
+    result.wireBytes = m_decoder->received();
+    result.encrypted = m_decoder->keyIndex().has_value();
+    result.keyIndex = m_decoder->keyIndex().value_or(0);
+    result.compressed = m_decoder->wasCompressed();
+    result.tcpOnly = tcpOnly();
+    result.partial = response.partial || !truncationReason.empty();
+    if (result.partial) {
+        result.reason = truncationReason.empty() ? response.reason
+                        : response.reason.empty()
+                            ? truncationReason
+                            : base::phrase("{0}; {1}", truncationReason, response.reason);
     }
     finish();
 }
 
-void PeekTalk::giveUp(NoAnswer how, base::Words why) {
-    m_how = how;
-    m_why = std::move(why);
+void PushPullRequest::fail(FetchError errorKind, base::LocalizedText reason) {
+    m_errorKind = errorKind;
+    m_reason = std::move(reason);
     finish();
 }
 
 /// Each fault of a stream as a sentence about whoever answered (protocol.md 2.4).
-base::Sentence PeekTalk::faultText() const {
+base::Phrase PushPullRequest::faultText() const {
     switch (m_decoder->fault()) {
         case wire::StreamFault::Undecryptable:
-            return base::sentence("the answer is encrypted and none of our keys opens it");
+            return base::phrase("the answer is encrypted and none of our keys opens it");
         case wire::StreamFault::NotEncrypted:
-            return base::sentence("the answer is not encrypted, and we have a key");
+            return base::phrase("the answer is not encrypted, and we have a key");
         case wire::StreamFault::EncryptedWithoutKey:
-            return base::sentence("the answer is encrypted, and we have no key");
+            return base::phrase("the answer is encrypted, and we have no key");
         case wire::StreamFault::Truncated:
             if (m_decoder->received() == 0) {
-                return base::sentence(
+                return base::phrase(
                     "it closed without a word: the label is missing or wrong, it is busy, or it "
                     "is no member");
             }
-            return base::sentence("the answer broke off: {0}", m_decoder->why());
+            return base::phrase("the answer broke off: {0}", m_decoder->reason());
         case wire::StreamFault::TooLarge:
         case wire::StreamFault::BadCompress:
         case wire::StreamFault::BadMessage:
@@ -192,17 +198,17 @@ base::Sentence PeekTalk::faultText() const {
         case wire::StreamFault::BadLabel:
             break;
     }
-    return base::sentence("the answer can not be read: {0}", m_decoder->why());
+    return base::phrase("the answer can not be read: {0}", m_decoder->reason());
 }
 
-NoAnswer PeekTalk::faultKind() const {
+FetchError PushPullRequest::faultKind() const {
     switch (m_decoder->fault()) {
         case wire::StreamFault::Undecryptable:
         case wire::StreamFault::NotEncrypted:
         case wire::StreamFault::EncryptedWithoutKey:
-            return NoAnswer::KeyDiffers;
+            return FetchError::KeyMismatch;
         case wire::StreamFault::Truncated:
-            return m_decoder->received() == 0 ? NoAnswer::Closed : NoAnswer::BrokenOff;
+            return m_decoder->received() == 0 ? FetchError::Closed : FetchError::Truncated;
         case wire::StreamFault::TooLarge:
         case wire::StreamFault::BadCompress:
         case wire::StreamFault::BadMessage:
@@ -210,7 +216,7 @@ NoAnswer PeekTalk::faultKind() const {
         case wire::StreamFault::BadLabel:
             break;
     }
-    return NoAnswer::NotUnderstood;
+    return FetchError::InvalidResponse;
 }
 
 }  // namespace swimscope::watch

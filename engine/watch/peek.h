@@ -14,52 +14,54 @@
 namespace swimscope::watch {
 
 /// What it means that a connection did not come about.
-NoAnswer noAnswerOf(machine::Failure failure);
+FetchError toFetchError(machine::Failure failure);
 
 /// One table: dial, ask with an empty push/pull, read what comes (protocol.md 6.5). Who answered is
 /// not in it.
-class PeekTalk final : public Conversation {
+class PushPullRequest final : public TcpRequest {
 public:
-    PeekTalk(base::Instant now, Context& context, IdentityCache& identities,
-             const base::Endpoint& asked, std::string_view expected, base::Duration patience);
+    PushPullRequest(base::Instant now, PollerContext& context, IdentityCache& identities,
+                    const base::Endpoint& address, std::string_view expected,
+                    base::Duration timeout);
 
     void ended(base::Instant now) override;
     void expire(base::Instant now) override;
     base::Instant deadline() const override { return m_deadline; }
     /// Bytes held for an answer that is not whole yet.
-    std::size_t held() const { return m_decoder && !over() ? m_decoder->received() : 0; }
+    std::size_t bufferedBytes() const { return m_decoder && !isDone() ? m_decoder->received() : 0; }
     /// Ends the reading now; what came is shown as partial.
-    void cut(base::Instant now, const base::Words& why);
+    void truncate(base::Instant now, const base::LocalizedText& reason);
 
     /// When over: the answer without its observer, or nothing and `why`.
-    std::optional<View>& view() { return m_view; }
-    const base::Words& why() const { return m_why; }
-    NoAnswer how() const { return m_how; }
+    std::optional<MemberView>& view() { return m_view; }
+    const base::LocalizedText& reason() const { return m_reason; }
+    FetchError errorKind() const { return m_errorKind; }
 
 private:
-    void ask(base::Instant now) override;
+    void sendRequest(base::Instant now) override;
     void read(base::Instant now, base::BytesView bytes) override;
-    void broken(base::Instant now, const machine::NetworkError& error) override;
-    void progressed(base::Instant now, wire::StreamDecoder::Progress progress);
+    void handleError(base::Instant now, const machine::NetworkError& error) override;
+    void handleProgress(base::Instant now, wire::StreamDecoder::Progress progress);
     /// `how` counts when nothing can be shown.
-    void answered(base::Instant now, NoAnswer how, const base::Words& cutBecause);
-    void giveUp(NoAnswer how, base::Words why);
-    base::Sentence faultText() const;
-    NoAnswer faultKind() const;
+    void finishResponse(base::Instant now, FetchError errorKind,
+                        const base::LocalizedText& truncationReason);
+    void fail(FetchError errorKind, base::LocalizedText reason);
+    base::Phrase faultText() const;
+    FetchError faultKind() const;
 
     IdentityCache& m_identities;
-    base::Endpoint m_asked;
-    base::Duration m_patience;
-    base::Instant m_askedAt;
+    base::Endpoint m_address;
+    base::Duration m_timeout;
+    base::Instant m_requestedAt;
     base::Instant m_deadline;
     std::unique_ptr<wire::StreamDecoder> m_decoder;
 
-    std::optional<View> m_view;
-    base::Words m_why;
-    NoAnswer m_how = NoAnswer::Other;
+    std::optional<MemberView> m_view;
+    base::LocalizedText m_reason;
+    FetchError m_errorKind = FetchError::Other;
 };
 
 /// "10 s", "1500 ms".
-std::string waitText(base::Duration waited);
+std::string formatTimeout(base::Duration waited);
 
 }  // namespace swimscope::watch

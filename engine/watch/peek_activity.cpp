@@ -12,420 +12,427 @@ namespace swimscope::watch {
 
 namespace {
 
-/// As Sweep::restsWhenQuiet, by the number of rounds in a row that found nothing new.
-constexpr std::array kRests{1, 3, 6};
+/// As Sweep::idleBackoff, by the number of rounds in a row that found nothing new.
+constexpr std::array kBackoffFactors{1, 3, 6};
 
-std::string milliseconds(base::Duration duration) {
+std::string formatMilliseconds(base::Duration duration) {
     char text[32];
     std::snprintf(text, sizeof text, "%.1f ms", base::toMilliseconds(duration));
     return text;
 }
 
-base::Sentence answerText(const View& view) {
-    const std::string who = view.observer.empty() ? view.asked.toString() : view.observer;
-    const base::Sentence listed = base::plural(
-        view.rows.size(), "{0} lists {1} member, answered in {2}",
-        "{0} lists {1} members, answered in {2}", who, view.rows.size(), milliseconds(view.took()));
-    return view.partial ? base::sentence("{0}, partial: {1}", listed, view.why) : listed;
+base::Phrase formatFetchResult(const MemberView& view) {
+    const std::string name = view.observer.empty() ? view.address.toString() : view.observer;
+    const base::Phrase listed =
+        base::plural(view.rows.size(), "{0} lists {1} member, answered in {2}",
+                     "{0} lists {1} members, answered in {2}", name, view.rows.size(),
+                     formatMilliseconds(view.elapsed()));
+    return view.partial ? base::phrase("{0}, partial: {1}", listed, view.reason) : listed;
 }
 
 }  // namespace
 
-SweepProgress PeekActivity::Standing::progress(base::Instant now,
-                                               const KnownMembers& contacts) const {
-    SweepProgress progress = round->progress(now);
-    progress.leftAlone = contacts.leftAlone() - std::min(contacts.leftAlone(), strangersAsked);
+PollProgress PollActivity::ActivePoll::progress(base::Instant now,
+                                                const KnownMembers& knownMembers) const {
+    PollProgress progress = round->progress(now);
+    progress.skipped =
+        knownMembers.skippedCount() - std::min(knownMembers.skippedCount(), outsideHostsPolled);
     return progress;
 }
 
-bool PeekActivity::command(base::Instant now, CommandId id, const Command& command) {
-    if (const auto* peek = std::get_if<Peek>(&command)) {
-        begin(id, *peek);
-    } else if (const auto* sweep = std::get_if<Sweep>(&command)) {
-        begin(now, id, *sweep);
-    } else if (const auto* seek = std::get_if<SeekMember>(&command)) {
-        m_former.add(now, seek->name, seek->at);
-        lookFor(seek->name, seek->at);
-        context().settle(
+bool PollActivity::handleCommand(base::Instant now, PollerCommandId id,
+                                 const PollerCommand& command) {
+    if (const auto* fetch = std::get_if<FetchMembers>(&command)) {
+        begin(id, *fetch);
+    } else if (const auto* pollCommand = std::get_if<PollCluster>(&command)) {
+        begin(now, id, *pollCommand);
+    } else if (const auto* seek = std::get_if<AddFormerMember>(&command)) {
+        m_former.add(now, seek->name, seek->address);
+        queueDownNode(seek->name, seek->address);
+        context().completeCommand(
             id, /*ok=*/true,
-            base::sentence("{0} is looked for at {1}", seek->name, seek->at.toString()));
+            base::phrase("{0} is looked for at {1}", seek->name, seek->address.toString()));
     } else {
         return false;
     }
-    proceed(now);
+    advance(now);
     return true;
 }
 
-void PeekActivity::begin(CommandId id, const Peek& peek) {
-    const auto seed = base::parseSeed(peek.at, context().options.defaultPort);
+void PollActivity::begin(PollerCommandId id, const FetchMembers& fetch) {
+    const auto seed = base::parseSeed(fetch.address, context().options.defaultPort);
     if (!seed) {
-        return context().settle(id, /*ok=*/false,
-                                base::sentence("{0}: {1}", peek.at, seed.error().sentence()));
+        return context().completeCommand(
+            id, /*ok=*/false, base::phrase("{0}: {1}", fetch.address, seed.error().phrase()));
     }
     Request& request = m_requests[id];
-    request = {peek.at, seed->name, {}, {}};
+    request = {fetch.address, seed->name, {}, {}};
     if (seed->ip) {
-        request.places.push_back({*seed->ip, seed->port});
-        return tryNextPlace(id);
+        request.addresses.push_back({*seed->ip, seed->port});
+        return tryNextAddress(id);
     }
     const auto lookup = context().sender.resolve(seed->host, seed->port);
-    m_lookups.emplace(lookup, Lookup{id, peek.at, seed->name});
+    m_lookups.emplace(lookup, Lookup{id, fetch.address, seed->name});
 }
 
-void PeekActivity::tryNextPlace(CommandId id) {
+void PollActivity::tryNextAddress(PollerCommandId id) {
     Request& request = m_requests.at(id);
-    if (request.places.empty()) {
-        context().settle(id, /*ok=*/false, base::sentence("{0}: {1}", request.at, request.why));
+    if (request.addresses.empty()) {
+        context().completeCommand(id, /*ok=*/false,
+                                  base::phrase("{0}: {1}", request.target, request.reason));
         m_requests.erase(id);
         return;
     }
-    m_readings.add({{request.places.front(), request.name}, id});
-    request.places.pop_front();
+    m_scheduler.add({{request.addresses.front(), request.name}, id});
+    request.addresses.pop_front();
 }
 
-void PeekActivity::begin(base::Instant now, CommandId id, const Sweep& sweep) {
-    endStanding("replaced by another sweep");
-    if (sweep.seeds.empty()) {
-        return context().settle(id, /*ok=*/false,
-                                base::sentence("a sweep begins somewhere: no seed was given"));
+void PollActivity::begin(base::Instant now, PollerCommandId id, const PollCluster& pollCommand) {
+    endPoll("replaced by another sweep");
+    if (pollCommand.seeds.empty()) {
+        return context().completeCommand(
+            id, /*ok=*/false, base::phrase("a sweep begins somewhere: no seed was given"));
     }
-    m_standing.emplace(Standing{});
-    m_standing->id = id;
-    m_standing->sweep = sweep;
-    m_standing->every = sweep.every;
-    context().contacts.allowStrangers(sweep.everywhere ? kMaxHosts : context().options.strangers);
+    m_poll.emplace(ActivePoll{});
+    m_poll->id = id;
+    m_poll->command = pollCommand;
+    m_poll->interval = pollCommand.interval;
+    context().knownMembers.setOutsideHostLimit(
+        pollCommand.anySubnet ? kMaxHosts : context().options.maxOutsideHosts);
     startRound(now);
 }
 
-void PeekActivity::stop(base::Instant now) {
-    endStanding("stopped");
-    proceed(now);
+void PollActivity::stop(base::Instant now) {
+    endPoll("stopped");
+    advance(now);
 }
 
 /// Ends the sweep and whatever goes on for it; peeks that somebody requested go on.
-void PeekActivity::endStanding(const std::string& how) {
-    if (!m_standing) {
+void PollActivity::endPoll(const std::string& reason) {
+    if (!m_poll) {
         return;
     }
     std::erase_if(m_lookups, [](const auto& entry) { return !entry.second.request; });
-    m_readings.dropRound();
-    const std::uint64_t rounds = m_standing->rounds - (m_standing->round ? 1 : 0);
-    context().settle(
-        m_standing->id, m_standing->everAnswered,
-        base::sentence("{0} after {1}", how, base::counted(rounds, "{0} round", "{0} rounds")));
-    m_standing.reset();
+    m_scheduler.cancelRound();
+    const std::uint64_t rounds = m_poll->rounds - (m_poll->round ? 1 : 0);
+    context().completeCommand(
+        m_poll->id, m_poll->hadResponse,
+        base::phrase("{0} after {1}", reason, base::counted(rounds, "{0} round", "{0} rounds")));
+    m_poll.reset();
 }
 
 /// Whoever answered before comes first, so that the silent delay nobody.
-void PeekActivity::startRound(base::Instant now) {
-    Standing& standing = *m_standing;
-    KnownMembers& contacts = context().contacts;
-    standing.nextRound.reset();
-    standing.lookedForTheGone = false;
-    standing.lastWork = now;
-    standing.strangersAsked = 0;
-    standing.round = std::make_unique<SweepRound>(
-        standing.id, ++standing.rounds, now, standing.every,
-        [&contacts](const base::Endpoint& place) { return contacts.mayBeAsked(place); });
-    for (const std::string& seed : standing.sweep.seeds) {
+void PollActivity::startRound(base::Instant now) {
+    ActivePoll& poll = *m_poll;
+    KnownMembers& knownMembers = context().knownMembers;
+    poll.nextRound.reset();
+    poll.downNodesQueued = false;
+    poll.lastWork = now;
+    poll.outsideHostsPolled = 0;
+    poll.round = std::make_unique<PollRound>(
+        poll.id, ++poll.rounds, now, poll.interval,
+        [&knownMembers](const base::Endpoint& address) { return knownMembers.canPoll(address); });
+    for (const std::string& seed : poll.command.seeds) {
         addSeed(seed);
     }
-    m_former.add(now, contacts.takeForgotten());
-    m_former.tidy(now, contacts);
-    if (standing.rounds == 1) {
+    m_former.add(now, knownMembers.takeReaped());
+    m_former.prune(now, knownMembers);
+    if (poll.rounds == 1) {
         return;
     }
-    for (const bool answersUsually : {true, false}) {
-        for (const KnownMember& contact : contacts.all()) {
-            if (contact.living() && contacts.mayBeAsked(contact) &&
-                answersUsually == (contacts.viewOf(contact.name()) != nullptr)) {
-                standing.round->addKnown({contact.address(), std::string(contact.name())});
+    for (const bool hasView : {true, false}) {
+        for (const KnownMember& member : knownMembers.all()) {
+            if (member.isLive() && knownMembers.canPoll(member) &&
+                hasView == (knownMembers.findView(member.name()) != nullptr)) {
+                poll.round->addKnown({member.address(), std::string(member.name())});
             }
         }
     }
-    if (contacts.living() == 0) {
+    if (knownMembers.liveCount() == 0) {
         // Nobody answered the last time: nobody has said that these are gone.
         for (const auto& [name, former] : m_former.all()) {
-            if (former.lived) {
-                standing.round->addKnown({former.address, name});
+            if (former.wasLive) {
+                poll.round->addKnown({former.address, name});
             }
         }
     }
 }
 
-void PeekActivity::addSeed(const std::string& text) {
+void PollActivity::addSeed(const std::string& text) {
     const auto seed = base::parseSeed(text, context().options.defaultPort);
     if (!seed) {
-        m_standing->round->addUnusable(text, seed.error());
+        m_poll->round->addUnusable(text, seed.error());
     } else if (seed->ip) {
-        Target target{{*seed->ip, seed->port}, seed->name};
+        PollTarget target{{*seed->ip, seed->port}, seed->name};
         if (target.name.empty()) {
-            target.name = m_readings.residentOf(target.at);
+            target.name = m_scheduler.responderName(target.address);
         }
         if (target.name.empty()) {
-            target.name = placedAt(target.at);
+            target.name = nameAtAddress(target.address);
         }
-        context().contacts.allowNetworkOf(target.at.ip);
-        m_standing->round->add(target);
+        context().knownMembers.addSeedSubnet(target.address.ip);
+        m_poll->round->add(target);
     } else {
-        ++m_standing->lookups;
+        ++m_poll->lookups;
         const auto lookup = context().sender.resolve(seed->host, seed->port);
         m_lookups.emplace(lookup, Lookup{std::nullopt, text, seed->name});
     }
 }
 
-bool PeekActivity::resolved(base::Instant now, machine::ResolveId id,
-                            std::span<const base::Endpoint> addresses, const base::Words& why) {
+bool PollActivity::handleResolved(base::Instant now, machine::ResolveId id,
+                                  std::span<const base::Endpoint> addresses,
+                                  const base::LocalizedText& reason) {
     const auto found = m_lookups.find(id);
     if (found == m_lookups.end()) {
         return false;
     }
     const Lookup lookup = std::move(found->second);
     m_lookups.erase(found);
-    const auto usable = addresses.first(std::min(addresses.size(), kMaxPlacesOfName));
-    const base::Words noAddress = why.empty() ? base::sentence("the name has no address")
-                                              : base::sentence("the name has no address: {0}", why);
+    const auto usable = addresses.first(std::min(addresses.size(), kMaxAddressesPerName));
+    const base::LocalizedText noAddress =
+        reason.empty() ? base::phrase("the name has no address")
+                       : base::phrase("the name has no address: {0}", reason);
     if (lookup.request) {
         Request& request = m_requests.at(*lookup.request);
-        request.places.assign(usable.begin(), usable.end());
-        request.why = noAddress;
-        tryNextPlace(*lookup.request);
+        request.addresses.assign(usable.begin(), usable.end());
+        request.reason = noAddress;
+        tryNextAddress(*lookup.request);
     } else {
-        --m_standing->lookups;
-        for (const base::Endpoint& place : usable) {
-            context().contacts.allowNetworkOf(place.ip);
-            m_standing->round->add({place, lookup.name});
+        --m_poll->lookups;
+        for (const base::Endpoint& address : usable) {
+            context().knownMembers.addSeedSubnet(address.ip);
+            m_poll->round->add({address, lookup.name});
         }
         if (usable.empty()) {
-            m_standing->round->addUnusable(lookup.text, noAddress);
+            m_poll->round->addUnusable(lookup.text, noAddress);
         }
     }
-    proceed(now);
+    advance(now);
     return true;
 }
 
-bool PeekActivity::ack(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
-    const bool mine = m_readings.ack(now, ack);
-    if (mine) {
-        proceed(now);
+bool PollActivity::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
+    const bool handled = m_scheduler.handleAck(now, ack);
+    if (handled) {
+        advance(now);
     }
-    return mine;
+    return handled;
 }
 
-bool PeekActivity::undelivered(base::Instant now, const base::Endpoint& to,
-                               const machine::NetworkError& error) {
-    const bool mine = m_readings.undelivered(to, error);
-    if (mine) {
-        proceed(now);
+bool PollActivity::handleSendError(base::Instant now, const base::Endpoint& to,
+                                   const machine::NetworkError& error) {
+    const bool handled = m_scheduler.handleSendError(to, error);
+    if (handled) {
+        advance(now);
     }
-    return mine;
+    return handled;
 }
 
-bool PeekActivity::opened(base::Instant now, machine::ExchangeId id) {
-    Conversation* one = m_readings.on(id);
-    if (one != nullptr) {
-        one->opened(now);
-        proceed(now);
+bool PollActivity::handleOpened(base::Instant now, machine::ExchangeId id) {
+    TcpRequest* request = m_scheduler.findRequest(id);
+    if (request != nullptr) {
+        request->opened(now);
+        advance(now);
     }
-    return one != nullptr;
+    return request != nullptr;
 }
 
-bool PeekActivity::data(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
-    Conversation* one = m_readings.on(id);
-    if (one != nullptr) {
-        one->data(now, bytes);
-        m_readings.keepMemoryBounded(now);
-        proceed(now);
+bool PollActivity::handleData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
+    TcpRequest* request = m_scheduler.findRequest(id);
+    if (request != nullptr) {
+        request->data(now, bytes);
+        m_scheduler.enforceBufferLimit(now);
+        advance(now);
     }
-    return one != nullptr;
+    return request != nullptr;
 }
 
-bool PeekActivity::ended(base::Instant now, machine::ExchangeId id) {
-    Conversation* one = m_readings.on(id);
-    if (one != nullptr) {
-        one->ended(now);
-        proceed(now);
+bool PollActivity::handleEnded(base::Instant now, machine::ExchangeId id) {
+    TcpRequest* request = m_scheduler.findRequest(id);
+    if (request != nullptr) {
+        request->ended(now);
+        advance(now);
     }
-    return one != nullptr;
+    return request != nullptr;
 }
 
-bool PeekActivity::failed(base::Instant now, machine::ExchangeId id,
-                          const machine::NetworkError& error) {
-    Conversation* one = m_readings.on(id);
-    if (one != nullptr) {
-        one->failed(now, error);
-        proceed(now);
+bool PollActivity::onRoundFetchFailed(base::Instant now, machine::ExchangeId id,
+                                      const machine::NetworkError& error) {
+    TcpRequest* request = m_scheduler.findRequest(id);
+    if (request != nullptr) {
+        request->failed(now, error);
+        advance(now);
     }
-    return one != nullptr;
+    return request != nullptr;
 }
 
-void PeekActivity::expire(base::Instant now) {
-    if (m_standing && m_standing->nextRound && *m_standing->nextRound <= now) {
+void PollActivity::expire(base::Instant now) {
+    if (m_poll && m_poll->nextRound && *m_poll->nextRound <= now) {
         startRound(now);
     }
-    proceed(now);
+    advance(now);
 }
 
-std::optional<base::Instant> PeekActivity::deadline() const {
-    const auto due = m_readings.deadline();
-    if (!m_standing || !m_standing->nextRound) {
+std::optional<base::Instant> PollActivity::deadline() const {
+    const auto due = m_scheduler.deadline();
+    if (!m_poll || !m_poll->nextRound) {
         return due;
     }
-    return due ? std::min(*due, *m_standing->nextRound) : *m_standing->nextRound;
+    return due ? std::min(*due, *m_poll->nextRound) : *m_poll->nextRound;
 }
 
 /// Does what can be done now.
-void PeekActivity::proceed(base::Instant now) {
+void PollActivity::advance(base::Instant now) {
     do {
-        m_readings.attend(now);
-    } while (feedRound() || lookForTheGone());
+        m_scheduler.process(now);
+    } while (queueRoundTargets() || queueDownNodes());
     endRoundIfComplete(now);
 }
 
-bool PeekActivity::feedRound() {
+bool PollActivity::queueRoundTargets() {
     bool any = false;
-    Target target;
-    while (m_standing && m_standing->round && m_standing->round->next(target)) {
-        if (!context().contacts.mayBeAsked(target.at)) {
-            m_standing->round->leaveAlone(target);
+    PollTarget target;
+    while (m_poll && m_poll->round && m_poll->round->next(target)) {
+        if (!context().knownMembers.canPoll(target.address)) {
+            m_poll->round->skip(target);
             continue;
         }
-        m_standing->strangersAsked += context().contacts.isStranger(target.at) ? 1 : 0;
-        m_readings.add({target, std::nullopt});
+        m_poll->outsideHostsPolled +=
+            context().knownMembers.isOutsideSubnets(target.address) ? 1 : 0;
+        m_scheduler.add({target, std::nullopt});
         any = true;
     }
     return any;
 }
 
 /// Asks somebody who is held gone, with little patience; false when it is not to be asked.
-bool PeekActivity::lookFor(const std::string& name, const base::Endpoint& place) {
-    const base::IpAddress ip = place.ip.unmapped();
+bool PollActivity::queueDownNode(const std::string& name, const base::Endpoint& address) {
+    const base::IpAddress ip = address.ip.unmapped();
     const bool dialable =
-        (ip.isV4() || ip.isV6()) && !ip.isUnspecified() && (m_local || !ip.isLoopback());
-    const bool answered = m_standing && m_standing->round && m_standing->round->answeredAt(place);
-    if (!dialable || answered || !context().contacts.mayBeAsked(place)) {
+        (ip.isV4() || ip.isV6()) && !ip.isUnspecified() && (m_clusterIsLocal || !ip.isLoopback());
+    const bool answered = m_poll && m_poll->round && m_poll->round->hasResponseFrom(address);
+    if (!dialable || answered || !context().knownMembers.canPoll(address)) {
         return false;
     }
-    m_readings.add({{place, name}, std::nullopt, /*heldGone=*/true});
+    m_scheduler.add({{address, name}, std::nullopt, /*presumedDown=*/true});
     return true;
 }
 
 /// True when there is somebody to ask.
-bool PeekActivity::lookForTheGone() {
-    if (!roundComplete() || m_standing->lookedForTheGone) {
+bool PollActivity::queueDownNodes() {
+    if (!isRoundComplete() || m_poll->downNodesQueued) {
         return false;
     }
-    m_standing->lookedForTheGone = true;
-    if (m_readings.asksTheGone()) {
+    m_poll->downNodesQueued = true;
+    if (m_scheduler.hasDownNodeFetches()) {
         return false;
     }
     bool any = false;
-    for (const KnownMember& contact : context().contacts.all()) {
-        if (context().contacts.mayBeAsked(contact) &&
-            (!contact.living() ||
-             m_standing->round->passedOver(std::string(contact.name()), contact.address()))) {
-            any = lookFor(std::string(contact.name()), contact.address()) || any;
+    for (const KnownMember& member : context().knownMembers.all()) {
+        if (context().knownMembers.canPoll(member) &&
+            (!member.isLive() ||
+             m_poll->round->wasMissed(std::string(member.name()), member.address()))) {
+            any = queueDownNode(std::string(member.name()), member.address()) || any;
         }
     }
     for (const auto& [name, former] : m_former.all()) {
-        any = lookFor(name, former.address) || any;
+        any = queueDownNode(name, former.address) || any;
     }
     return any;
 }
 
-bool PeekActivity::roundComplete() const {
-    return m_standing && m_standing->round && m_standing->lookups == 0 &&
-           m_standing->round->complete();
+bool PollActivity::isRoundComplete() const {
+    return m_poll && m_poll->round && m_poll->lookups == 0 && m_poll->round->isComplete();
 }
 
 /// A single sweep waits for whoever is held gone, since nothing else would tell.
-void PeekActivity::endRoundIfComplete(base::Instant now) {
-    const bool once = m_standing && m_standing->sweep.every <= base::Duration{};
-    if (!roundComplete() || (once && m_readings.asksTheGone())) {
+void PollActivity::endRoundIfComplete(base::Instant now) {
+    const bool once = m_poll && m_poll->command.interval <= base::Duration{};
+    if (!isRoundComplete() || (once && m_scheduler.hasDownNodeFetches())) {
         return;
     }
-    Standing& standing = *m_standing;
-    SweepProgress done = standing.progress(now, context().contacts);
-    const auto before = std::exchange(standing.known, context().contacts.version());
-    const bool quiet = before == standing.known && done.failed == 0;
-    const bool rests = standing.sweep.restsWhenQuiet && context().own.read && quiet;
-    standing.quietRounds = rests ? std::min(standing.quietRounds + 1, kRests.size() - 1) : 0;
-    standing.every = kRests[standing.quietRounds] * standing.sweep.every;
-    done.every = standing.every;
+    ActivePoll& poll = *m_poll;
+    PollProgress done = poll.progress(now, context().knownMembers);
+    const auto before = std::exchange(poll.membersVersion, context().knownMembers.version());
+    const bool quiet = before == poll.membersVersion && done.failed == 0;
+    const bool backOff = poll.command.idleBackoff && context().localNode.read && quiet;
+    poll.quietRounds = backOff ? std::min(poll.quietRounds + 1, kBackoffFactors.size() - 1) : 0;
+    poll.interval = kBackoffFactors[poll.quietRounds] * poll.command.interval;
+    done.interval = poll.interval;
     done.done = true;
-    const std::unique_ptr<SweepRound> round = std::move(standing.round);
-    context().tell(done);
-    standing.everAnswered = standing.everAnswered || round->anybodyAnswered();
+    const std::unique_ptr<PollRound> round = std::move(poll.round);
+    context().emitEvent(done);
+    poll.hadResponse = poll.hadResponse || round->hasAnyResponse();
     if (!once) {
         // A round that took longer than the interval is followed at once, but not in its own
         // instant. Who looked in one fixed rhythm would never see what happens in the same one.
         const base::Duration pause =
-            standing.every * static_cast<std::int64_t>(80 + context().random.below(41)) / 100;
-        standing.nextRound =
-            std::max(now + std::chrono::milliseconds(1), standing.lastWork + pause);
-        context().tell(
-            Outcome{standing.id, /*final=*/false, round->anybodyAnswered(), round->summary(now)});
+            poll.interval * static_cast<std::int64_t>(80 + context().random.below(41)) / 100;
+        poll.nextRound = std::max(now + std::chrono::milliseconds(1), poll.lastWork + pause);
+        context().emitEvent(
+            PollerResult{poll.id, /*final=*/false, round->hasAnyResponse(), round->summary(now)});
         return;
     }
-    m_readings.dropRound();
-    context().settle(standing.id, round->anybodyAnswered(), round->summary(now));
-    m_standing.reset();
+    m_scheduler.cancelRound();
+    context().completeCommand(poll.id, round->hasAnyResponse(), round->summary(now));
+    m_poll.reset();
 }
 
-std::string PeekActivity::placedAt(const base::Endpoint& place) const {
-    const KnownMember* contact = context().contacts.at(place);
-    return contact == nullptr ? std::string() : std::string(contact->name());
+std::string PollActivity::nameAtAddress(const base::Endpoint& address) const {
+    const KnownMember* member = context().knownMembers.findByAddress(address);
+    return member == nullptr ? std::string() : std::string(member->name());
 }
 
-void PeekActivity::answered(base::Instant now, const Readings::Request& request,
-                            const ViewRef& view) {
-    m_local = m_local || view->asked.ip.unmapped().isLoopback();
-    context().contacts.learn(view);
-    context().tell(Answered{view});
-    if (request.request) {
-        context().settle(*request.request, /*ok=*/true, answerText(*view));
-        m_requests.erase(*request.request);
+void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
+                                    const MemberViewRef& view) {
+    m_clusterIsLocal = m_clusterIsLocal || view->address.ip.unmapped().isLoopback();
+    context().knownMembers.addView(view);
+    context().emitEvent(FetchSucceeded{view});
+    if (request.commandId) {
+        context().completeCommand(*request.commandId, /*ok=*/true, formatFetchResult(*view));
+        m_requests.erase(*request.commandId);
     }
-    if (m_standing && m_standing->round) {
-        m_standing->lastWork = now;
-        std::vector<Unanswered> unusable;
-        m_standing->round->answered(request.target, *view, unusable);
-        for (Unanswered& one : unusable) {
-            context().tell(std::move(one));
+    if (m_poll && m_poll->round) {
+        m_poll->lastWork = now;
+        std::vector<FetchFailed> unusable;
+        m_poll->round->recordResponse(request.target, *view, unusable);
+        for (FetchFailed& entry : unusable) {
+            context().emitEvent(std::move(entry));
         }
-        tellProgress(now);
+        emitProgress(now);
     }
 }
 
-void PeekActivity::unanswered(base::Instant now, const Readings::Request& request,
-                              const MemberReading::Trouble& trouble) {
+void PollActivity::onFetchFailed(base::Instant now, const FetchScheduler::Request& request,
+                                 const MemberFetch::FailureInfo& failure) {
     ++context().failed;
-    context().contacts.forget(request.target.name);
-    context().tell(Unanswered{request.target.at, request.target.name, trouble.why, trouble.how,
-                              request.heldGone});
-    if (m_standing && trouble.how != NoAnswer::TimedOut && trouble.how != NoAnswer::Unresponsive) {
-        m_standing->lastWork = now;
+    context().knownMembers.removeView(request.target.name);
+    context().emitEvent(FetchFailed{request.target.address, request.target.name, failure.reason,
+                                    failure.kind, request.presumedDown});
+    if (m_poll && failure.kind != FetchError::TimedOut &&
+        failure.kind != FetchError::Unresponsive) {
+        m_poll->lastWork = now;
     }
 }
 
-void PeekActivity::failed(base::Instant now, const Readings::Request& request,
-                          const MemberReading::Trouble& trouble) {
-    if (m_standing && m_standing->round) {
-        m_standing->round->failed(request.target, trouble.why);
-        tellProgress(now);
+void PollActivity::onRoundFetchFailed(base::Instant now, const FetchScheduler::Request& request,
+                                      const MemberFetch::FailureInfo& failure) {
+    if (m_poll && m_poll->round) {
+        m_poll->round->recordFailure(request.target, failure.reason);
+        emitProgress(now);
     }
 }
 
-void PeekActivity::requestFailed(base::Instant, CommandId request,
-                                 const MemberReading::Trouble& trouble) {
-    m_requests.at(request).why = trouble.why;
-    tryNextPlace(request);
+void PollActivity::onCommandFailed(base::Instant, PollerCommandId request,
+                                   const MemberFetch::FailureInfo& failure) {
+    m_requests.at(request).reason = failure.reason;
+    tryNextAddress(request);
 }
 
 /// Once for each peek that ended, the last one excepted: the end of the round says the same.
-void PeekActivity::tellProgress(base::Instant now) {
-    if (!roundComplete()) {
-        context().tell(m_standing->progress(now, context().contacts));
+void PollActivity::emitProgress(base::Instant now) {
+    if (!isRoundComplete()) {
+        context().emitEvent(m_poll->progress(now, context().knownMembers));
     }
 }
 

@@ -18,44 +18,44 @@ class PresenceCheck {
 public:
     /// Sends at once; a datagram that is lost is followed by others, `tries` in all. Whoever speaks
     /// over TCP only gets none.
-    PresenceCheck(base::Instant now, Context& context, const base::Endpoint& at, std::string name,
-                  unsigned tries);
+    PresenceCheck(base::Instant now, PollerContext& context, const base::Endpoint& address,
+                  std::string name, unsigned tries);
 
     /// Asks by stream too.
-    void askByStream(base::Instant now);
-    bool askedByStream() const { return m_stream != nullptr; }
+    void startTcpPing(base::Instant now);
+    bool hasTcpPing() const { return m_stream != nullptr; }
 
-    bool ack(base::Instant now, const wire::Ack& ack);
-    bool undelivered(const base::Endpoint& to, const machine::NetworkError& error);
+    bool handleAck(base::Instant now, const wire::Ack& handleAck);
+    bool handleSendError(const base::Endpoint& to, const machine::NetworkError& error);
     /// The ping by stream, where `id` is its stream; nothing otherwise.
-    StreamPing* pingOn(machine::ExchangeId id);
+    StreamPing* findPing(machine::ExchangeId id);
     /// To be called after every input.
     void expire(base::Instant now);
     std::optional<base::Instant> deadline() const;
     /// What has come of it since the last call.
-    std::vector<Pinged> takeResults() { return std::exchange(m_results, {}); }
+    std::vector<PingCompleted> takeResults() { return std::exchange(m_results, {}); }
     /// Both ways have their result.
-    bool over() const { return m_datagramOver && (!m_stream || m_streamTold); }
+    bool isDone() const { return m_udpDone && (!m_stream || m_tcpReported); }
 
 private:
-    struct Sent {
+    struct SentPing {
         std::uint32_t seqNo = 0;
-        base::Instant at{};
+        base::Instant time{};
     };
 
     void send(base::Instant now);
-    void datagramEnded(Pinged result);
+    void finishUdpPing(PingCompleted result);
 
-    Context& m_context;
-    base::Endpoint m_at;
+    PollerContext& m_context;
+    base::Endpoint m_address;
     std::string m_name;
     unsigned m_triesLeft;
-    std::vector<Sent> m_sent;
+    std::vector<SentPing> m_sent;
     base::Instant m_due{};
-    bool m_datagramOver;
+    bool m_udpDone;
     std::unique_ptr<StreamPing> m_stream;
-    bool m_streamTold = false;
-    std::vector<Pinged> m_results;
+    bool m_tcpReported = false;
+    std::vector<PingCompleted> m_results;
 };
 
 }  // namespace swimscope::watch

@@ -14,48 +14,49 @@ namespace swimscope::watch {
 /// believes to have, and the number of its pings so far: its slope is how often the member probes,
 /// and a fall is a new process. It is not answered, so the nack that follows shows its probe
 /// timeout; a pulse is told when that has come, or is overdue.
-class PulseActivity final : public Activity {
+class ReverseProbeActivity final : public Activity {
 public:
     using Activity::Activity;
 
-    bool command(base::Instant now, CommandId id, const Command& command) override;
+    bool handleCommand(base::Instant now, PollerCommandId id,
+                       const PollerCommand& command) override;
     void stop(base::Instant now) override;
-    bool nack(base::Instant now, const base::Endpoint& from, const wire::Nack& nack) override;
-    bool ping(base::Instant now, const base::Endpoint& from, const wire::Ping& ping) override;
+    bool handleNack(base::Instant now, const base::Endpoint& from, const wire::Nack& nack) override;
+    bool handlePing(base::Instant now, const base::Endpoint& from, const wire::Ping& ping) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 
 private:
-    struct Asked {
+    struct PendingProbe {
         std::string name;
         std::string token;
         /// Requests to the member before and with this one.
         std::uint64_t requests = 0;
         /// When its ping came.
         std::optional<base::Instant> pingedAt;
-        PulseTaken pulse;
+        ReverseProbeReceived result;
     };
-    struct Last {
+    struct PreviousProbe {
         std::uint32_t seqNo = 0;
         std::uint64_t requests = 0;
-        base::Instant at{};
+        base::Instant time{};
         /// Our number of the request.
         std::uint32_t number = 0;
     };
 
-    void askNext(base::Instant now);
-    void compare(base::Instant now, std::uint32_t number, Asked& asked);
-    void finish(const Asked& asked);
+    void sendNextProbe(base::Instant now);
+    void compareWithPrevious(base::Instant now, std::uint32_t number, PendingProbe& pending);
+    void finish(const PendingProbe& pending);
 
-    std::optional<CommandId> m_id;
-    base::Duration m_every{};
+    std::optional<PollerCommandId> m_id;
+    base::Duration m_interval{};
     base::Instant m_next{};
     /// Who was asked last.
-    std::string m_lastAsked;
-    Awaited<Asked> m_asked;
-    std::map<std::string, Last> m_last;
-    std::size_t m_unheard = 0;
-    bool m_complained = false;
+    std::string m_lastTarget;
+    PendingAcks<PendingProbe> m_pending;
+    std::map<std::string, PreviousProbe> m_last;
+    std::size_t m_missedCount = 0;
+    bool m_suppressWarning = false;
 };
 
 }  // namespace swimscope::watch

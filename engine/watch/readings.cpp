@@ -14,41 +14,42 @@ constexpr base::Duration kBusyPause = std::chrono::milliseconds(10);
 
 }  // namespace
 
-void Readings::add(Request request) {
-    (request.heldGone ? m_gone : m_ready).push_back(std::move(request));
+void FetchScheduler::add(Request request) {
+    (request.presumedDown ? m_presumedDown : m_ready).push_back(std::move(request));
 }
 
-void Readings::dropRound() {
-    const auto ofRound = [](const Request& request) { return !request.request; };
-    std::erase_if(m_ready, ofRound);
-    m_gone.clear();
-    std::erase_if(m_later, [&](const auto& entry) { return ofRound(entry.second); });
+void FetchScheduler::cancelRound() {
+    const auto inRound = [](const Request& request) { return !request.commandId; };
+    std::erase_if(m_ready, inRound);
+    m_presumedDown.clear();
+    std::erase_if(m_deferred, [&](const auto& entry) { return inRound(entry.second); });
     for (auto next = m_running.begin(); next != m_running.end();) {
-        const auto here = next++;
-        here->second.ofRound = false;
-        if (!here->second.request.request) {
-            if (here->second.holdsSlot) {
+        const auto current = next++;
+        current->second.inRound = false;
+        if (!current->second.request.commandId) {
+            if (current->second.hasSlot) {
                 m_throttle.release();
             }
-            m_running.erase(here);
+            m_running.erase(current);
         }
     }
 }
 
-bool Readings::asksTheGone() const {
-    return !m_gone.empty() || std::any_of(m_running.begin(), m_running.end(), [](const auto& one) {
-        return one.second.request.heldGone && !one.second.reading->settled();
-    });
+bool FetchScheduler::hasDownNodeFetches() const {
+    return !m_presumedDown.empty() ||
+           std::any_of(m_running.begin(), m_running.end(), [](const auto& entry) {
+               return entry.second.request.presumedDown && !entry.second.fetch->isSettled();
+           });
 }
 
-std::string Readings::residentOf(const base::Endpoint& place) const {
-    const auto found = m_residents.find(place);
-    return found == m_residents.end() ? std::string() : found->second.name;
+std::string FetchScheduler::responderName(const base::Endpoint& address) const {
+    const auto found = m_responders.find(address);
+    return found == m_responders.end() ? std::string() : found->second.name;
 }
 
-Conversation* Readings::on(machine::ExchangeId id) {
-    for (auto& [place, running] : m_running) {
-        if (Conversation* found = running.reading->on(id)) {
+TcpRequest* FetchScheduler::findRequest(machine::ExchangeId id) {
+    for (auto& [address, running] : m_running) {
+        if (TcpRequest* found = running.fetch->findRequest(id)) {
             running.due = base::Instant::min();
             return found;
         }
@@ -56,9 +57,9 @@ Conversation* Readings::on(machine::ExchangeId id) {
     return nullptr;
 }
 
-bool Readings::ack(base::Instant now, const wire::Ack& ack) {
+bool FetchScheduler::handleAck(base::Instant now, const wire::Ack& handleAck) {
     const auto found = std::find_if(m_running.begin(), m_running.end(), [&](auto& entry) {
-        return entry.second.reading->ack(now, ack);
+        return entry.second.fetch->handleAck(now, handleAck);
     });
     if (found == m_running.end()) {
         return false;
@@ -67,183 +68,184 @@ bool Readings::ack(base::Instant now, const wire::Ack& ack) {
     return true;
 }
 
-bool Readings::undelivered(const base::Endpoint& to, const machine::NetworkError& error) {
+bool FetchScheduler::handleSendError(const base::Endpoint& to, const machine::NetworkError& error) {
     const auto found = m_running.find(to);
-    if (found == m_running.end() || !found->second.reading->undelivered(to, error)) {
+    if (found == m_running.end() || !found->second.fetch->handleSendError(to, error)) {
         return false;
     }
     found->second.due = base::Instant::min();
     return true;
 }
 
-void Readings::attend(base::Instant now) {
+void FetchScheduler::process(base::Instant now) {
     for (auto next = m_running.begin(); next != m_running.end();) {
-        const auto here = next++;
-        Running& running = here->second;
+        const auto current = next++;
+        ActiveFetch& running = current->second;
         if (now < running.due) {
             continue;
         }
-        running.reading->expire(now);
-        tellNews(now, running);
-        if (running.holdsSlot && now >= running.reading->idleFrom()) {
-            running.holdsSlot = false;
+        running.fetch->expire(now);
+        dispatchUpdates(now, running);
+        if (running.hasSlot && now >= running.fetch->idleFrom()) {
+            running.hasSlot = false;
             m_throttle.release();
         }
-        if (running.reading->over()) {
-            const Running over = std::move(running);
-            m_running.erase(here);
-            finish(now, over);
+        if (running.fetch->isDone()) {
+            const ActiveFetch finished = std::move(running);
+            m_running.erase(current);
+            finish(now, finished);
         } else {
-            running.due = dueOf(running);
+            running.due = nextDeadline(running);
         }
     }
     startAll(now);
 }
 
-base::Instant Readings::dueOf(const Running& running) {
-    const base::Instant due = running.reading->deadline();
-    return running.holdsSlot ? std::min(due, running.reading->idleFrom()) : due;
+base::Instant FetchScheduler::nextDeadline(const ActiveFetch& running) {
+    const base::Instant due = running.fetch->deadline();
+    return running.hasSlot ? std::min(due, running.fetch->idleFrom()) : due;
 }
 
-void Readings::tellNews(base::Instant now, Running& running) {
-    MemberReading::News news = running.reading->takeNews();
-    Target& target = running.request.target;
-    if (target.name.empty() && news.trouble) {
+void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
+    MemberFetch::Updates updates = running.fetch->takeUpdates();
+    PollTarget& target = running.request.target;
+    if (target.name.empty() && updates.failure) {
         // The answers of others have said meanwhile who is there.
-        target.name = m_owner.placedAt(target.at);
+        target.name = m_listener.nameAtAddress(target.address);
     }
-    if (news.view) {
-        running.ofRound = false;
-        m_throttle.answered();
-        m_owner.answered(now, running.request, news.view);
-        running.request.request.reset();
-    } else if (news.trouble) {
-        if (m_context.contacts.viewOf(target.name) == nullptr) {
-            m_throttle.askedInVain();
+    if (updates.view) {
+        running.inRound = false;
+        m_throttle.recordSuccess();
+        m_listener.onFetchSucceeded(now, running.request, updates.view);
+        running.request.commandId.reset();
+    } else if (updates.failure) {
+        if (m_context.knownMembers.findView(target.name) == nullptr) {
+            m_throttle.recordFailure();
         }
-        m_owner.unanswered(now, running.request, *news.trouble);
+        m_listener.onFetchFailed(now, running.request, *updates.failure);
     }
-    for (Pinged& ping : news.pings) {
+    for (PingCompleted& ping : updates.pings) {
         ping.node = ping.node.empty() ? target.name : ping.node;
-        m_context.tell(std::move(ping));
+        m_context.emitEvent(std::move(ping));
     }
-    if (running.request.request && running.reading->gaveUp()) {
-        m_owner.requestFailed(now, *std::exchange(running.request.request, std::nullopt),
-                              *running.reading->trouble());
+    if (running.request.commandId && running.fetch->hasFailed()) {
+        m_listener.onCommandFailed(now, *std::exchange(running.request.commandId, std::nullopt),
+                                   *running.fetch->failure());
     }
-    if (running.ofRound && running.reading->settled()) {
-        running.ofRound = false;
-        m_owner.failed(now, running.request, *running.reading->trouble());
-    }
-}
-
-void Readings::finish(base::Instant now, const Running& over) {
-    const base::Endpoint& place = over.request.target.at;
-    m_throttle.visited(now, place);
-    if (m_residents.size() < kMaxHosts || m_residents.contains(place)) {
-        m_residents[place] = over.reading->task().resident;
+    if (running.inRound && running.fetch->isSettled()) {
+        running.inRound = false;
+        m_listener.onRoundFetchFailed(now, running.request, *running.fetch->failure());
     }
 }
 
-void Readings::startAll(base::Instant now) {
-    while (!m_later.empty() && m_later.begin()->first <= now) {
-        m_ready.push_back(std::move(m_later.begin()->second));
-        m_later.erase(m_later.begin());
+void FetchScheduler::finish(base::Instant now, const ActiveFetch& finished) {
+    const base::Endpoint& address = finished.request.target.address;
+    m_throttle.startCooldown(now, address);
+    if (m_responders.size() < kMaxHosts || m_responders.contains(address)) {
+        m_responders[address] = finished.fetch->task().responder;
+    }
+}
+
+void FetchScheduler::startAll(base::Instant now) {
+    while (!m_deferred.empty() && m_deferred.begin()->first <= now) {
+        m_ready.push_back(std::move(m_deferred.begin()->second));
+        m_deferred.erase(m_deferred.begin());
     }
     m_nextSlot.reset();
     // Whoever is held gone takes no more than half of the slots, so that a round finds room.
     while (!m_ready.empty() ||
-           (!m_gone.empty() && 2 * m_throttle.active() < m_context.options.concurrent)) {
-        const auto slot = m_throttle.slotFrom(now);
-        if (!slot || m_running.size() >= m_context.options.concurrent + kMaxSilent) {
+           (!m_presumedDown.empty() && 2 * m_throttle.active() < m_context.options.concurrent)) {
+        const auto slot = m_throttle.nextSlotTime(now);
+        if (!slot || m_running.size() >= m_context.options.concurrent + kMaxStalledFetches) {
             return;
         }
         if (*slot > now) {
             m_nextSlot = slot;
             return;
         }
-        std::deque<Request>& from = m_ready.empty() ? m_gone : m_ready;
+        std::deque<Request>& from = m_ready.empty() ? m_presumedDown : m_ready;
         Request request = std::move(from.front());
         from.pop_front();
-        consider(now, std::move(request));
+        schedule(now, std::move(request));
     }
 }
 
-void Readings::consider(base::Instant now, Request request) {
-    const OwnNode& own = m_context.own;
-    const bool isOwn = own.read && !request.request && request.target.at == own.at;
-    if (const ViewRef table = isOwn ? own.read(now) : nullptr) {
-        return m_owner.answered(now, request, table);
+void FetchScheduler::schedule(base::Instant now, Request request) {
+    const LocalNodeSource& localNode = m_context.localNode;
+    const bool isLocal =
+        localNode.read && !request.commandId && request.target.address == localNode.address;
+    if (const MemberViewRef view = isLocal ? localNode.read(now) : nullptr) {
+        return m_listener.onFetchSucceeded(now, request, view);
     }
-    const auto running = m_running.find(request.target.at);
-    const base::Instant from = m_throttle.hostFrom(request.target.at);
+    const auto running = m_running.find(request.target.address);
+    const base::Instant from = m_throttle.hostReadyAt(request.target.address);
     if (running != m_running.end()) {
-        Running& busy = running->second;
-        if (!request.request && !request.heldGone && busy.reading->waits()) {
+        ActiveFetch& busy = running->second;
+        if (!request.commandId && !request.presumedDown && busy.fetch->isWaiting()) {
             // Nobody is asked twice at once: this round waits for the same answer.
-            busy.ofRound = true;
-            busy.reading->askAgain(now);
-            tellNews(now, busy);
-            busy.due = dueOf(busy);
-        } else if (!request.heldGone) {
-            m_later.emplace(now + kBusyPause, std::move(request));
+            busy.inRound = true;
+            busy.fetch->rearmFailureReport(now);
+            dispatchUpdates(now, busy);
+            busy.due = nextDeadline(busy);
+        } else if (!request.presumedDown) {
+            m_deferred.emplace(now + kBusyPause, std::move(request));
         }
     } else if (from <= now) {
         start(now, std::move(request));
-    } else if (!request.heldGone) {
-        m_later.emplace(from, std::move(request));
+    } else if (!request.presumedDown) {
+        m_deferred.emplace(from, std::move(request));
     }
 }
 
-void Readings::start(base::Instant now, Request request) {
-    const base::Endpoint place = request.target.at;
-    MemberReading::Task task;
-    task.at = place;
-    task.expected = m_owner.placedAt(place);
-    task.heldGone = request.heldGone;
-    if (const auto known = m_residents.find(place); known != m_residents.end()) {
-        task.resident = known->second;
+void FetchScheduler::start(base::Instant now, Request request) {
+    const base::Endpoint address = request.target.address;
+    MemberFetch::Task task;
+    task.address = address;
+    task.expectedName = m_listener.nameAtAddress(address);
+    task.presumedDown = request.presumedDown;
+    if (const auto known = m_responders.find(address); known != m_responders.end()) {
+        task.responder = known->second;
     }
-    if (task.resident.name.empty()) {
-        task.resident.name = request.target.name;
+    if (task.responder.name.empty()) {
+        task.responder.name = request.target.name;
     }
-    m_throttle.begin(now);
-    ++m_context.peeks;
-    Running running;
-    running.ofRound = !request.request && !request.heldGone;
+    m_throttle.acquire(now);
+    ++m_context.fetches;
+    ActiveFetch running;
+    running.inRound = !request.commandId && !request.presumedDown;
     running.request = std::move(request);
-    running.reading =
-        std::make_unique<MemberReading>(now, m_context, m_identities, std::move(task));
-    running.due = dueOf(running);
-    m_running.emplace(place, std::move(running));
+    running.fetch = std::make_unique<MemberFetch>(now, m_context, m_identities, std::move(task));
+    running.due = nextDeadline(running);
+    m_running.emplace(address, std::move(running));
 }
 
-void Readings::keepMemoryBounded(base::Instant now) {
-    std::size_t held = 0;
-    Running* longest = nullptr;
-    for (auto& [place, running] : m_running) {
-        held += running.reading->held();
-        if (longest == nullptr || running.reading->held() > longest->reading->held()) {
+void FetchScheduler::enforceBufferLimit(base::Instant now) {
+    std::size_t total = 0;
+    ActiveFetch* longest = nullptr;
+    for (auto& [address, running] : m_running) {
+        total += running.fetch->bufferedBytes();
+        if (longest == nullptr ||
+            running.fetch->bufferedBytes() > longest->fetch->bufferedBytes()) {
             longest = &running;
         }
     }
-    if (held > kMaxHeld) {
-        longest->reading->cut(now,
-                              base::sentence("cut short: unfinished answers hold too many bytes"));
+    if (total > kMaxBufferedBytes) {
+        longest->fetch->truncate(now,
+                                 base::phrase("cut short: unfinished answers hold too many bytes"));
         longest->due = base::Instant::min();
     }
 }
 
-std::optional<base::Instant> Readings::deadline() const {
+std::optional<base::Instant> FetchScheduler::deadline() const {
     std::optional<base::Instant> first = m_nextSlot;
-    const auto sooner = [&first](base::Instant when) {
+    const auto consider = [&first](base::Instant when) {
         first = first ? std::min(*first, when) : when;
     };
-    for (const auto& [place, running] : m_running) {
-        sooner(running.due);
+    for (const auto& [address, running] : m_running) {
+        consider(running.due);
     }
-    if (!m_later.empty()) {
-        sooner(m_later.begin()->first);
+    if (!m_deferred.empty()) {
+        consider(m_deferred.begin()->first);
     }
     return first;
 }

@@ -60,10 +60,10 @@ std::uint32_t Sender::nextSeqNo() {
 }
 
 void Sender::ping(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node) {
-    datagram(to, encodedPing(seqNo, node));
+    sendPacket(to, encodedPing(seqNo, node));
 }
 
-void Sender::borrowedPing(const base::Endpoint& helper, std::uint32_t seqNo,
+void Sender::indirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
                           const base::Endpoint& target, std::string_view node) {
     wire::IndirectPing ping;
     ping.seqNo = seqNo;
@@ -71,24 +71,24 @@ void Sender::borrowedPing(const base::Endpoint& helper, std::uint32_t seqNo,
     ping.port = target.port;
     ping.node = node;
     ping.nack = true;
-    datagram(helper, wire::encoded(ping));
+    sendPacket(helper, wire::encoded(ping));
 }
 
-void Sender::pingAnsweredTo(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
-                            const base::Endpoint& answerTo, std::string_view answerName) {
+void Sender::pingWithReplyTo(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
+                             const base::Endpoint& replyTo, std::string_view replyName) {
     wire::Ping ping;
     ping.seqNo = seqNo;
     ping.node = node;
-    ping.sourceAddr = answerTo.ip.bytes();
-    ping.sourcePort = answerTo.port;
-    ping.sourceNode = answerName;
-    datagram(to, wire::encoded(ping));
+    ping.sourceAddr = replyTo.ip.bytes();
+    ping.sourcePort = replyTo.port;
+    ping.sourceNode = replyName;
+    sendPacket(to, wire::encoded(ping));
 }
 
-void Sender::enquiry(const base::Endpoint& to, base::BytesView question) {
+void Sender::appQuery(const base::Endpoint& to, base::BytesView payload) {
     base::Bytes message{static_cast<std::uint8_t>(wire::MessageType::User)};
-    message.insert(message.end(), question.begin(), question.end());
-    datagram(to, message);
+    message.insert(message.end(), payload.begin(), payload.end());
+    sendPacket(to, message);
 }
 
 machine::ExchangeId Sender::open(const base::Endpoint& to, base::Duration timeout,
@@ -101,7 +101,7 @@ machine::ExchangeId Sender::open(const base::Endpoint& to, base::Duration timeou
 void Sender::label(machine::ExchangeId stream) {
     base::Bytes header = wire::encodeLabelHeader(m_security);
     if (!header.empty()) {
-        raw(stream, std::move(header));
+        sendRaw(stream, std::move(header));
     }
 }
 
@@ -109,8 +109,8 @@ void Sender::emptyPushPull(machine::ExchangeId id, bool encrypt) {
     emptyPushPull(id, encrypt ? m_security : plainSecurity());
 }
 
-void Sender::emptyPushPull(machine::ExchangeId id, const wire::Security& under) {
-    stream(id, wire::encodePushPull(/*join=*/false, {}, {}), under);
+void Sender::emptyPushPull(machine::ExchangeId id, const wire::Security& security) {
+    stream(id, wire::encodePushPull(/*join=*/false, {}, {}), security);
 }
 
 void Sender::streamPing(machine::ExchangeId id, std::uint32_t seqNo, std::string_view node,
@@ -119,25 +119,25 @@ void Sender::streamPing(machine::ExchangeId id, std::uint32_t seqNo, std::string
 }
 
 void Sender::dskitStream(machine::ExchangeId id) {
-    raw(id, {0x02});
+    sendRaw(id, {0x02});
 }
 
-void Sender::labelBegins(machine::ExchangeId id) {
-    raw(id, {static_cast<std::uint8_t>(wire::MessageType::HasLabel)});
+void Sender::labelPrefix(machine::ExchangeId id) {
+    sendRaw(id, {static_cast<std::uint8_t>(wire::MessageType::HasLabel)});
 }
 
-void Sender::labelEnds(machine::ExchangeId id) {
-    raw(id, {0x01, 0x01});
+void Sender::labelSuffix(machine::ExchangeId id) {
+    sendRaw(id, {0x01, 0x01});
 }
 
-void Sender::lineEnds(machine::ExchangeId id) {
-    raw(id, {'\r', '\n', '\r', '\n'});
+void Sender::lineTerminators(machine::ExchangeId id) {
+    sendRaw(id, {'\r', '\n', '\r', '\n'});
 }
 
 void Sender::tlsHello(machine::ExchangeId id) {
     base::Bytes hello(std::begin(kTlsHello), std::end(kTlsHello));
     m_random.fill(std::span(hello).subspan(kTlsRandom, 32));
-    raw(id, std::move(hello));
+    sendRaw(id, std::move(hello));
 }
 
 void Sender::close(machine::ExchangeId stream) {
@@ -150,12 +150,12 @@ machine::ResolveId Sender::resolve(std::string host, std::uint16_t port) {
     return id;
 }
 
-void Sender::take(std::vector<machine::Action>& out) {
+void Sender::takeActions(std::vector<machine::Action>& out) {
     out.clear();
     out.swap(m_actions);
 }
 
-void Sender::datagram(const base::Endpoint& to, base::BytesView message) {
+void Sender::sendPacket(const base::Endpoint& to, base::BytesView message) {
     wire::PacketOptions options{.compress = false};
     m_random.fill(options.nonce);
     base::Bytes bytes = wire::encodePacket(std::span(&message, 1), m_security, options);
@@ -164,13 +164,14 @@ void Sender::datagram(const base::Endpoint& to, base::BytesView message) {
     m_actions.emplace_back(machine::SendDatagram{to, std::move(bytes)});
 }
 
-void Sender::stream(machine::ExchangeId id, base::BytesView message, const wire::Security& under) {
+void Sender::stream(machine::ExchangeId id, base::BytesView message,
+                    const wire::Security& security) {
     wire::Nonce nonce{};
     m_random.fill(nonce);
-    raw(id, wire::encodeStream(message, under, m_compression, nonce));
+    sendRaw(id, wire::encodeStream(message, security, m_compression, nonce));
 }
 
-void Sender::raw(machine::ExchangeId id, base::Bytes bytes) {
+void Sender::sendRaw(machine::ExchangeId id, base::Bytes bytes) {
     m_bytes += bytes.size();
     machine::SendOnStream send{id, std::move(bytes)};
     m_actions.emplace_back(std::move(send));

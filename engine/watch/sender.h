@@ -25,16 +25,16 @@ public:
 
     void ping(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node);
     /// Asks `helper` to ping `target`, nack wanted.
-    void borrowedPing(const base::Endpoint& helper, std::uint32_t seqNo,
+    void indirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
                       const base::Endpoint& target, std::string_view node);
     /// A ping whose ack goes to somebody else: memberlist answers at the address that a ping names
-    /// (protocol.md 4.1). With the number of a ping that `answerTo` waits for, it tells whether
+    /// (protocol.md 4.1). With the number of a ping that `replyAddress` waits for, it tells whether
     /// what `to` sends arrives there.
-    void pingAnsweredTo(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
-                        const base::Endpoint& answerTo, std::string_view answerName);
+    void pingWithReplyTo(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
+                         const base::Endpoint& replyTo, std::string_view replyName);
 
     /// A user message, for one member only.
-    void enquiry(const base::Endpoint& to, base::BytesView question);
+    void appQuery(const base::Endpoint& to, base::BytesView payload);
 
     machine::ExchangeId open(const base::Endpoint& to, base::Duration timeout,
                              std::string_view node = {});
@@ -43,17 +43,17 @@ public:
     /// A push/pull with no nodes, no state and join off. In the clear when `encrypt` is off.
     void emptyPushPull(machine::ExchangeId stream, bool encrypt = true);
     /// As a watcher with other keys would send it; `under` is borrowed for the call.
-    void emptyPushPull(machine::ExchangeId stream, const wire::Security& under);
+    void emptyPushPull(machine::ExchangeId stream, const wire::Security& security);
     void streamPing(machine::ExchangeId stream, std::uint32_t seqNo, std::string_view node,
                     bool encrypt = true);
     /// The byte by which dskit's transport is told that a stream begins; before the label.
     void dskitStream(machine::ExchangeId stream);
     /// The byte that begins a label, and the rest of one that nobody uses: what stands between the
     /// two tells who reads labels.
-    void labelBegins(machine::ExchangeId stream);
-    void labelEnds(machine::ExchangeId stream);
+    void labelPrefix(machine::ExchangeId stream);
+    void labelSuffix(machine::ExchangeId stream);
     /// Ends of lines: what a server of lines, HTTP for one, waits for before it complains.
-    void lineEnds(machine::ExchangeId stream);
+    void lineTerminators(machine::ExchangeId stream);
     /// A TLS greeting that leads to nothing.
     void tlsHello(machine::ExchangeId stream);
     void close(machine::ExchangeId stream);
@@ -62,12 +62,12 @@ public:
     /// Datagrams and bytes that left, for the counters.
     std::uint64_t datagrams() const { return m_datagrams; }
     std::uint64_t bytes() const { return m_bytes; }
-    void take(std::vector<machine::Action>& out);
+    void takeActions(std::vector<machine::Action>& out);
 
 private:
-    void datagram(const base::Endpoint& to, base::BytesView message);
-    void stream(machine::ExchangeId id, base::BytesView message, const wire::Security& under);
-    void raw(machine::ExchangeId id, base::Bytes bytes);
+    void sendPacket(const base::Endpoint& to, base::BytesView message);
+    void stream(machine::ExchangeId id, base::BytesView message, const wire::Security& security);
+    void sendRaw(machine::ExchangeId id, base::Bytes bytes);
 
     const wire::Security& m_security;
     bool m_compression;

@@ -5,17 +5,17 @@
 
 namespace swimscope::watch {
 
-StreamPing::StreamPing(base::Instant now, Context& context, const base::Endpoint& at,
-                       std::string name, base::Duration patience)
-    : Conversation(context, at, name, patience),
+StreamPing::StreamPing(base::Instant now, PollerContext& context, const base::Endpoint& address,
+                       std::string name, base::Duration timeout)
+    : TcpRequest(context, address, name, timeout),
       m_name(std::move(name)),
       m_seqNo(context.sender.nextSeqNo()),
-      m_deadline(now + patience) {}
+      m_deadline(now + timeout) {}
 
-void StreamPing::ask(base::Instant now) {
-    m_askedAt = now;
+void StreamPing::sendRequest(base::Instant now) {
+    m_requestedAt = now;
     m_decoder = std::make_unique<wire::StreamDecoder>(context().security,
-                                                      wire::StreamDecoder::Role::Dialler);
+                                                      wire::StreamDecoder::Role::Dialer);
     ++context().pings;
     context().sender.streamPing(stream(), m_seqNo, m_name);
 }
@@ -28,23 +28,23 @@ void StreamPing::read(base::Instant now, base::BytesView bytes) {
     if (progress == wire::StreamDecoder::Progress::Done) {
         const auto* ack = std::get_if<wire::Ack>(&m_decoder->message());
         if (ack != nullptr && ack->seqNo == m_seqNo) {
-            m_rtt = now - m_askedAt;
+            m_rtt = now - m_requestedAt;
         }
         m_ignoresNames = std::holds_alternative<wire::PushPull>(m_decoder->message());
     }
     finish();
 }
 
-void StreamPing::broken(base::Instant, const machine::NetworkError& error) {
+void StreamPing::handleError(base::Instant, const machine::NetworkError& error) {
     if (!accepted()) {
-        m_refusal = error;
+        m_connectError = error;
     }
     finish();
 }
 
 void StreamPing::expire(base::Instant now) {
-    if (!over() && now >= m_deadline) {
-        m_silent = true;
+    if (!isDone() && now >= m_deadline) {
+        m_timedOut = true;
         finish();
     }
 }

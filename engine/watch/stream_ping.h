@@ -11,11 +11,11 @@ namespace swimscope::watch {
 
 /// One ping that names a member, over a stream of its own. Only the member of that name answers;
 /// any other closes without a word (protocol.md 2.4).
-class StreamPing final : public Conversation {
+class StreamPing final : public TcpRequest {
 public:
     /// `patience` is for everything together.
-    StreamPing(base::Instant now, Context& context, const base::Endpoint& at, std::string name,
-               base::Duration patience);
+    StreamPing(base::Instant now, PollerContext& context, const base::Endpoint& address,
+               std::string name, base::Duration timeout);
 
     const std::string& name() const { return m_name; }
 
@@ -28,23 +28,23 @@ public:
     /// When over: whoever is there answered with a table, as if it had not heard a name.
     bool ignoresNames() const { return m_ignoresNames; }
     /// When over: nobody said anything, not even by closing.
-    bool silent() const { return m_silent; }
+    bool timedOut() const { return m_timedOut; }
     /// Why there was no connection.
-    const std::optional<machine::NetworkError>& refusal() const { return m_refusal; }
+    const std::optional<machine::NetworkError>& connectError() const { return m_connectError; }
 
 private:
-    void ask(base::Instant now) override;
+    void sendRequest(base::Instant now) override;
     void read(base::Instant now, base::BytesView bytes) override;
-    void broken(base::Instant now, const machine::NetworkError& error) override;
+    void handleError(base::Instant now, const machine::NetworkError& error) override;
 
     std::string m_name;
     std::uint32_t m_seqNo;
     base::Instant m_deadline;
-    base::Instant m_askedAt{};
+    base::Instant m_requestedAt{};
     std::unique_ptr<wire::StreamDecoder> m_decoder;
     std::optional<base::Duration> m_rtt;
-    std::optional<machine::NetworkError> m_refusal;
-    bool m_silent = false;
+    std::optional<machine::NetworkError> m_connectError;
+    bool m_timedOut = false;
     bool m_ignoresNames = false;
 };
 

@@ -13,9 +13,9 @@ namespace swimscope::watch {
 namespace {
 
 /// Addresses kept of one name, in case the first fails.
-constexpr std::size_t kMaxOtherPlaces = 3;
+constexpr std::size_t kMaxAlternateAddresses = 3;
 /// Failures spelled out in a summary.
-constexpr std::size_t kMaxFailuresTold = 3;
+constexpr std::size_t kMaxListedFailures = 3;
 constexpr std::size_t kMaxConsidered = 8 * kMaxHosts;
 
 bool isUsable(const base::IpAddress& ip, const base::Endpoint& seenFrom) {
@@ -24,27 +24,27 @@ bool isUsable(const base::IpAddress& ip, const base::Endpoint& seenFrom) {
 }
 
 /// Why an address that somebody names can not be asked; nothing when it can.
-base::Sentence unusableBecause(const base::Endpoint& place, const base::Endpoint& seenFrom) {
-    const base::IpAddress ip = place.ip.unmapped();
+base::Phrase unusableReason(const base::Endpoint& address, const base::Endpoint& seenFrom) {
+    const base::IpAddress ip = address.ip.unmapped();
     if (!ip.isV4() && !ip.isV6()) {
-        return base::sentence("it advertises no address");
+        return base::phrase("it advertises no address");
     }
     if (ip.isUnspecified()) {
-        return base::sentence("it advertises a wildcard address, which nobody can dial");
+        return base::phrase("it advertises a wildcard address, which nobody can dial");
     }
     if (!isUsable(ip, seenFrom)) {
-        return base::sentence(
+        return base::phrase(
             "it advertises a loopback address, where everybody finds nobody but itself");
     }
     return {};
 }
 
-std::string textOf(const Target& target) {
-    return target.name.empty() ? target.at.toString()
-                               : target.name + " (" + target.at.toString() + ")";
+std::string formatTarget(const PollTarget& target) {
+    return target.name.empty() ? target.address.toString()
+                               : target.name + " (" + target.address.toString() + ")";
 }
 
-std::string durationText(base::Duration duration) {
+std::string formatElapsed(base::Duration duration) {
     char text[32];
     const double ms = base::toMilliseconds(duration);
     if (ms < 1000) {
@@ -57,69 +57,70 @@ std::string durationText(base::Duration duration) {
 
 }  // namespace
 
-SweepRound::SweepRound(CommandId id, std::uint64_t number, base::Instant startedAt,
-                       base::Duration every, MayBeAsked mayBeAsked)
-    : m_mayBeAsked(std::move(mayBeAsked)), m_startedAt(startedAt) {
+PollRound::PollRound(PollerCommandId id, std::uint64_t number, base::Instant startedAt,
+                     base::Duration interval, AddressFilter filter)
+    : m_filter(std::move(filter)), m_startedAt(startedAt) {
     m_progress.id = id;
     m_progress.round = number;
-    m_progress.every = every;
+    m_progress.interval = interval;
 }
 
-bool SweepRound::add(Target target) {
-    if (full() || !m_places.emplace(target.at, Place::Waiting).second) {
+bool PollRound::add(PollTarget target) {
+    if (isFull() || !m_addresses.emplace(target.address, AddressState::Waiting).second) {
         return false;
     }
     if (!target.name.empty()) {
-        m_names[target.name].asking = true;
+        m_names[target.name].pending = true;
     }
     ++m_progress.known;
     m_waiting.push_back(std::move(target));
     return true;
 }
 
-void SweepRound::addKnown(const Target& target) {
+void PollRound::addKnown(const PollTarget& target) {
     const auto named = m_names.find(target.name);
-    if (named == m_names.end() || !named->second.asking) {
+    if (named == m_names.end() || !named->second.pending) {
         add(target);
-    } else if (named->second.others.size() < kMaxOtherPlaces) {
-        named->second.others.push_back(target.at);
+    } else if (named->second.alternateAddresses.size() < kMaxAlternateAddresses) {
+        named->second.alternateAddresses.push_back(target.address);
     }
 }
 
-void SweepRound::addUnusable(std::string_view seed, const base::Words& why) {
+void PollRound::addUnusable(std::string_view seed, const base::LocalizedText& reason) {
     ++m_progress.known;
-    ++m_progress.asked;
+    ++m_progress.requested;
     ++m_progress.failed;
-    m_failures.emplace(seed, why);
+    m_failures.emplace(seed, reason);
 }
 
-bool SweepRound::next(Target& out) {
+bool PollRound::next(PollTarget& out) {
     if (m_waiting.empty()) {
         return false;
     }
     out = std::move(m_waiting.front());
     m_waiting.pop_front();
-    m_places[out.at] = Place::Asked;
-    ++m_progress.asked;
+    m_addresses[out.address] = AddressState::Requested;
+    ++m_progress.requested;
     return true;
 }
 
-void SweepRound::answered(const Target& asked, const View& view,
-                          std::vector<Unanswered>& unusable) {
-    countAnswer(asked);
+void PollRound::recordResponse(const PollTarget& target, const MemberView& view,
+                               std::vector<FetchFailed>& unusable) {
+    countResponse(target);
     // Whoever answers where somebody else should be has still to be looked for at its own address.
-    if (!view.observer.empty() && (view.expected.empty() || view.expected == view.observer)) {
-        m_names[view.observer].answered = true;
+    if (!view.observer.empty() &&
+        (view.expectedName.empty() || view.expectedName == view.observer)) {
+        m_names[view.observer].responded = true;
     }
-    if (!asked.name.empty()) {
-        m_names[asked.name].asking = false;
+    if (!target.name.empty()) {
+        m_names[target.name].pending = false;
     }
-    for (const Row& row : view.rows) {
-        view.fetchAhead(row);
-        if (full()) {
+    for (const ViewRow& row : view.rows) {
+        view.prefetch(row);
+        if (isFull()) {
             break;
         }
-        if (!livingBelief(row.belief) || row.name().empty() || leavesAlone(row, view) ||
+        if (!isLiveState(row.state) || row.name().empty() || isFiltered(row, view) ||
             m_considered.contains(row.identity.get())) {
             continue;
         }
@@ -128,132 +129,132 @@ void SweepRound::answered(const Target& asked, const View& view,
         }
         consider(row, view, unusable);
     }
-    lookElsewhere(view);
+    queueAdvertisedAddress(view);
 }
 
 /// An address that nobody can dial is told even so.
-bool SweepRound::leavesAlone(const Row& row, const View& view) const {
-    const base::Endpoint place = row.identity->address();
-    return m_mayBeAsked && !m_mayBeAsked(place) && isUsable(place.ip, view.asked);
+bool PollRound::isFiltered(const ViewRow& row, const MemberView& view) const {
+    const base::Endpoint address = row.identity->address();
+    return m_filter && !m_filter(address) && isUsable(address.ip, view.address);
 }
 
-void SweepRound::lookElsewhere(const View& view) {
-    const Row* own = view.find(view.observer);
-    if (own && own->identity->address().reaches(view.asked)) {
-        m_someAtHome = true;
-    } else if (own && unusableBecause(own->identity->address(), view.asked).empty()) {
-        m_elsewhere.push_back({own->identity->address(), view.observer});
+void PollRound::queueAdvertisedAddress(const MemberView& view) {
+    const ViewRow* selfRow = view.find(view.observer);
+    if (selfRow && selfRow->identity->address().isSameAddress(view.address)) {
+        m_advertisedAddressReached = true;
+    } else if (selfRow && unusableReason(selfRow->identity->address(), view.address).empty()) {
+        m_advertisedTargets.push_back({selfRow->identity->address(), view.observer});
     }
-    if (m_someAtHome) {
-        for (const Target& home : std::exchange(m_elsewhere, {})) {
-            add(home);
+    if (m_advertisedAddressReached) {
+        for (const PollTarget& target : std::exchange(m_advertisedTargets, {})) {
+            add(target);
         }
     }
 }
 
-void SweepRound::countAnswer(const Target& asked) {
-    const auto [place, isNew] = m_places.emplace(asked.at, Place::Asked);
+void PollRound::countResponse(const PollTarget& target) {
+    const auto [entry, isNew] = m_addresses.emplace(target.address, AddressState::Requested);
     if (isNew) {
         ++m_progress.known;
-        ++m_progress.asked;
+        ++m_progress.requested;
     }
-    if (place->second == Place::Failed) {
+    if (entry->second == AddressState::Failed) {
         --m_progress.failed;
-        m_failures.erase(textOf(asked));
-        place->second = Place::Asked;
+        m_failures.erase(formatTarget(target));
+        entry->second = AddressState::Requested;
     }
-    if (place->second == Place::Asked) {
+    if (entry->second == AddressState::Requested) {
         ++m_progress.answered;
-        place->second = Place::Answered;
+        entry->second = AddressState::Responded;
     }
 }
 
-bool SweepRound::passedOver(const std::string& name, const base::Endpoint& place) const {
+bool PollRound::wasMissed(const std::string& name, const base::Endpoint& address) const {
     const auto known = m_names.find(name);
-    return !m_places.contains(place) && (known == m_names.end() || !known->second.answered);
+    return !m_addresses.contains(address) && (known == m_names.end() || !known->second.responded);
 }
 
-bool SweepRound::answeredAt(const base::Endpoint& place) const {
-    const auto found = m_places.find(place);
-    return found != m_places.end() && found->second == Place::Answered;
+bool PollRound::hasResponseFrom(const base::Endpoint& address) const {
+    const auto found = m_addresses.find(address);
+    return found != m_addresses.end() && found->second == AddressState::Responded;
 }
 
-void SweepRound::consider(const Row& row, const View& view, std::vector<Unanswered>& unusable) {
-    const base::Endpoint place = row.identity->address();
-    if (full() || m_places.contains(place)) {
+void PollRound::consider(const ViewRow& row, const MemberView& view,
+                         std::vector<FetchFailed>& unusable) {
+    const base::Endpoint address = row.identity->address();
+    if (isFull() || m_addresses.contains(address)) {
         return;
     }
-    Known& known = m_names[std::string(row.name())];
-    if (known.answered) {
+    NodeProgress& known = m_names[std::string(row.name())];
+    if (known.responded) {
         return;
     }
-    if (const base::Sentence why = unusableBecause(place, view.asked); !why.empty()) {
-        if (!known.asking) {
-            m_places.emplace(place, Place::Unusable);
-            addUnusable(row.name(), why);
-            unusable.push_back({place, std::string(row.name()), why, NoAnswer::NotAsked});
+    if (const base::Phrase reason = unusableReason(address, view.address); !reason.empty()) {
+        if (!known.pending) {
+            m_addresses.emplace(address, AddressState::Unusable);
+            addUnusable(row.name(), reason);
+            unusable.push_back({address, std::string(row.name()), reason, FetchError::Skipped});
         }
-    } else if (!known.asking) {
-        add({place, std::string(row.name())});
-    } else if (known.others.size() < kMaxOtherPlaces) {
-        known.others.push_back(place);
+    } else if (!known.pending) {
+        add({address, std::string(row.name())});
+    } else if (known.alternateAddresses.size() < kMaxAlternateAddresses) {
+        known.alternateAddresses.push_back(address);
     }
 }
 
-void SweepRound::failed(const Target& asked, const base::Words& why) {
-    Place& place = m_places[asked.at];
-    if (place != Place::Asked) {
+void PollRound::recordFailure(const PollTarget& target, const base::LocalizedText& reason) {
+    AddressState& state = m_addresses[target.address];
+    if (state != AddressState::Requested) {
         return;
     }
-    place = Place::Failed;
+    state = AddressState::Failed;
     ++m_progress.failed;
-    m_failures.insert_or_assign(textOf(asked), why);
-    const auto named = m_names.find(asked.name);
-    if (asked.name.empty() || named == m_names.end()) {
+    m_failures.insert_or_assign(formatTarget(target), reason);
+    const auto named = m_names.find(target.name);
+    if (target.name.empty() || named == m_names.end()) {
         return;
     }
-    named->second.asking = false;
-    while (!named->second.answered && !named->second.others.empty()) {
-        const base::Endpoint other = named->second.others.front();
-        named->second.others.erase(named->second.others.begin());
-        if (add({other, asked.name})) {
+    named->second.pending = false;
+    while (!named->second.responded && !named->second.alternateAddresses.empty()) {
+        const base::Endpoint other = named->second.alternateAddresses.front();
+        named->second.alternateAddresses.erase(named->second.alternateAddresses.begin());
+        if (add({other, target.name})) {
             return;
         }
     }
 }
 
-void SweepRound::leaveAlone(const Target& target) {
-    m_places[target.at] = Place::Unusable;
+void PollRound::skip(const PollTarget& target) {
+    m_addresses[target.address] = AddressState::Unusable;
     --m_progress.known;
-    --m_progress.asked;
-    m_names[target.name].asking = false;
+    --m_progress.requested;
+    m_names[target.name].pending = false;
 }
 
-SweepProgress SweepRound::progress(base::Instant now) const {
+PollProgress PollRound::progress(base::Instant now) const {
     base::check(m_progress.answered + m_progress.failed <= m_progress.known);
-    SweepProgress progress = m_progress;
-    progress.took = now - m_startedAt;
+    PollProgress progress = m_progress;
+    progress.elapsed = now - m_startedAt;
     return progress;
 }
 
-base::Sentence SweepRound::summary(base::Instant now) const {
-    const base::Sentence head =
-        anybodyAnswered()
-            ? base::sentence("{0} of {1} members answered in {2}", m_progress.answered,
-                             m_progress.known, durationText(now - m_startedAt))
-            : base::sentence("nobody answered");
-    base::Sentence failures;
-    std::size_t told = 0;
-    for (const auto& [who, why] : m_failures) {
-        if (++told > kMaxFailuresTold) {
+base::Phrase PollRound::summary(base::Instant now) const {
+    const base::Phrase head =
+        hasAnyResponse() ? base::phrase("{0} of {1} members answered in {2}", m_progress.answered,
+                                        m_progress.known, formatElapsed(now - m_startedAt))
+                         : base::phrase("nobody answered");
+    base::Phrase failures;
+    std::size_t listed = 0;
+    for (const auto& [name, reason] : m_failures) {
+        if (++listed > kMaxListedFailures) {
             failures =
-                base::sentence("{0}; and {1} more", failures, m_failures.size() - kMaxFailuresTold);
+                base::phrase("{0}; and {1} more", failures, m_failures.size() - kMaxListedFailures);
             break;
         }
-        const base::Sentence failure = base::sentence("{0}: {1}", who, why);
-        failures = failures.empty() ? failure : base::sentence("{0}; {1}", failures, failure);
+        const base::Phrase failure = base::phrase("{0}: {1}", name, reason);
+        failures = failures.empty() ? failure : base::phrase("{0}; {1}", failures, failure);
     }
-    return failures.empty() ? head : base::sentence("{0}: {1}", head, failures);
+    return failures.empty() ? head : base::phrase("{0}: {1}", head, failures);
 }
 
 }  // namespace swimscope::watch

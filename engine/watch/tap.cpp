@@ -12,30 +12,31 @@ namespace swimscope::watch {
 namespace {
 
 template <typename T>
-Heard accusation(GossipKind kind, const T& message) {
-    Heard heard;
-    heard.kind = kind;
-    heard.node = message.node;
-    heard.incarnation = message.incarnation;
-    heard.from = message.from;
-    return heard;
+GossipReceived makeStateEvent(GossipKind kind, const T& message) {
+    GossipReceived event;
+    event.kind = kind;
+    event.node = message.node;
+    event.incarnation = message.incarnation;
+    event.from = message.from;
+    return event;
 }
 
-Heard announcement(const wire::Alive& alive) {
-    Heard heard;
-    heard.kind = GossipKind::Alive;
-    heard.node = alive.node;
-    heard.incarnation = alive.incarnation;
-    heard.address = {base::IpAddress::fromBytes(alive.addr).value_or(base::IpAddress{}).unmapped(),
+GossipReceived makeAliveEvent(const wire::Alive& alive) {
+    GossipReceived event;
+    event.kind = GossipKind::Alive;
+    event.node = alive.node;
+    event.incarnation = alive.incarnation;
+    event.address = {base::IpAddress::fromBytes(alive.addr).value_or(base::IpAddress{}).unmapped(),
                      alive.port};
-    heard.bytes = base::toBytes(alive.meta);
-    return heard;
+    event.bytes = base::toBytes(alive.meta);
+    return event;
 }
 
 template <typename T, typename Read>
-std::optional<Heard> readAs(const base::Result<T>& decoded, base::Words& why, Read read) {
+std::optional<GossipReceived> readAs(const base::Result<T>& decoded, base::LocalizedText& reason,
+                                     Read read) {
     if (!decoded) {
-        why = decoded.error();
+        reason = decoded.error();
         return std::nullopt;
     }
     return read(*decoded);
@@ -43,96 +44,100 @@ std::optional<Heard> readAs(const base::Result<T>& decoded, base::Words& why, Re
 
 }  // namespace
 
-std::optional<Heard> readGossip(wire::MessageType type, base::BytesView body, base::Words& why) {
+std::optional<GossipReceived> decodeGossip(wire::MessageType type, base::BytesView body,
+                                           base::LocalizedText& reason) {
     wire::Scratch scratch;
     switch (type) {
         case wire::MessageType::Alive:
-            return readAs(wire::decodeAlive(body, scratch), why, announcement);
+            return readAs(wire::decodeAlive(body, scratch), reason, makeAliveEvent);
         case wire::MessageType::Suspect:
-            return readAs(wire::decodeSuspect(body, scratch), why, [](const wire::Suspect& said) {
-                return accusation(GossipKind::Suspect, said);
-            });
+            return readAs(wire::decodeSuspect(body, scratch), reason,
+                          [](const wire::Suspect& message) {
+                              return makeStateEvent(GossipKind::Suspect, message);
+                          });
         case wire::MessageType::Dead:
-            return readAs(wire::decodeDead(body, scratch), why, [](const wire::Dead& said) {
-                return accusation(GossipKind::Dead, said);
+            return readAs(wire::decodeDead(body, scratch), reason, [](const wire::Dead& message) {
+                return makeStateEvent(GossipKind::Dead, message);
             });
         case wire::MessageType::User: {
-            Heard heard;
-            heard.kind = GossipKind::User;
-            heard.bytes = base::toBytes(body);
-            return heard;
+            GossipReceived event;
+            event.kind = GossipKind::User;
+            event.bytes = base::toBytes(body);
+            return event;
         }
         default:
-            why = base::sentence("no gossip message");
+            reason = base::phrase("no gossip message");
             return std::nullopt;
     }
 }
 
-bool TapActivity::command(base::Instant now, CommandId id, const Command& command) {
-    const auto* tap = std::get_if<Tap>(&command);
-    if (tap == nullptr) {
+bool GossipSampler::handleCommand(base::Instant now, PollerCommandId id,
+                                  const PollerCommand& command) {
+    const auto* request = std::get_if<SampleGossip>(&command);
+    if (request == nullptr) {
         return false;
     }
-    if (tap->perSecond < 0) {
-        context().settle(
+    if (request->perSecond < 0) {
+        context().completeCommand(
             id, /*ok=*/true,
-            m_id ? base::sentence("the tap is off") : base::sentence("there was no tap"));
+            m_id ? base::phrase("the tap is off") : base::phrase("there was no tap"));
         stop(now);
         return true;
     }
     if (m_id) {
-        context().settle(*m_id, /*ok=*/true, base::sentence("another tap takes over"));
+        context().completeCommand(*m_id, /*ok=*/true, base::phrase("another tap takes over"));
     }
-    const Options& options = context().options;
-    const double wanted = tap->perSecond > 0 ? tap->perSecond : options.tapPerSecond;
-    const double rate = std::min(wanted, options.maxTapPerSecond);
-    if (rate < wanted) {
-        context().tell(Outcome{
+    const PollerOptions& options = context().options;
+    const double requestedRate =
+        request->perSecond > 0 ? request->perSecond : options.samplesPerSecond;
+    const double rate = std::min(requestedRate, options.maxSamplesPerSecond);
+    if (rate < requestedRate) {
+        context().emitEvent(PollerResult{
             id, /*final=*/false, /*ok=*/true,
-            base::sentence("no more than {0} pings a second are sent", static_cast<int>(rate))});
+            base::phrase("no more than {0} pings a second are sent", static_cast<int>(rate))});
     }
     m_id = id;
-    m_between = betweenAt(rate);
+    m_interval = intervalForRate(rate);
     m_next = now;
     expire(now);
     return true;
 }
 
-void TapActivity::stop(base::Instant) {
+void GossipSampler::stop(base::Instant) {
     if (m_id) {
-        context().settle(*m_id, /*ok=*/true, base::sentence("stopped"));
+        context().completeCommand(*m_id, /*ok=*/true, base::phrase("stopped"));
     }
     m_id.reset();
     m_sent.clear();
     m_missed.clear();
-    m_again.clear();
+    m_retryQueue.clear();
 }
 
 /// Every other ping at most is out of turn.
-const KnownMember* TapActivity::whoIsNext() {
-    while (!std::exchange(m_wasAgain, false) && !m_again.empty()) {
-        const KnownMember* again = context().contacts.find(m_again.front());
-        m_again.pop_front();
-        if (again != nullptr && again->living()) {
-            m_wasAgain = true;
-            return again;
+const KnownMember* GossipSampler::nextTarget() {
+    while (!std::exchange(m_lastWasRetry, false) && !m_retryQueue.empty()) {
+        const KnownMember* retry = context().knownMembers.find(m_retryQueue.front());
+        m_retryQueue.pop_front();
+        if (retry != nullptr && retry->isLive()) {
+            m_lastWasRetry = true;
+            return retry;
         }
     }
-    const KnownMember* next = context().contacts.pingableAfter(m_last);
+    const KnownMember* next = context().knownMembers.nextPingable(m_last);
     if (next != nullptr) {
         m_last = next->name();
     }
     return next;
 }
 
-void TapActivity::missed(const std::string& name) {
-    if (++m_missed[name] <= kTapAgain && m_id) {
-        m_again.push_back(name);
+void GossipSampler::recordMiss(const std::string& name) {
+    if (++m_missed[name] <= kMaxSampleRetries && m_id) {
+        m_retryQueue.push_back(name);
     }
 }
 
-void TapActivity::pingNext(base::Instant now) {
-    const KnownMember* next = whoIsNext();
+void GossipSampler::pingNext(base::Instant now) {
+    const KnownMember* next = nextTarget();
     if (next == nullptr) {
         return;
     }
@@ -144,57 +149,57 @@ void TapActivity::pingNext(base::Instant now) {
     }
 }
 
-bool TapActivity::ack(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
+bool GossipSampler::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
     auto sent = m_sent.take(ack.seqNo);
     if (!sent) {
         return false;
     }
     m_missed.erase(sent->name);
-    const base::Duration rtt = now - sent->at;
-    context().tell(Pinged{std::move(sent->name), sent->to, rtt,
-                          base::toBytes(ack.payload.value_or(base::BytesView{}))});
+    const base::Duration rtt = now - sent->time;
+    context().emitEvent(PingCompleted{std::move(sent->name), sent->to, rtt,
+                                      base::toBytes(ack.payload.value_or(base::BytesView{}))});
     return true;
 }
 
-bool TapActivity::gossip(base::Instant, const base::Endpoint& from, wire::MessageType type,
-                         base::BytesView body) {
+bool GossipSampler::handleGossip(base::Instant, const base::Endpoint& from, wire::MessageType type,
+                                 base::BytesView body) {
     if (!m_id) {
         return false;
     }
     ++context().gossip;
-    base::Words why;
-    auto heard = readGossip(type, body, why);
-    if (!heard) {
+    base::LocalizedText reason;
+    auto event = decodeGossip(type, body, reason);
+    if (!event) {
         ++context().rejected;
-        context().tell(
-            Rejected{from, base::sentence("a gossip message can not be read: {0}", why)});
+        context().emitEvent(
+            InputRejected{from, base::phrase("a gossip message can not be read: {0}", reason)});
         return true;
     }
-    if (const KnownMember* teller = context().contacts.at(from)) {
-        heard->teller = teller->name();
+    if (const KnownMember* member = context().knownMembers.findByAddress(from)) {
+        event->sender = member->name();
     }
-    heard->tellerAddress = from;
-    m_book.enter(*heard);
-    context().tell(std::move(*heard));
+    event->senderAddress = from;
+    m_deduplicator.record(*event);
+    context().emitEvent(std::move(*event));
     return true;
 }
 
-void TapActivity::expire(base::Instant now) {
+void GossipSampler::expire(base::Instant now) {
     while (auto lost = m_sent.takeDue(now)) {
-        missed(lost->name);
-        context().tell(Pinged{std::move(lost->name), lost->to, std::nullopt, {}});
+        recordMiss(lost->name);
+        context().emitEvent(PingCompleted{std::move(lost->name), lost->to, std::nullopt, {}});
     }
     if (m_id && now >= m_next) {
         pingNext(now);
         // What was slept through is not caught up.
-        m_next = std::max(m_next + m_between, now);
+        m_next = std::max(m_next + m_interval, now);
         if (m_next == now) {
-            m_next = now + m_between;
+            m_next = now + m_interval;
         }
     }
 }
 
-std::optional<base::Instant> TapActivity::deadline() const {
+std::optional<base::Instant> GossipSampler::deadline() const {
     const auto lost = m_sent.deadline();
     if (!m_id) {
         return lost;

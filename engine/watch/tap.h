@@ -17,44 +17,46 @@ namespace swimscope::watch {
 /// retransmission of each broadcast that comes, at whoever sends it, so its rate has a cap. Nothing
 /// is made up for after a pause: a laptop that wakes sends no burst. Whose ping was lost is pinged
 /// again out of turn, between the others, so that chance and a blocked port are soon told apart.
-class TapActivity final : public Activity {
+class GossipSampler final : public Activity {
 public:
     using Activity::Activity;
 
-    bool command(base::Instant now, CommandId id, const Command& command) override;
+    bool handleCommand(base::Instant now, PollerCommandId id,
+                       const PollerCommand& command) override;
     void stop(base::Instant now) override;
-    bool ack(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
-    bool gossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
-                base::BytesView body) override;
+    bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
+    bool handleGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
+                      base::BytesView body) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 
 private:
-    struct Sent {
+    struct SentPing {
         std::string name;
         base::Endpoint to;
-        base::Instant at{};
+        base::Instant time{};
     };
 
     void pingNext(base::Instant now);
-    const KnownMember* whoIsNext();
-    void missed(const std::string& name);
+    const KnownMember* nextTarget();
+    void recordMiss(const std::string& name);
 
-    std::optional<CommandId> m_id;
-    base::Duration m_between{};
+    std::optional<PollerCommandId> m_id;
+    base::Duration m_interval{};
     base::Instant m_next{};
     /// Who was pinged last.
     std::string m_last;
     /// How often in a row an ack did not come, and who is to be pinged again for it.
     std::map<std::string, std::uint32_t> m_missed;
-    std::deque<std::string> m_again;
-    bool m_wasAgain = false;
-    Awaited<Sent> m_sent;
-    GossipBook m_book;
+    std::deque<std::string> m_retryQueue;
+    bool m_lastWasRetry = false;
+    PendingAcks<SentPing> m_sent;
+    GossipDeduplicator m_deduplicator;
 };
 
 /// Reads a gossip message into a Heard without its teller; nothing, and `why`, when it can not be
 /// read.
-std::optional<Heard> readGossip(wire::MessageType type, base::BytesView body, base::Words& why);
+std::optional<GossipReceived> decodeGossip(wire::MessageType type, base::BytesView body,
+                                           base::LocalizedText& reason);
 
 }  // namespace swimscope::watch

@@ -10,17 +10,17 @@ namespace {
 
 constexpr double kSlowestRate = 0.001;
 /// So many asked in vain in a row are no chance, and then one in so many is asked.
-constexpr std::size_t kManyInVain = 64;
-constexpr double kInVainOneIn = 20;
+constexpr std::size_t kSlowdownThreshold = 64;
+constexpr double kSlowdownFactor = 20;
 
 }  // namespace
 
-Throttle::Throttle(const Options& options)
+Throttle::Throttle(const PollerOptions& options)
     : m_options(options),
-      m_burst(std::clamp(options.peeksPerSecond, 1.0, static_cast<double>(options.concurrent))),
+      m_burst(std::clamp(options.fetchesPerSecond, 1.0, static_cast<double>(options.concurrent))),
       m_tokens(m_burst) {}
 
-std::optional<base::Instant> Throttle::slotFrom(base::Instant now) {
+std::optional<base::Instant> Throttle::nextSlotTime(base::Instant now) {
     if (m_active >= std::max<std::size_t>(m_options.concurrent, 1)) {
         return std::nullopt;
     }
@@ -34,8 +34,8 @@ std::optional<base::Instant> Throttle::slotFrom(base::Instant now) {
 }
 
 double Throttle::rate() const {
-    const double part = m_inVain < kManyInVain ? 1 : kInVainOneIn;
-    return std::max(m_options.peeksPerSecond / part, kSlowestRate);
+    const double divisor = m_consecutiveFailures < kSlowdownThreshold ? 1 : kSlowdownFactor;
+    return std::max(m_options.fetchesPerSecond / divisor, kSlowestRate);
 }
 
 void Throttle::refill(base::Instant now) {
@@ -43,18 +43,18 @@ void Throttle::refill(base::Instant now) {
     m_filledAt = now;
 }
 
-base::Instant Throttle::hostFrom(const base::Endpoint& host) const {
+base::Instant Throttle::hostReadyAt(const base::Endpoint& host) const {
     const auto found = m_next.find(host);
     return found == m_next.end() ? base::Instant::min() : found->second;
 }
 
-void Throttle::begin(base::Instant now) {
+void Throttle::acquire(base::Instant now) {
     refill(now);
     m_tokens = std::max(0.0, m_tokens - 1);
     ++m_active;
 }
 
-void Throttle::visited(base::Instant now, const base::Endpoint& host) {
+void Throttle::startCooldown(base::Instant now, const base::Endpoint& host) {
     if (m_next.size() >= kMaxHosts) {
         std::erase_if(m_next, [now](const auto& entry) { return entry.second <= now; });
     }

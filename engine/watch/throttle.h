@@ -14,24 +14,24 @@ namespace swimscope::watch {
 /// visits to one host.
 class Throttle {
 public:
-    explicit Throttle(const Options& options);
+    explicit Throttle(const PollerOptions& options);
 
     /// The earliest instant at which one more visit may begin, to anybody; nothing while as many as
     /// allowed go on.
-    std::optional<base::Instant> slotFrom(base::Instant now);
+    std::optional<base::Instant> nextSlotTime(base::Instant now);
     /// The earliest instant at which this host may be visited, other hosts aside.
-    base::Instant hostFrom(const base::Endpoint& host) const;
+    base::Instant hostReadyAt(const base::Endpoint& host) const;
 
     /// Takes a slot.
-    void begin(base::Instant now);
+    void acquire(base::Instant now);
     /// Gives it back: the visit is over, or does nothing but wait.
     void release() { m_active -= m_active > 0 ? 1 : 0; }
     /// Somebody has answered; or somebody has not who never did. After many of the latter in a row
     /// the next ones will hardly answer either, and are asked less often.
-    void answered() { m_inVain = 0; }
-    void askedInVain() { ++m_inVain; }
+    void recordSuccess() { m_consecutiveFailures = 0; }
+    void recordFailure() { ++m_consecutiveFailures; }
     /// The host is left alone for a while from now on.
-    void visited(base::Instant now, const base::Endpoint& host);
+    void startCooldown(base::Instant now, const base::Endpoint& host);
 
     std::size_t active() const { return m_active; }
 
@@ -39,12 +39,12 @@ private:
     double rate() const;
     void refill(base::Instant now);
 
-    Options m_options;
+    PollerOptions m_options;
     double m_burst;
     double m_tokens;
     base::Instant m_filledAt{};
     std::size_t m_active = 0;
-    std::size_t m_inVain = 0;
+    std::size_t m_consecutiveFailures = 0;
     std::map<base::Endpoint, base::Instant> m_next;
 };
 

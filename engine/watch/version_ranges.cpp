@@ -12,14 +12,14 @@ namespace {
 
 constexpr std::size_t kVersions = 6;
 /// Where the minimum, the maximum and the spoken version of each protocol are (protocol.md 1.2).
-struct Place {
+struct VersionLayout {
     std::size_t min;
     std::size_t max;
     std::size_t cur;
     /// The spoken version, its own range, and the others'.
-    base::Template<3> differs;
+    base::Template<3> mismatchText;
 };
-constexpr Place kPlaces[] = {
+constexpr VersionLayout kVersionLayouts[] = {
     {0, 1, 2,
      base::Template<3>("speaks protocol {0} and understands {1}, while the others meet in {2}")},
     {3, 4, 5,
@@ -32,24 +32,24 @@ using Vsn = std::array<std::uint8_t, kVersions>;
 struct Group {
     Vsn vsn{};
     bool setsRange = false;
-    std::vector<const Row*> rows;
+    std::vector<const ViewRow*> rows;
 };
 
 struct Range {
     unsigned min = 0;
     unsigned max = 255;
-    bool holds(unsigned version) const { return min <= version && version <= max; }
+    bool contains(unsigned version) const { return min <= version && version <= max; }
 };
 
-std::vector<Group> grouped(std::span<const Row> rows) {
-    std::map<std::pair<Vsn, bool>, std::vector<const Row*>> found;
-    for (const Row& row : rows) {
-        const base::BytesView said = row.identity->versionBytes();
+std::vector<Group> groupByVersion(std::span<const ViewRow> rows) {
+    std::map<std::pair<Vsn, bool>, std::vector<const ViewRow*>> found;
+    for (const ViewRow& row : rows) {
+        const base::BytesView bytes = row.identity->versionBytes();
         Vsn vsn{};
-        if (said.size() >= kVersions) {
-            std::copy_n(said.begin(), kVersions, vsn.begin());
+        if (bytes.size() >= kVersions) {
+            std::copy_n(bytes.begin(), kVersions, vsn.begin());
         }
-        const bool setsRange = row.belief == Belief::Alive && said.size() + 1 >= kVersions;
+        const bool setsRange = row.state == ReportedState::Alive && bytes.size() + 1 >= kVersions;
         found[{vsn, setsRange}].push_back(&row);
     }
     std::vector<Group> groups;
@@ -62,78 +62,83 @@ std::vector<Group> grouped(std::span<const Row> rows) {
     return groups;
 }
 
-Range rangeOf(const std::vector<Group>& groups, const Place& place, const Group* without) {
+Range commonRange(const std::vector<Group>& groups, const VersionLayout& layout,
+                  const Group* excluded) {
     Range range;
     for (const Group& group : groups) {
-        if (group.setsRange && &group != without) {
-            range.min = std::max<unsigned>(range.min, group.vsn[place.min]);
-            range.max = std::min<unsigned>(range.max, group.vsn[place.max]);
+        if (group.setsRange && &group != excluded) {
+            range.min = std::max<unsigned>(range.min, group.vsn[layout.min]);
+            range.max = std::min<unsigned>(range.max, group.vsn[layout.max]);
         }
     }
     return range;
 }
 
-bool agree(const std::vector<Group>& groups, const Group* without) {
-    return std::all_of(std::begin(kPlaces), std::end(kPlaces), [&](const Place& place) {
-        const Range range = rangeOf(groups, place, without);
-        return std::all_of(groups.begin(), groups.end(), [&](const Group& group) {
-            return &group == without || range.holds(group.vsn[place.cur]);
+bool areCompatible(const std::vector<Group>& groups, const Group* excluded) {
+    return std::all_of(
+        std::begin(kVersionLayouts), std::end(kVersionLayouts), [&](const VersionLayout& layout) {
+            const Range range = commonRange(groups, layout, excluded);
+            return std::all_of(groups.begin(), groups.end(), [&](const Group& group) {
+                return &group == excluded || range.contains(group.vsn[layout.cur]);
+            });
         });
-    });
 }
 
-base::Sentence span(unsigned min, unsigned max) {
-    return min == max ? base::sentence("{0}", min) : base::sentence("{0} to {1}", min, max);
+base::Phrase formatRange(unsigned min, unsigned max) {
+    return min == max ? base::phrase("{0}", min) : base::phrase("{0} to {1}", min, max);
 }
 
-base::Sentence describe(const std::vector<Group>& groups, const Group& culprit) {
-    if (std::all_of(culprit.vsn.begin(), culprit.vsn.end(), [](auto byte) { return byte == 0; })) {
-        return base::sentence("names no protocol version at all");
+base::Phrase describe(const std::vector<Group>& groups, const Group& outlier) {
+    if (std::all_of(outlier.vsn.begin(), outlier.vsn.end(), [](auto byte) { return byte == 0; })) {
+        return base::phrase("names no protocol version at all");
     }
-    for (const Place& place : kPlaces) {
-        const Range others = rangeOf(groups, place, &culprit);
-        const Range own{culprit.vsn[place.min], culprit.vsn[place.max]};
-        const unsigned spoken = culprit.vsn[place.cur];
-        const bool narrows = culprit.setsRange && (own.min > others.min || own.max < others.max);
-        if (!others.holds(spoken) || narrows) {
-            return base::sentence(place.differs, spoken, span(own.min, own.max),
-                                  span(others.min, others.max));
+    for (const VersionLayout& layout : kVersionLayouts) {
+        const Range peerRange = commonRange(groups, layout, &outlier);
+        const Range nodeRange{outlier.vsn[layout.min], outlier.vsn[layout.max]};
+        const unsigned current = outlier.vsn[layout.cur];
+        const bool narrows =
+            outlier.setsRange && (nodeRange.min > peerRange.min || nodeRange.max < peerRange.max);
+        if (!peerRange.contains(current) || narrows) {
+            return base::phrase(layout.mismatchText, current,
+                                formatRange(nodeRange.min, nodeRange.max),
+                                formatRange(peerRange.min, peerRange.max));
         }
     }
-    return base::sentence("does not fit the others");
+    return base::phrase("does not fit the others");
 }
 
 }  // namespace
 
-std::optional<VersionClash> findVersionClash(std::span<const Row> rows) {
-    const std::vector<Group> groups = grouped(rows);
-    if (agree(groups, nullptr)) {
+std::optional<VersionConflict> findVersionConflict(std::span<const ViewRow> rows) {
+    const std::vector<Group> groups = groupByVersion(rows);
+    if (areCompatible(groups, nullptr)) {
         return std::nullopt;
     }
-    VersionClash clash;
-    const auto culprit = std::find_if(groups.begin(), groups.end(),
-                                      [&](const Group& group) { return agree(groups, &group); });
-    if (culprit == groups.end()) {
-        clash.what = base::sentence("several members exclude each other");
-        return clash;
+    VersionConflict conflict;
+    const auto outlier = std::find_if(groups.begin(), groups.end(), [&](const Group& group) {
+        return areCompatible(groups, &group);
+    });
+    if (outlier == groups.end()) {
+        conflict.description = base::phrase("several members exclude each other");
+        return conflict;
     }
-    clash.what = describe(groups, *culprit);
-    clash.culpritCount = culprit->rows.size();
-    for (std::size_t i = 0; i < std::min(kMaxCulprits, culprit->rows.size()); ++i) {
-        clash.culprits.emplace_back(culprit->rows[i]->name());
+    conflict.description = describe(groups, *outlier);
+    conflict.incompatibleCount = outlier->rows.size();
+    for (std::size_t i = 0; i < std::min(kMaxIncompatibleNodes, outlier->rows.size()); ++i) {
+        conflict.incompatibleNodes.emplace_back(outlier->rows[i]->name());
     }
-    return clash;
+    return conflict;
 }
 
-std::optional<base::Sentence> findNewcomerClash(std::span<const Row> rows,
-                                                const base::Bytes& versions) {
-    if (!agree(grouped(rows), nullptr)) {
+std::optional<base::Phrase> findJoinVersionConflict(std::span<const ViewRow> rows,
+                                                    const base::Bytes& versions) {
+    if (!areCompatible(groupByVersion(rows), nullptr)) {
         return std::nullopt;
     }
-    std::vector<Row> all(rows.begin(), rows.end());
-    all.push_back({wire::Identity::of({}, {}, {}, versions), 0, Belief::Alive});
-    const std::vector<Group> groups = grouped(all);
-    if (agree(groups, nullptr)) {
+    std::vector<ViewRow> all(rows.begin(), rows.end());
+    all.push_back({wire::Identity::create({}, {}, {}, versions), 0, ReportedState::Alive});
+    const std::vector<Group> groups = groupByVersion(all);
+    if (areCompatible(groups, nullptr)) {
         return std::nullopt;
     }
     const auto newcomer = std::find_if(groups.begin(), groups.end(), [&all](const Group& group) {

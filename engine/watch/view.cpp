@@ -4,26 +4,26 @@
 
 namespace swimscope::watch {
 
-const char* beliefName(Belief belief) {
-    switch (belief) {
-        case Belief::Alive:
+const char* reportedStateName(ReportedState state) {
+    switch (state) {
+        case ReportedState::Alive:
             return "alive";
-        case Belief::Suspect:
+        case ReportedState::Suspect:
             return "suspect";
-        case Belief::Dead:
+        case ReportedState::Dead:
             return "dead";
-        case Belief::Left:
+        case ReportedState::Left:
             return "left";
-        case Belief::Unknown:
+        case ReportedState::Unknown:
             break;
     }
     return "unknown";
 }
 
-const Row* View::find(std::string_view name) const {
+const ViewRow* MemberView::find(std::string_view name) const {
     const auto found = std::lower_bound(
         rows.begin(), rows.end(), name,
-        [](const Row& row, std::string_view wanted) { return row.name() < wanted; });
+        [](const ViewRow& row, std::string_view target) { return row.name() < target; });
     return found != rows.end() && found->name() == name ? &*found : nullptr;
 }
 

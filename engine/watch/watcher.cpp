@@ -13,132 +13,135 @@
 
 namespace swimscope::watch {
 
-void Watcher::Impl::furnish() {
-    activities.push_back(std::make_unique<PeekActivity>(context));
-    activities.push_back(std::make_unique<Doctor>(context));
-    activities.push_back(std::make_unique<EnquiryActivity>(context));
-    activities.push_back(std::make_unique<TapActivity>(context));
-    activities.push_back(std::make_unique<LinkSurvey>(context));
-    activities.push_back(std::make_unique<PulseActivity>(context));
+void Poller::Impl::createActivities() {
+    activities.push_back(std::make_unique<PollActivity>(context));
+    activities.push_back(std::make_unique<EndpointChecker>(context));
+    activities.push_back(std::make_unique<AppQueryActivity>(context));
+    activities.push_back(std::make_unique<GossipSampler>(context));
+    activities.push_back(std::make_unique<ConnectivityActivity>(context));
+    activities.push_back(std::make_unique<ReverseProbeActivity>(context));
 }
 
-void Watcher::Impl::command(base::Instant at, CommandId id, Command command) {
+void Poller::Impl::command(base::Instant at, PollerCommandId id, PollerCommand command) {
     now = at;
-    if (std::holds_alternative<Stop>(command)) {
+    if (std::holds_alternative<StopPolling>(command)) {
         for (const auto& activity : activities) {
             activity->stop(at);
         }
-        context.settle(id, /*ok=*/true, base::sentence("stopped"));
+        context.completeCommand(id, /*ok=*/true, base::phrase("stopped"));
         return;
     }
-    if (!offer([&](Activity& activity) { return activity.command(at, id, command); })) {
-        context.settle(id, /*ok=*/false, base::sentence("this watcher can not do that"));
+    if (!dispatch([&](Activity& activity) { return activity.handleCommand(at, id, command); })) {
+        context.completeCommand(id, /*ok=*/false, base::phrase("this watcher can not do that"));
     }
 }
 
-void Watcher::Impl::datagram(base::Instant at, const base::Endpoint& from, base::BytesView bytes) {
+void Poller::Impl::datagram(base::Instant at, const base::Endpoint& from, base::BytesView bytes) {
     now = at;
     sender = from;
     bytesReceived += bytes.size();
     decoder.decode(bytes, context.security, *this);
 }
 
-void Watcher::Impl::message(wire::MessageType type, base::BytesView body) {
+void Poller::Impl::message(wire::MessageType type, base::BytesView body) {
     using wire::MessageType;
     scratch.clear();
     // What nobody waits for is late or somebody else's, and no fault of its sender.
     const auto pass = [&](const auto& decoded, auto offerTo) {
         if (!decoded) {
-            reject(base::sentence(
+            reject(base::phrase(
                 "a {0} message can not be read: {1}",
                 std::string_view(wire::messageTypeName(static_cast<std::uint8_t>(type))),
-                decoded.error().sentence()));
+                decoded.error().phrase()));
             return;
         }
-        offer([&](Activity& activity) { return offerTo(activity, *decoded); });
+        dispatch([&](Activity& activity) { return offerTo(activity, *decoded); });
     };
     switch (type) {
         case MessageType::Ack:
             return pass(wire::decodeAck(body, scratch), [&](Activity& activity, const auto& ack) {
-                return activity.ack(now, sender, ack);
+                return activity.handleAck(now, sender, ack);
             });
         case MessageType::Nack:
             return pass(wire::decodeNack(body, scratch), [&](Activity& activity, const auto& nack) {
-                return activity.nack(now, sender, nack);
+                return activity.handleNack(now, sender, nack);
             });
         case MessageType::Ping:
             return pass(wire::decodePing(body, scratch), [&](Activity& activity, const auto& ping) {
-                return activity.ping(now, sender, ping);
+                return activity.handlePing(now, sender, ping);
             });
         case MessageType::Alive:
         case MessageType::Suspect:
         case MessageType::Dead:
         case MessageType::User:
-            if (keepsGossip) {
+            if (captureGossip) {
                 gossip.push_back({sender, type, base::toBytes(body)});
             }
-            offer([&](Activity& activity) { return activity.gossip(now, sender, type, body); });
+            dispatch(
+                [&](Activity& activity) { return activity.handleGossip(now, sender, type, body); });
             return;
         default:
             return;
     }
 }
 
-void Watcher::Impl::fault(wire::PacketFault fault, const base::Words& why, base::BytesView) {
+void Poller::Impl::fault(wire::PacketFault fault, const base::LocalizedText& reason,
+                         base::BytesView) {
     const std::string name = wire::packetFaultName(fault);
-    reject(why.empty() ? base::sentence("a datagram can not be read ({0})", name)
-                       : base::sentence("a datagram can not be read ({0}): {1}", name, why));
+    reject(reason.empty() ? base::phrase("a datagram can not be read ({0})", name)
+                          : base::phrase("a datagram can not be read ({0}): {1}", name, reason));
 }
 
-void Watcher::Impl::reject(base::Words reason) {
+void Poller::Impl::reject(base::LocalizedText reason) {
     ++context.rejected;
-    context.tell(Rejected{sender, std::move(reason)});
+    context.emitEvent(InputRejected{sender, std::move(reason)});
 }
 
-Watcher::Watcher(Options options, wire::Security security, std::uint64_t seed)
+Poller::Poller(PollerOptions options, wire::Security security, std::uint64_t seed)
     : m_impl(std::make_unique<Impl>(options, std::move(security), seed)) {}
 
-Watcher::~Watcher() = default;
+Poller::~Poller() = default;
 
-void Watcher::command(base::Instant now, CommandId id, Command command) {
+void Poller::command(base::Instant now, PollerCommandId id, PollerCommand command) {
     m_impl->command(now, id, std::move(command));
 }
 
-void Watcher::setSecurity(wire::Security security) {
+void Poller::setSecurity(wire::Security security) {
     m_impl->context.security = std::move(security);
 }
 
-void Watcher::setSelf(const base::Endpoint& self, std::optional<base::Endpoint> other) {
+void Poller::setSelf(const base::Endpoint& self, std::optional<base::Endpoint> other) {
     m_impl->context.options.self = self;
     m_impl->context.options.otherSelf = other;
 }
 
-void Watcher::setOwnNode(const base::Endpoint& at, std::function<ViewRef(base::Instant)> read) {
-    m_impl->context.own = {at, std::move(read)};
+void Poller::setLocalNode(const base::Endpoint& address,
+                          std::function<MemberViewRef(base::Instant)> read) {
+    m_impl->context.localNode = {address, std::move(read)};
 }
 
-void Watcher::takeEvents(std::vector<Event>& out) {
+void Poller::takeEvents(std::vector<PollerEvent>& out) {
     out.clear();
     out.swap(m_impl->context.events);
 }
 
-void Watcher::keepGossip(bool on) {
-    m_impl->keepsGossip = on;
+void Poller::setGossipCapture(bool enabled) {
+    m_impl->captureGossip = enabled;
     m_impl->gossip.clear();
 }
 
-void Watcher::takeGossip(std::vector<GossipMessage>& out) {
+void Poller::takeGossip(std::vector<GossipMessage>& out) {
     out.clear();
     out.swap(m_impl->gossip);
 }
 
-Watcher::Counters Watcher::counters() const {
-    const Context& context = m_impl->context;
+Poller::Counters Poller::counters() const {
+    const PollerContext& context = m_impl->context;
     Counters counters;
-    counters.peeks = context.peeks;
+    counters.fetches = context.fetches;
     counters.failed = context.failed;
     counters.pings = context.pings;
-    counters.borrowed = context.borrowed;
+    counters.indirectProbes = context.indirectProbes;
     counters.gossip = context.gossip;
     counters.datagramsSent = context.sender.datagrams();
     counters.bytesSent = context.sender.bytes();
@@ -147,49 +150,52 @@ Watcher::Counters Watcher::counters() const {
     return counters;
 }
 
-void Watcher::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
+void Poller::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
     m_impl->datagram(now, from, bytes);
 }
 
-void Watcher::datagramFailed(base::Instant now, const base::Endpoint& to,
-                             const machine::NetworkError& error) {
-    m_impl->offer([&](Activity& activity) { return activity.undelivered(now, to, error); });
+void Poller::datagramFailed(base::Instant now, const base::Endpoint& to,
+                            const machine::NetworkError& error) {
+    m_impl->dispatch([&](Activity& activity) { return activity.handleSendError(now, to, error); });
 }
 
-void Watcher::streamOpened(base::Instant now, machine::ExchangeId id) {
-    m_impl->offer([&](Activity& activity) { return activity.opened(now, id); });
+void Poller::streamOpened(base::Instant now, machine::ExchangeId id) {
+    m_impl->dispatch([&](Activity& activity) { return activity.handleOpened(now, id); });
 }
 
-void Watcher::streamAccepted(base::Instant, machine::ExchangeId id, const base::Endpoint&) {
+void Poller::streamAccepted(base::Instant, machine::ExchangeId id, const base::Endpoint&) {
     m_impl->context.sender.close(id);
 }
 
-void Watcher::streamData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
+void Poller::streamData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
     m_impl->bytesReceived += bytes.size();
-    m_impl->offer([&](Activity& activity) { return activity.data(now, id, bytes); });
+    m_impl->dispatch([&](Activity& activity) { return activity.handleData(now, id, bytes); });
 }
 
-void Watcher::streamEnded(base::Instant now, machine::ExchangeId id) {
-    m_impl->offer([&](Activity& activity) { return activity.ended(now, id); });
+void Poller::streamEnded(base::Instant now, machine::ExchangeId id) {
+    m_impl->dispatch([&](Activity& activity) { return activity.handleEnded(now, id); });
 }
 
-void Watcher::streamFailed(base::Instant now, machine::ExchangeId id,
-                           const machine::NetworkError& error) {
-    m_impl->offer([&](Activity& activity) { return activity.failed(now, id, error); });
+void Poller::streamFailed(base::Instant now, machine::ExchangeId id,
+                          const machine::NetworkError& error) {
+    m_impl->dispatch(
+        [&](Activity& activity) { return activity.onRoundFetchFailed(now, id, error); });
 }
 
-void Watcher::resolved(base::Instant now, machine::ResolveId id,
-                       std::span<const base::Endpoint> addresses, const base::Words& why) {
-    m_impl->offer([&](Activity& activity) { return activity.resolved(now, id, addresses, why); });
+void Poller::resolved(base::Instant now, machine::ResolveId id,
+                      std::span<const base::Endpoint> addresses,
+                      const base::LocalizedText& reason) {
+    m_impl->dispatch(
+        [&](Activity& activity) { return activity.handleResolved(now, id, addresses, reason); });
 }
 
-void Watcher::expire(base::Instant now) {
+void Poller::expire(base::Instant now) {
     for (const auto& activity : m_impl->activities) {
         activity->expire(now);
     }
 }
 
-std::optional<base::Instant> Watcher::deadline() const {
+std::optional<base::Instant> Poller::deadline() const {
     std::optional<base::Instant> first;
     for (const auto& activity : m_impl->activities) {
         const auto due = activity->deadline();
@@ -200,8 +206,8 @@ std::optional<base::Instant> Watcher::deadline() const {
     return first;
 }
 
-void Watcher::takeActions(std::vector<machine::Action>& out) {
-    m_impl->context.sender.take(out);
+void Poller::takeActions(std::vector<machine::Action>& out) {
+    m_impl->context.sender.takeActions(out);
 }
 
 }  // namespace swimscope::watch

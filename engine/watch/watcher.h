@@ -18,14 +18,14 @@ namespace swimscope::watch {
 /// made certain. A machine like a node: no clock, no sockets, no threads.
 ///
 /// Its inbound streams are closed unread: nobody has a reason to dial somebody who is no member. A
-/// ping that comes in is heard (see PulseTaken) and not answered.
-class Watcher final : public machine::Machine {
+/// ping that comes in is heard (see ReverseProbeReceived) and not answered.
+class Poller final : public machine::StateMachine {
 public:
     struct Counters {
-        std::uint64_t peeks = 0;
+        std::uint64_t fetches = 0;
         std::uint64_t failed = 0;
         std::uint64_t pings = 0;
-        std::uint64_t borrowed = 0;
+        std::uint64_t indirectProbes = 0;
         /// Gossip that rode on acks: each cost its teller one retransmission.
         std::uint64_t gossip = 0;
         std::uint64_t datagramsSent = 0;
@@ -38,10 +38,10 @@ public:
 
     /// `seed` decides everything that chance decides, cipher nonces included: outside of
     /// simulations it must be unpredictable.
-    Watcher(Options options, wire::Security security, std::uint64_t seed);
-    ~Watcher() override;
+    Poller(PollerOptions options, wire::Security security, std::uint64_t seed);
+    ~Poller() override;
 
-    void command(base::Instant now, CommandId id, Command command);
+    void command(base::Instant now, PollerCommandId id, PollerCommand command);
     /// The keys or what they are used for have changed; what is open goes on with the new ones.
     void setSecurity(wire::Security security);
     /// This computer has another address by now: where members can ping us.
@@ -49,11 +49,12 @@ public:
     /// A node of ours beside this watcher: a round that comes to `at` takes the table from `read`
     /// instead of dialling. `read` is called in the middle of an input; empty: no such node any
     /// more.
-    void setOwnNode(const base::Endpoint& at, std::function<ViewRef(base::Instant)> read);
-    void takeEvents(std::vector<Event>& out);
+    void setLocalNode(const base::Endpoint& address,
+                      std::function<MemberViewRef(base::Instant)> read);
+    void takeEvents(std::vector<PollerEvent>& out);
     /// Gossip is kept as it comes, for a node of ours beside this watcher. Each ack to us takes one
     /// of the few retransmissions of the news that rides on it, which that node must not miss.
-    void keepGossip(bool on);
+    void setGossipCapture(bool enabled);
     /// All that has come since the last call.
     void takeGossip(std::vector<GossipMessage>& out);
     Counters counters() const;
@@ -69,7 +70,8 @@ public:
     void streamFailed(base::Instant now, machine::ExchangeId id,
                       const machine::NetworkError& error) override;
     void resolved(base::Instant now, machine::ResolveId id,
-                  std::span<const base::Endpoint> addresses, const base::Words& why) override;
+                  std::span<const base::Endpoint> addresses,
+                  const base::LocalizedText& reason) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
     void takeActions(std::vector<machine::Action>& out) override;

@@ -9,37 +9,39 @@
 
 namespace swimscope::watch {
 
-/// Routes inputs to activities, and nothing else. A further activity is one more line in furnish().
-struct Watcher::Impl final : wire::PacketSink {
-    Impl(Options options, wire::Security security, std::uint64_t seed)
+/// Routes inputs to activities, and nothing else. A further activity is one more line in
+/// createActivities().
+struct Poller::Impl final : wire::PacketSink {
+    Impl(PollerOptions options, wire::Security security, std::uint64_t seed)
         : context(options, std::move(security), seed) {
-        furnish();
+        createActivities();
     }
 
     // watcher.cpp
-    void furnish();
-    void command(base::Instant at, CommandId id, Command command);
+    void createActivities();
+    void command(base::Instant at, PollerCommandId id, PollerCommand command);
     void datagram(base::Instant at, const base::Endpoint& from, base::BytesView bytes);
     void message(wire::MessageType type, base::BytesView body) override;
-    void fault(wire::PacketFault fault, const base::Words& why, base::BytesView bytes) override;
-    void reject(base::Words reason);
+    void fault(wire::PacketFault fault, const base::LocalizedText& reason,
+               base::BytesView bytes) override;
+    void reject(base::LocalizedText reason);
 
-    template <typename Ask>
-    bool offer(Ask ask) {
+    template <typename Handler>
+    bool dispatch(Handler handler) {
         for (const auto& activity : activities) {
-            if (ask(*activity)) {
+            if (handler(*activity)) {
                 return true;
             }
         }
         return false;
     }
 
-    Context context;
+    PollerContext context;
     std::vector<std::unique_ptr<Activity>> activities;
     wire::PacketDecoder decoder;
     wire::Scratch scratch;
     std::uint64_t bytesReceived = 0;
-    bool keepsGossip = false;
+    bool captureGossip = false;
     std::vector<GossipMessage> gossip;
     /// The datagram in hand.
     base::Instant now{};

@@ -12,7 +12,7 @@ namespace swimscope::wire {
 
 namespace {
 
-std::uint32_t continued(std::uint32_t crc, base::BytesView bytes) {
+std::uint32_t updateCrc(std::uint32_t crc, base::BytesView bytes) {
     return static_cast<std::uint32_t>(::crc32_z(crc, bytes.data(), bytes.size()));
 }
 
@@ -37,7 +37,7 @@ constexpr std::size_t kLanes = 4;
 
 /// A lane is worth the same so many bits further on when its halves are multiplied by these powers.
 template <int Bits>
-[[gnu::target("pclmul,sse2")]] __m128i moved(__m128i lane) {
+[[gnu::target("pclmul,sse2")]] __m128i fold(__m128i lane) {
     constexpr auto kFirst = static_cast<long long>(powerOfX(Bits + 32));
     constexpr auto kSecond = static_cast<long long>(powerOfX(Bits - 32));
     const __m128i powers = _mm_set_epi64x(kSecond, kFirst);
@@ -47,9 +47,9 @@ template <int Bits>
 
 /// Folds the bytes into 16 that have the same remainder, four lanes at a time because a
 /// multiplication takes longer than the start of the next.
-[[gnu::target("pclmul,sse2")]] std::uint32_t byFolding(base::BytesView bytes) {
+[[gnu::target("pclmul,sse2")]] std::uint32_t crc32Clmul(base::BytesView bytes) {
     const std::uint8_t* next = bytes.data();
-    std::size_t left = bytes.size();
+    std::size_t remainingBytes = bytes.size();
     // The register starts with all ones.
     __m128i first = _mm_xor_si128(load(next), _mm_cvtsi32_si128(-1));
     __m128i second = load(next + kLane);
@@ -57,25 +57,25 @@ template <int Bits>
     __m128i fourth = load(next + 3 * kLane);
     for (;;) {
         next += kLanes * kLane;
-        left -= kLanes * kLane;
-        if (left < kLanes * kLane) {
+        remainingBytes -= kLanes * kLane;
+        if (remainingBytes < kLanes * kLane) {
             break;
         }
-        first = _mm_xor_si128(moved<512>(first), load(next));
-        second = _mm_xor_si128(moved<512>(second), load(next + kLane));
-        third = _mm_xor_si128(moved<512>(third), load(next + 2 * kLane));
-        fourth = _mm_xor_si128(moved<512>(fourth), load(next + 3 * kLane));
+        first = _mm_xor_si128(fold<512>(first), load(next));
+        second = _mm_xor_si128(fold<512>(second), load(next + kLane));
+        third = _mm_xor_si128(fold<512>(third), load(next + 2 * kLane));
+        fourth = _mm_xor_si128(fold<512>(fourth), load(next + 3 * kLane));
     }
-    second = _mm_xor_si128(moved<128>(first), second);
-    third = _mm_xor_si128(moved<128>(second), third);
-    fourth = _mm_xor_si128(moved<128>(third), fourth);
-    for (; left >= kLane; next += kLane, left -= kLane) {
-        fourth = _mm_xor_si128(moved<128>(fourth), load(next));
+    second = _mm_xor_si128(fold<128>(first), second);
+    third = _mm_xor_si128(fold<128>(second), third);
+    fourth = _mm_xor_si128(fold<128>(third), fourth);
+    for (; remainingBytes >= kLane; next += kLane, remainingBytes -= kLane) {
+        fourth = _mm_xor_si128(fold<128>(fourth), load(next));
     }
     std::array<std::uint8_t, kLane> folded;
     _mm_storeu_si128(reinterpret_cast<__m128i*>(folded.data()), fourth);
     // The start is in the lane already, so the table goes on from an empty register.
-    return continued(continued(0xffffffffu, folded), {next, left});
+    return updateCrc(updateCrc(0xffffffffu, folded), {next, remainingBytes});
 }
 
 #endif
@@ -84,12 +84,12 @@ template <int Bits>
 
 std::uint32_t crc32(base::BytesView bytes) {
 #if defined(__x86_64__)
-    static const bool kFolds = __builtin_cpu_supports("pclmul") != 0;
-    if (kFolds && bytes.size() >= kLanes * kLane) {
-        return byFolding(bytes);
+    static const bool kHasClmul = __builtin_cpu_supports("pclmul") != 0;
+    if (kHasClmul && bytes.size() >= kLanes * kLane) {
+        return crc32Clmul(bytes);
     }
 #endif
-    return continued(0, bytes);
+    return updateCrc(0, bytes);
 }
 
 }  // namespace swimscope::wire

@@ -55,14 +55,14 @@ Cipher::~Cipher() = default;
 base::Result<std::unique_ptr<Cipher>> Cipher::create(base::BytesView key) {
     const EVP_CIPHER* algorithm = algorithmFor(key.size());
     if (algorithm == nullptr) {
-        return base::Error{base::sentence("a key must have 16, 24 or 32 bytes")};
+        return base::Error{base::phrase("a key must have 16, 24 or 32 bytes")};
     }
     std::unique_ptr<Cipher> cipher(new Cipher);
     Impl& impl = *cipher->m_impl;
     if (!impl.sealing || !impl.opening ||
         EVP_EncryptInit_ex(impl.sealing.get(), algorithm, nullptr, key.data(), nullptr) != 1 ||
         EVP_DecryptInit_ex(impl.opening.get(), algorithm, nullptr, key.data(), nullptr) != 1) {
-        return base::Error{base::sentence("the cryptographic library refused the key")};
+        return base::Error{base::phrase("the cryptographic library refused the key")};
     }
     return cipher;
 }
@@ -136,13 +136,13 @@ std::size_t sealedLength(std::uint8_t version, std::size_t plainLength) {
 base::Result<std::size_t> openWithRing(const Keyring& ring, base::BytesView block,
                                        base::BytesView aad, base::Bytes& out) {
     if (block.empty()) {
-        return base::Error{base::sentence("the encrypted block is empty")};
+        return base::Error{base::phrase("the encrypted block is empty")};
     }
     if (block[0] > 1) {
-        return base::Error{base::sentence("unknown version of the encrypted block")};
+        return base::Error{base::phrase("unknown version of the encrypted block")};
     }
     if (block.size() < sealedLength(block[0], 0)) {
-        return base::Error{base::sentence("the encrypted block is too short")};
+        return base::Error{base::phrase("the encrypted block is too short")};
     }
     const auto ciphers = ring.ciphers();
     for (std::size_t key = 0; key < ciphers.size(); ++key) {
@@ -150,7 +150,7 @@ base::Result<std::size_t> openWithRing(const Keyring& ring, base::BytesView bloc
             return key;
         }
     }
-    return base::Error{base::sentence("no installed key opens the message")};
+    return base::Error{base::phrase("no installed key opens the message")};
 }
 
 base::Result<base::Bytes> openWithRing(const Keyring& ring, base::BytesView block,

@@ -9,39 +9,39 @@ namespace swimscope::wire {
 namespace {
 
 /// Walks over bytes as long as they are what is expected.
-class UsualReader {
+class CanonicalReader {
 public:
-    explicit UsualReader(base::BytesView bytes)
+    explicit CanonicalReader(base::BytesView bytes)
         : m_next(bytes.data()), m_end(bytes.data() + bytes.size()) {}
 
-    bool holds() const { return m_holds; }
+    bool isValid() const { return m_valid; }
     base::BytesView rest() const { return {m_next, m_end}; }
 
     /// These very bytes. Their number is known to the compiler, which then compares in place.
     template <std::size_t Size>
-    UsualReader& mark(const char (&literal)[Size]) {
+    CanonicalReader& expect(const char (&literal)[Size]) {
         constexpr std::size_t kLength = Size - 1;
-        if (left() < kLength || std::memcmp(m_next, literal, kLength) != 0) {
-            return stop();
+        if (remaining() < kLength || std::memcmp(m_next, literal, kLength) != 0) {
+            return fail();
         }
         m_next += kLength;
         return *this;
     }
     template <typename Number>
-    UsualReader& number(Number& out) {
+    CanonicalReader& number(Number& out) {
         if (m_next != m_end && *m_next < 0x80) {
             out = static_cast<Number>(*m_next++);
             return *this;
         }
         const std::uint64_t value = wideNumber();
         if (value > std::numeric_limits<Number>::max()) {
-            return stop();
+            return fail();
         }
         out = static_cast<Number>(value);
         return *this;
     }
     /// Text or bytes of up to 65,535 bytes, or nil, which is empty.
-    UsualReader& text(base::BytesView& out) {
+    CanonicalReader& text(base::BytesView& out) {
         const std::uint8_t first = byte();
         std::size_t length = 0;
         if (first >= 0xa0 && first < 0xc0) {
@@ -50,16 +50,16 @@ public:
             length = std::size_t{byte()} << 8;
             length |= byte();
         } else if (first != 0xc0) {
-            return stop();
+            return fail();
         }
-        if (length > left()) {
-            return stop();
+        if (length > remaining()) {
+            return fail();
         }
         out = {m_next, length};
         m_next += length;
         return *this;
     }
-    UsualReader& text(std::string_view& out) {
+    CanonicalReader& text(std::string_view& out) {
         base::BytesView bytes;
         text(bytes);
         out = {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
@@ -69,10 +69,10 @@ public:
 private:
     static constexpr std::uint64_t kNoNumber = ~std::uint64_t{0};
 
-    std::size_t left() const { return static_cast<std::size_t>(m_end - m_next); }
+    std::size_t remaining() const { return static_cast<std::size_t>(m_end - m_next); }
     /// Nothing is read after something else than expected.
-    UsualReader& stop() {
-        m_holds = false;
+    CanonicalReader& fail() {
+        m_valid = false;
         m_next = m_end;
         return *this;
     }
@@ -90,7 +90,7 @@ private:
     }
     std::uint8_t byte() {
         if (m_next == m_end) {
-            m_holds = false;
+            m_valid = false;
             return 0;
         }
         return *m_next++;
@@ -98,85 +98,85 @@ private:
 
     const std::uint8_t* m_next;
     const std::uint8_t* m_end;
-    bool m_holds = true;
+    bool m_valid = true;
 };
 
 }  // namespace
 
 [[gnu::flatten]] bool fastDecodeAlive(base::BytesView body, Alive& alive) {
-    UsualReader reader(body);
+    CanonicalReader reader(body);
     reader
-        .mark(
+        .expect(
             "\x86\xa4"
             "Addr")
         .text(alive.addr);
     reader
-        .mark(
+        .expect(
             "\xab"
             "Incarnation")
         .number(alive.incarnation);
     reader
-        .mark(
+        .expect(
             "\xa4"
             "Meta")
         .text(alive.meta);
     reader
-        .mark(
+        .expect(
             "\xa4"
             "Node")
         .text(alive.node);
     reader
-        .mark(
+        .expect(
             "\xa4"
             "Port")
         .number(alive.port);
     reader
-        .mark(
+        .expect(
             "\xa3"
             "Vsn")
         .text(alive.vsn);
-    return reader.holds();
+    return reader.isValid();
 }
 
-[[gnu::flatten]] bool takeUsualNodeState(base::BytesView& bytes, PushNodeState& node) {
-    UsualReader reader(bytes);
+[[gnu::flatten]] bool fastTakeNodeState(base::BytesView& bytes, PushNodeState& node) {
+    CanonicalReader reader(bytes);
     std::uint8_t state = 0;
     reader
-        .mark(
+        .expect(
             "\x87\xa4"
             "Addr")
         .text(node.addr);
     reader
-        .mark(
+        .expect(
             "\xab"
             "Incarnation")
         .number(node.incarnation);
     reader
-        .mark(
+        .expect(
             "\xa4"
             "Meta")
         .text(node.meta);
     reader
-        .mark(
+        .expect(
             "\xa4"
             "Name")
         .text(node.name);
     reader
-        .mark(
+        .expect(
             "\xa4"
             "Port")
         .number(node.port);
     reader
-        .mark(
+        .expect(
             "\xa5"
             "State")
         .number(state);
     reader
-        .mark(
+        .expect(
             "\xa3"
             "Vsn")
         .text(node.vsn);
-    if (!reader.holds()) {
+    if (!reader.isValid()) {
         return false;
     }
     node.state = state;

@@ -14,6 +14,6 @@ namespace swimscope::wire {
 bool fastDecodeAlive(base::BytesView body, Alive& alive);
 /// One entry of a push/pull, which is cut off the front of `bytes`. False when it has another
 /// form; they stay then, and `node` is unspecified.
-bool takeUsualNodeState(base::BytesView& bytes, PushNodeState& node);
+bool fastTakeNodeState(base::BytesView& bytes, PushNodeState& node);
 
 }  // namespace swimscope::wire

@@ -17,23 +17,23 @@ constexpr std::string_view kTls[] = {"\x16\x03", "\x16\xfe"};
 /// RFC 4253 section 4.2.
 constexpr std::string_view kSsh[] = {"SSH-"};
 
-bool beginsWithOne(std::string_view text, std::span<const std::string_view> beginnings) {
-    return std::any_of(beginnings.begin(), beginnings.end(),
-                       [text](std::string_view one) { return text.starts_with(one); });
+bool startsWithAny(std::string_view text, std::span<const std::string_view> prefixes) {
+    return std::any_of(prefixes.begin(), prefixes.end(),
+                       [text](std::string_view prefix) { return text.starts_with(prefix); });
 }
 
 }  // namespace
 
-std::optional<base::Sentence> foreignProtocol(base::BytesView bytes) {
+std::optional<base::Phrase> detectForeignProtocol(base::BytesView bytes) {
     const std::string_view text = base::asText(bytes);
-    if (beginsWithOne(text, kHttp)) {
-        return base::sentence("that is HTTP, and not memberlist");
+    if (startsWithAny(text, kHttp)) {
+        return base::phrase("that is HTTP, and not memberlist");
     }
-    if (beginsWithOne(text, kTls)) {
-        return base::sentence("that is TLS, and not memberlist");
+    if (startsWithAny(text, kTls)) {
+        return base::phrase("that is TLS, and not memberlist");
     }
-    if (beginsWithOne(text, kSsh)) {
-        return base::sentence("that is SSH, and not memberlist");
+    if (startsWithAny(text, kSsh)) {
+        return base::phrase("that is SSH, and not memberlist");
     }
     return std::nullopt;
 }

@@ -40,42 +40,43 @@ class IdentityRef;
 /// right behind it, so a member costs one piece of memory. What it lends lives as long as it does.
 class Identity {
 public:
-    static IdentityRef of(const IdentityView& said);
+    static IdentityRef create(const IdentityView& view);
     /// With versions as a peer wrote them, of any length; the first kMaxVersionBytes are kept.
-    static IdentityRef of(std::string_view name, const base::Endpoint& address,
-                          base::BytesView meta, base::BytesView versions);
+    static IdentityRef create(std::string_view name, const base::Endpoint& address,
+                              base::BytesView meta, base::BytesView versions);
     static constexpr std::size_t kMaxVersionBytes = 255;
 
     std::string_view name() const { return {reinterpret_cast<const char*>(this + 1), m_nameSize}; }
     base::Endpoint address() const {
-        const std::uint8_t* ip = behindName();
-        return {m_ipSize == 4 ? base::IpAddress::v4(ip[0], ip[1], ip[2], ip[3]) : wideIp(), m_port};
+        const std::uint8_t* ip = afterName();
+        return {m_ipSize == 4 ? base::IpAddress::v4(ip[0], ip[1], ip[2], ip[3]) : nonV4Address(),
+                m_port};
     }
-    base::BytesView ipBytes() const { return {behindName(), m_ipSize}; }
+    base::BytesView ipBytes() const { return {afterName(), m_ipSize}; }
     std::uint16_t port() const { return m_port; }
-    base::BytesView versionBytes() const { return {behindName() + m_ipSize, m_versionsSize}; }
+    base::BytesView versionBytes() const { return {afterName() + m_ipSize, m_versionsSize}; }
     /// All 0 unless there are exactly six.
     Versions versions() const {
         const base::BytesView v = versionBytes();
         return v.size() == 6 ? Versions{v[0], v[1], v[2], v[3], v[4], v[5]} : Versions{};
     }
-    base::BytesView meta() const { return {behindName() + m_ipSize + m_versionsSize, m_metaSize}; }
+    base::BytesView meta() const { return {afterName() + m_ipSize + m_versionsSize, m_metaSize}; }
 
-    bool says(const IdentityView& other) const;
+    bool matches(const IdentityView& other) const;
     bool operator==(const Identity& other) const;
 
 private:
     friend class IdentityRef;
     Identity() = default;
-    const std::uint8_t* behindName() const {
+    const std::uint8_t* afterName() const {
         return reinterpret_cast<const std::uint8_t*>(this + 1) + m_nameSize;
     }
     /// Of any length but four; the number of its link stands behind the metadata.
-    base::IpAddress wideIp() const;
+    base::IpAddress nonV4Address() const;
     void release() const;
 
     /// How many refer to it, on any thread.
-    mutable std::atomic<std::uint32_t> m_uses = 0;
+    mutable std::atomic<std::uint32_t> m_refCount = 0;
     std::uint32_t m_nameSize = 0;
     std::uint32_t m_metaSize = 0;
     std::uint16_t m_port = 0;
@@ -106,16 +107,16 @@ public:
     explicit operator bool() const { return m_identity != nullptr; }
     /// Begins to fetch it from memory. Identities lie in the order in which they were heard: who
     /// goes through a table by name asks for the one that is kAhead rows on.
-    void fetch() const {
+    void prefetch() const {
         base::prefetch(m_identity);
         if (m_identity != nullptr) {
             base::prefetch(reinterpret_cast<const char*>(m_identity) + 3 * sizeof(Identity));
         }
     }
-    static constexpr std::size_t kAhead = 12;
+    static constexpr std::size_t kPrefetchDistance = 12;
     /// There is one, and somebody else holds it too.
     bool isShared() const {
-        return m_identity != nullptr && m_identity->m_uses.load(std::memory_order_relaxed) > 1;
+        return m_identity != nullptr && m_identity->m_refCount.load(std::memory_order_relaxed) > 1;
     }
     /// The very same one.
     bool operator==(const IdentityRef&) const = default;
@@ -124,7 +125,7 @@ private:
     friend class Identity;
     explicit IdentityRef(const Identity* identity) : m_identity(identity) {
         if (m_identity != nullptr) {
-            m_identity->m_uses.fetch_add(1, std::memory_order_relaxed);
+            m_identity->m_refCount.fetch_add(1, std::memory_order_relaxed);
         }
     }
 

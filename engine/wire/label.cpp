@@ -10,12 +10,12 @@ namespace {
 constexpr std::uint8_t kLabelByte = static_cast<std::uint8_t>(MessageType::HasLabel);
 constexpr std::size_t kLabelPrefix = 2;
 
-LabelCheck refused(base::Words why) {
-    return {LabelCheck::Verdict::Refused, 0, std::move(why)};
+LabelCheck makeRefusal(base::LocalizedText reason) {
+    return {LabelCheck::Verdict::Refused, 0, std::move(reason)};
 }
 
 /// What a label of this length may be; a longer one than a header can name is never sent.
-std::string_view usable(const Security& security) {
+std::string_view truncatedLabel(const Security& security) {
     return std::string_view(security.label).substr(0, kMaxLabel);
 }
 
@@ -27,30 +27,30 @@ LabelCheck checkLabel(base::BytesView bytes, const Security& security) {
     }
     if (bytes[0] != kLabelByte) {
         const bool expected = !security.skipInboundLabelCheck && !security.label.empty();
-        return expected ? refused(base::sentence("the label of this cluster is missing"))
+        return expected ? makeRefusal(base::phrase("the label of this cluster is missing"))
                         : LabelCheck{LabelCheck::Verdict::Accepted};
     }
     if (security.skipInboundLabelCheck) {
-        return refused(base::sentence("a label although a proxy should have removed it"));
+        return makeRefusal(base::phrase("a label although a proxy should have removed it"));
     }
     if (bytes.size() < kLabelPrefix) {
         return {};
     }
     const std::size_t length = bytes[1];
     if (length == 0) {
-        return refused(base::sentence("the label is empty"));
+        return makeRefusal(base::phrase("the label is empty"));
     }
     if (bytes.size() < kLabelPrefix + length) {
         return {};
     }
-    if (base::asText(bytes.subspan(kLabelPrefix, length)) != usable(security)) {
-        return refused(base::sentence("the label is of another cluster"));
+    if (base::asText(bytes.subspan(kLabelPrefix, length)) != truncatedLabel(security)) {
+        return makeRefusal(base::phrase("the label is of another cluster"));
     }
     return {LabelCheck::Verdict::Accepted, kLabelPrefix + length};
 }
 
 void appendLabelHeader(const Security& security, base::Bytes& out) {
-    const std::string_view label = usable(security);
+    const std::string_view label = truncatedLabel(security);
     if (label.empty()) {
         return;
     }

@@ -17,9 +17,9 @@ constexpr unsigned kFirstWidth = 9;
 constexpr unsigned kMaxWidth = 12;
 constexpr std::uint32_t kCodes = 1u << kMaxWidth;
 /// A string up to this long is copied as one piece of this length, whatever its own.
-constexpr std::uint32_t kPiece = 32;
+constexpr std::uint32_t kCopyChunk = 32;
 /// Room is set aside for so many times the input, as tables need it, and touched in such steps.
-constexpr std::size_t kUsualRatio = 16;
+constexpr std::size_t kTypicalRatio = 16;
 constexpr std::size_t kGrowthStep = 65536;
 
 /// Packs codes from the least significant bit upwards; the caller guarantees the room, and one byte
@@ -81,7 +81,7 @@ private:
 
 /// Every byte at the place of its value, and room for a piece behind the last.
 constexpr auto kLiterals = [] {
-    std::array<std::uint8_t, kClear + kPiece> bytes{};
+    std::array<std::uint8_t, kClear + kCopyChunk> bytes{};
     for (std::size_t i = 0; i < kClear; ++i) {
         bytes[i] = static_cast<std::uint8_t>(i);
     }
@@ -144,7 +144,7 @@ struct LzwEncoder::Run {
         return false;
     }
 
-    void all(base::BytesView input) {
+    void process(base::BytesView input) {
         std::uint32_t code = input[0];
         for (std::size_t i = 1; i < input.size(); ++i) {
             const std::uint8_t next = input[i];
@@ -174,7 +174,7 @@ void LzwEncoder::encode(base::BytesView input, base::Bytes& out) {
     Run run{*m_table, BitWriter(out.data() + start)};
     run.bits.put(kClear, kFirstWidth);
     if (!input.empty()) {
-        run.all(input);
+        run.process(input);
     }
     run.bits.put(kEnd, run.width);
     out.resize(static_cast<std::size_t>(run.bits.finish() - out.data()));
@@ -204,7 +204,7 @@ struct LzwDecoder::Run {
     std::size_t begin;
     std::uint8_t* first;
     std::size_t limit;
-    std::size_t room;
+    std::size_t available;
     std::size_t size = 0;
     std::uint32_t high = kEnd;
     unsigned width = kFirstWidth;
@@ -217,16 +217,16 @@ struct LzwDecoder::Run {
     }
 
     /// `more` bytes fit the limit.
-    void makeRoom(std::size_t more) {
-        const std::size_t wanted = std::min(limit, size + more + std::min(size, kGrowthStep));
-        if (begin + wanted > out.capacity()) {
+    void ensureSpace(std::size_t more) {
+        const std::size_t newSize = std::min(limit, size + more + std::min(size, kGrowthStep));
+        if (begin + newSize > out.capacity()) {
             // Without this the vector would set aside twice as much as it has.
-            out.reserve(begin + std::min(limit, wanted + wanted / 2));
+            out.reserve(begin + std::min(limit, newSize + newSize / 2));
         }
-        base::prefault(out.data() + out.size(), wanted - room);
-        out.resize(begin + wanted);
+        base::prefault(out.data() + out.size(), newSize - available);
+        out.resize(begin + newSize);
         first = out.data() + begin;
-        room = wanted;
+        available = newSize;
     }
 
     /// Which kind of string comes next no processor can foresee, so all are copied in one way.
@@ -234,10 +234,10 @@ struct LzwDecoder::Run {
         const std::array<const std::uint8_t*, 2> sources{first, kLiterals.data()};
         const std::uint8_t* from = sources[literal] + entry.start;
         std::uint8_t* to = first + size;
-        if (entry.length <= kPiece && size + kPiece <= room) {
-            std::array<std::uint8_t, kPiece> piece;
-            std::memcpy(piece.data(), from, kPiece);
-            std::memcpy(to, piece.data(), kPiece);
+        if (entry.length <= kCopyChunk && size + kCopyChunk <= available) {
+            std::array<std::uint8_t, kCopyChunk> chunk;
+            std::memcpy(chunk.data(), from, kCopyChunk);
+            std::memcpy(to, chunk.data(), kCopyChunk);
         } else {
             std::memmove(to, from, entry.length);
         }
@@ -249,17 +249,17 @@ struct LzwDecoder::Run {
         // Every code up to the highest has its string by now, except right after a clear, where
         // only literals are below.
         if (code > high) {
-            return LzwResult::Damaged;
+            return LzwResult::Corrupt;
         }
         if (previous.length != 0) {
             table.entries[high] = {previous.start, previous.length + 1};
         }
         const Table::Entry entry = table.entries[code];
-        if (size + entry.length > room) {
+        if (size + entry.length > available) {
             if (size + entry.length > limit) {
                 return LzwResult::TooLarge;
             }
-            makeRoom(entry.length);
+            ensureSpace(entry.length);
         }
         copy(entry, code < kClear);
         previous = {static_cast<std::uint32_t>(size), entry.length};
@@ -282,7 +282,7 @@ struct LzwDecoder::Run {
     }
 
     /// In one piece, so that the run stays in registers: a written byte might else be part of it.
-    [[gnu::flatten, gnu::always_inline]] LzwResult all(base::BytesView input) {
+    [[gnu::flatten, gnu::always_inline]] LzwResult process(base::BytesView input) {
         BitReader bits(input);
         std::uint32_t code = 0;
         while (bits.get(width, code)) {
@@ -298,7 +298,7 @@ struct LzwDecoder::Run {
                 return result;
             }
         }
-        return LzwResult::Damaged;
+        return LzwResult::Corrupt;
     }
 };
 
@@ -308,7 +308,7 @@ LzwDecoder::~LzwDecoder() = default;
 LzwResult LzwDecoder::decode(base::BytesView input, std::size_t maxOutput, base::Bytes& out,
                              std::size_t& written) {
     const std::size_t begin = out.size();
-    const LzwResult result = decodeFront(input, maxOutput, out);
+    const LzwResult result = decodePartial(input, maxOutput, out);
     written = out.size() - begin;
     if (result != LzwResult::Ok) {
         out.resize(begin);
@@ -316,20 +316,21 @@ LzwResult LzwDecoder::decode(base::BytesView input, std::size_t maxOutput, base:
     return result;
 }
 
-LzwResult LzwDecoder::decodeFront(base::BytesView input, std::size_t maxOutput, base::Bytes& out) {
+LzwResult LzwDecoder::decodePartial(base::BytesView input, std::size_t maxOutput,
+                                    base::Bytes& out) {
     const std::size_t begin = out.size();
-    const std::size_t room = std::min({maxOutput, input.size() * 4, kGrowthStep});
-    out.reserve(begin + std::min(maxOutput, input.size() * kUsualRatio));
-    out.resize(begin + room);
-    Run run{*m_table, out, begin, out.data() + begin, maxOutput, room};
-    const LzwResult result = run.all(input);
+    const std::size_t available = std::min({maxOutput, input.size() * 4, kGrowthStep});
+    out.reserve(begin + std::min(maxOutput, input.size() * kTypicalRatio));
+    out.resize(begin + available);
+    Run run{*m_table, out, begin, out.data() + begin, maxOutput, available};
+    const LzwResult result = run.process(input);
     out.resize(begin + run.size);
     return result;
 }
 
 namespace {
 
-LzwDecoder& threadsDecoder() {
+LzwDecoder& threadLocalDecoder() {
     thread_local LzwDecoder decoder;
     return decoder;
 }
@@ -348,11 +349,11 @@ LzwResult lzwDecompress(base::BytesView input, std::size_t maxOutput, base::Byte
 
 LzwResult lzwDecompress(base::BytesView input, std::size_t maxOutput, base::Bytes& out,
                         std::size_t& written) {
-    return threadsDecoder().decode(input, maxOutput, out, written);
+    return threadLocalDecoder().decode(input, maxOutput, out, written);
 }
 
-LzwResult lzwDecompressFront(base::BytesView input, std::size_t maxOutput, base::Bytes& out) {
-    return threadsDecoder().decodeFront(input, maxOutput, out);
+LzwResult lzwDecompressPartial(base::BytesView input, std::size_t maxOutput, base::Bytes& out) {
+    return threadLocalDecoder().decodePartial(input, maxOutput, out);
 }
 
 }  // namespace swimscope::wire

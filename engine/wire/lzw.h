@@ -9,7 +9,7 @@ namespace swimscope::wire {
 
 enum class LzwResult {
     Ok,
-    Damaged,   ///< an impossible code, or no end code
+    Corrupt,   ///< an impossible code, or no end code
     TooLarge,  ///< would inflate to more than the given maximum
 };
 
@@ -41,7 +41,7 @@ public:
     LzwResult decode(base::BytesView input, std::size_t maxOutput, base::Bytes& out,
                      std::size_t& written);
     /// The same, and what came before the damage, the cut or the limit stays.
-    LzwResult decodeFront(base::BytesView input, std::size_t maxOutput, base::Bytes& out);
+    LzwResult decodePartial(base::BytesView input, std::size_t maxOutput, base::Bytes& out);
 
 private:
     struct Run;
@@ -54,6 +54,6 @@ void lzwCompress(base::BytesView input, base::Bytes& out);
 LzwResult lzwDecompress(base::BytesView input, std::size_t maxOutput, base::Bytes& out);
 LzwResult lzwDecompress(base::BytesView input, std::size_t maxOutput, base::Bytes& out,
                         std::size_t& written);
-LzwResult lzwDecompressFront(base::BytesView input, std::size_t maxOutput, base::Bytes& out);
+LzwResult lzwDecompressPartial(base::BytesView input, std::size_t maxOutput, base::Bytes& out);
 
 }  // namespace swimscope::wire

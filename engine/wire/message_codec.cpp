@@ -9,12 +9,12 @@ namespace {
 /// More than all keys, numbers and length fields of the widest message together.
 constexpr std::size_t kFixedBound = 192;
 
-void typeByte(MsgpackWriter& writer, MessageType type) {
+void writeType(MsgpackWriter& writer, MessageType type) {
     writer.byte(static_cast<std::uint8_t>(type));
 }
 
 /// An absent and an empty byte string are the same to every peer; nil is what Go nodes mostly send.
-void bytesOrNil(MsgpackWriter& writer, base::BytesView bytes) {
+void writeBytesOrNil(MsgpackWriter& writer, base::BytesView bytes) {
     if (bytes.empty()) {
         writer.nil();
     } else {
@@ -23,7 +23,7 @@ void bytesOrNil(MsgpackWriter& writer, base::BytesView bytes) {
 }
 
 template <typename T>
-std::uint8_t sourceFields(const T& message) {
+std::uint8_t countSourceFields(const T& message) {
     return static_cast<std::uint8_t>(!message.sourceAddr.empty() + !message.sourceNode.empty() +
                                      (message.sourcePort != 0));
 }
@@ -47,9 +47,9 @@ void writeSource(MsgpackWriter& writer, const T& message) {
 
 /// Suspect and dead differ in the type byte only.
 template <typename T>
-void writeAccusation(MessageType type, const T& message, base::Bytes& out) {
+void writeSuspectOrDead(MessageType type, const T& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.from.size() + message.node.size());
-    typeByte(writer, type);
+    writeType(writer, type);
     writer.map(3);
     writer.key("From");
     writer.text(message.from);
@@ -65,8 +65,8 @@ void writeAccusation(MessageType type, const T& message, base::Bytes& out) {
 void encode(const Ping& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.node.size() + message.sourceAddr.size() +
                                   message.sourceNode.size());
-    typeByte(writer, MessageType::Ping);
-    writer.map(static_cast<std::uint8_t>(2 + sourceFields(message)));
+    writeType(writer, MessageType::Ping);
+    writer.map(static_cast<std::uint8_t>(2 + countSourceFields(message)));
     writer.key("Node");
     writer.text(message.node);
     writer.key("SeqNo");
@@ -78,8 +78,8 @@ void encode(const Ping& message, base::Bytes& out) {
 void encode(const IndirectPing& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.node.size() + message.sourceAddr.size() +
                                   message.sourceNode.size() + message.target.size());
-    typeByte(writer, MessageType::IndirectPing);
-    writer.map(static_cast<std::uint8_t>(5 + sourceFields(message)));
+    writeType(writer, MessageType::IndirectPing);
+    writer.map(static_cast<std::uint8_t>(5 + countSourceFields(message)));
     writer.key("Nack");
     writer.boolean(message.nack);
     writer.key("Node");
@@ -90,13 +90,13 @@ void encode(const IndirectPing& message, base::Bytes& out) {
     writer.number(message.seqNo);
     writeSource(writer, message);
     writer.key("Target");
-    bytesOrNil(writer, message.target);
+    writeBytesOrNil(writer, message.target);
     writer.finish();
 }
 
 void encode(const Ack& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + (message.payload ? message.payload->size() : 0));
-    typeByte(writer, MessageType::Ack);
+    writeType(writer, MessageType::Ack);
     writer.map(2);
     writer.key("Payload");
     if (message.payload) {
@@ -111,7 +111,7 @@ void encode(const Ack& message, base::Bytes& out) {
 
 void encode(const Nack& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound);
-    typeByte(writer, MessageType::Nack);
+    writeType(writer, MessageType::Nack);
     writer.map(1);
     writer.key("SeqNo");
     writer.number(message.seqNo);
@@ -120,7 +120,7 @@ void encode(const Nack& message, base::Bytes& out) {
 
 void encode(const Err& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.error.size());
-    typeByte(writer, MessageType::Err);
+    writeType(writer, MessageType::Err);
     writer.map(1);
     writer.key("Error");
     writer.text(message.error);
@@ -128,36 +128,36 @@ void encode(const Err& message, base::Bytes& out) {
 }
 
 void encode(const Suspect& message, base::Bytes& out) {
-    writeAccusation(MessageType::Suspect, message, out);
+    writeSuspectOrDead(MessageType::Suspect, message, out);
 }
 
 void encode(const Dead& message, base::Bytes& out) {
-    writeAccusation(MessageType::Dead, message, out);
+    writeSuspectOrDead(MessageType::Dead, message, out);
 }
 
 void encode(const Alive& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.addr.size() + message.meta.size() +
                                   message.node.size() + message.vsn.size());
-    typeByte(writer, MessageType::Alive);
+    writeType(writer, MessageType::Alive);
     writer.map(6);
     writer.key("Addr");
-    bytesOrNil(writer, message.addr);
+    writeBytesOrNil(writer, message.addr);
     writer.key("Incarnation");
     writer.number(message.incarnation);
     writer.key("Meta");
-    bytesOrNil(writer, message.meta);
+    writeBytesOrNil(writer, message.meta);
     writer.key("Node");
     writer.text(message.node);
     writer.key("Port");
     writer.number(message.port);
     writer.key("Vsn");
-    bytesOrNil(writer, message.vsn);
+    writeBytesOrNil(writer, message.vsn);
     writer.finish();
 }
 
 void encode(const PushPullHeader& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound);
-    typeByte(writer, MessageType::PushPull);
+    writeType(writer, MessageType::PushPull);
     writer.map(3);
     writer.key("Join");
     writer.boolean(message.join);
@@ -173,11 +173,11 @@ void encode(const PushNodeState& message, base::Bytes& out) {
                                   message.name.size() + message.vsn.size());
     writer.map(7);
     writer.key("Addr");
-    bytesOrNil(writer, message.addr);
+    writeBytesOrNil(writer, message.addr);
     writer.key("Incarnation");
     writer.number(message.incarnation);
     writer.key("Meta");
-    bytesOrNil(writer, message.meta);
+    writeBytesOrNil(writer, message.meta);
     writer.key("Name");
     writer.text(message.name);
     writer.key("Port");
@@ -185,13 +185,13 @@ void encode(const PushNodeState& message, base::Bytes& out) {
     writer.key("State");
     writer.signedNumber(message.state);
     writer.key("Vsn");
-    bytesOrNil(writer, message.vsn);
+    writeBytesOrNil(writer, message.vsn);
     writer.finish();
 }
 
 void encode(const UserMsgHeader& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound);
-    typeByte(writer, MessageType::User);
+    writeType(writer, MessageType::User);
     writer.map(1);
     writer.key("UserMsgLen");
     writer.signedNumber(message.userMsgLen);
@@ -200,7 +200,7 @@ void encode(const UserMsgHeader& message, base::Bytes& out) {
 
 void encode(const Compress& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.buf.size());
-    typeByte(writer, MessageType::Compress);
+    writeType(writer, MessageType::Compress);
     writer.map(2);
     writer.key("Algo");
     writer.number(message.algo);

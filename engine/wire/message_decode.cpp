@@ -16,11 +16,11 @@ class FieldReader {
 public:
     FieldReader(MsgpackReader& reader, Scratch& scratch) : m_reader(reader), m_scratch(scratch) {}
 
-    bool into(std::string_view& out) { return m_reader.readText(out); }
-    bool into(bool& out) { return m_reader.readBool(out); }
-    bool into(std::int64_t& out) { return m_reader.readSigned(out); }
-    bool into(std::optional<base::BytesView>& out) { return m_reader.readBytes(out, m_scratch); }
-    bool into(base::BytesView& out) {
+    bool read(std::string_view& out) { return m_reader.readText(out); }
+    bool read(bool& out) { return m_reader.readBool(out); }
+    bool read(std::int64_t& out) { return m_reader.readSigned(out); }
+    bool read(std::optional<base::BytesView>& out) { return m_reader.readBytes(out, m_scratch); }
+    bool read(base::BytesView& out) {
         std::optional<base::BytesView> bytes;
         if (!m_reader.readBytes(bytes, m_scratch)) {
             return false;
@@ -29,7 +29,7 @@ public:
         return true;
     }
     template <typename Number>
-    bool into(Number& out) {
+    bool read(Number& out) {
         std::uint64_t value = 0;
         if (!m_reader.readUnsigned(std::numeric_limits<Number>::max(), value)) {
             return false;
@@ -53,7 +53,7 @@ constexpr std::array<std::string_view, 8> kIndirectPingKeys = {
 constexpr std::array<std::string_view, 2> kAckKeys = {"SeqNo", "Payload"};
 constexpr std::array<std::string_view, 1> kNackKeys = {"SeqNo"};
 constexpr std::array<std::string_view, 1> kErrKeys = {"Error"};
-constexpr std::array<std::string_view, 3> kAccusationKeys = {"Incarnation", "Node", "From"};
+constexpr std::array<std::string_view, 3> kSuspectOrDeadKeys = {"Incarnation", "Node", "From"};
 constexpr std::array<std::string_view, 6> kAliveKeys = {"Incarnation", "Node", "Addr",
                                                         "Port",        "Meta", "Vsn"};
 constexpr std::array<std::string_view, 3> kPushPullKeys = {"Nodes", "UserStateLen", "Join"};
@@ -65,119 +65,119 @@ constexpr std::array<std::string_view, 2> kCompressKeys = {"Algo", "Buf"};
 template <typename T>
 bool readSourceField(FieldReader& field, std::string_view key, T& message) {
     if (key == "SourceAddr") {
-        return field.into(message.sourceAddr);
+        return field.read(message.sourceAddr);
     }
     if (key == "SourcePort") {
-        return field.into(message.sourcePort);
+        return field.read(message.sourcePort);
     }
-    return key == "SourceNode" ? field.into(message.sourceNode) : field.skip();
+    return key == "SourceNode" ? field.read(message.sourceNode) : field.skip();
 }
 
 bool readField(FieldReader& field, std::string_view key, Ping& message) {
     if (key == "Node") {
-        return field.into(message.node);
+        return field.read(message.node);
     }
-    return key == "SeqNo" ? field.into(message.seqNo) : readSourceField(field, key, message);
+    return key == "SeqNo" ? field.read(message.seqNo) : readSourceField(field, key, message);
 }
 
 bool readField(FieldReader& field, std::string_view key, IndirectPing& message) {
     if (key == "Nack") {
-        return field.into(message.nack);
+        return field.read(message.nack);
     }
     if (key == "Node") {
-        return field.into(message.node);
+        return field.read(message.node);
     }
     if (key == "Port") {
-        return field.into(message.port);
+        return field.read(message.port);
     }
     if (key == "SeqNo") {
-        return field.into(message.seqNo);
+        return field.read(message.seqNo);
     }
-    return key == "Target" ? field.into(message.target) : readSourceField(field, key, message);
+    return key == "Target" ? field.read(message.target) : readSourceField(field, key, message);
 }
 
 bool readField(FieldReader& field, std::string_view key, Ack& message) {
     if (key == "Payload") {
-        return field.into(message.payload);
+        return field.read(message.payload);
     }
-    return key == "SeqNo" ? field.into(message.seqNo) : field.skip();
+    return key == "SeqNo" ? field.read(message.seqNo) : field.skip();
 }
 
 bool readField(FieldReader& field, std::string_view key, Nack& message) {
-    return key == "SeqNo" ? field.into(message.seqNo) : field.skip();
+    return key == "SeqNo" ? field.read(message.seqNo) : field.skip();
 }
 
 bool readField(FieldReader& field, std::string_view key, Err& message) {
-    return key == "Error" ? field.into(message.error) : field.skip();
+    return key == "Error" ? field.read(message.error) : field.skip();
 }
 
 template <typename T>
-bool readAccusation(FieldReader& field, std::string_view key, T& message) {
+bool readSuspectOrDeadField(FieldReader& field, std::string_view key, T& message) {
     if (key == "From") {
-        return field.into(message.from);
+        return field.read(message.from);
     }
     if (key == "Incarnation") {
-        return field.into(message.incarnation);
+        return field.read(message.incarnation);
     }
-    return key == "Node" ? field.into(message.node) : field.skip();
+    return key == "Node" ? field.read(message.node) : field.skip();
 }
 
 bool readField(FieldReader& field, std::string_view key, Suspect& message) {
-    return readAccusation(field, key, message);
+    return readSuspectOrDeadField(field, key, message);
 }
 
 bool readField(FieldReader& field, std::string_view key, Dead& message) {
-    return readAccusation(field, key, message);
+    return readSuspectOrDeadField(field, key, message);
 }
 
 /// The fields that alive and a push/pull node state share.
 template <typename T>
 bool readNodeField(FieldReader& field, std::string_view key, T& message) {
     if (key == "Addr") {
-        return field.into(message.addr);
+        return field.read(message.addr);
     }
     if (key == "Incarnation") {
-        return field.into(message.incarnation);
+        return field.read(message.incarnation);
     }
     if (key == "Meta") {
-        return field.into(message.meta);
+        return field.read(message.meta);
     }
     if (key == "Port") {
-        return field.into(message.port);
+        return field.read(message.port);
     }
-    return key == "Vsn" ? field.into(message.vsn) : field.skip();
+    return key == "Vsn" ? field.read(message.vsn) : field.skip();
 }
 
 bool readField(FieldReader& field, std::string_view key, Alive& message) {
-    return key == "Node" ? field.into(message.node) : readNodeField(field, key, message);
+    return key == "Node" ? field.read(message.node) : readNodeField(field, key, message);
 }
 
 bool readField(FieldReader& field, std::string_view key, PushNodeState& message) {
     if (key == "Name") {
-        return field.into(message.name);
+        return field.read(message.name);
     }
-    return key == "State" ? field.into(message.state) : readNodeField(field, key, message);
+    return key == "State" ? field.read(message.state) : readNodeField(field, key, message);
 }
 
 bool readField(FieldReader& field, std::string_view key, PushPullHeader& message) {
     if (key == "Nodes") {
-        return field.into(message.nodes);
+        return field.read(message.nodes);
     }
     if (key == "UserStateLen") {
-        return field.into(message.userStateLen);
+        return field.read(message.userStateLen);
     }
-    return key == "Join" ? field.into(message.join) : field.skip();
+    return key == "Join" ? field.read(message.join) : field.skip();
 }
 
 bool readField(FieldReader& field, std::string_view key, UserMsgHeader& message) {
-    return key == "UserMsgLen" ? field.into(message.userMsgLen) : field.skip();
+    return key == "UserMsgLen" ? field.read(message.userMsgLen) : field.skip();
 }
 
 bool readField(FieldReader& field, std::string_view key, Compress& message) {
     if (key == "Algo") {
-        return field.into(message.algo);
+        return field.read(message.algo);
     }
-    return key == "Buf" ? field.into(message.buf) : field.skip();
+    return key == "Buf" ? field.read(message.buf) : field.skip();
 }
 
 template <typename T, std::size_t N>
@@ -189,19 +189,19 @@ base::Result<T> takeStruct(const char* name, const std::array<std::string_view, 
     std::uint32_t count = 0;
     T message;
     if (!reader.readStruct(form, count)) {
-        return base::Error{base::sentence("{0} body is not a map", std::string_view(name))};
+        return base::Error{base::phrase("{0} body is not a map", std::string_view(name))};
     }
     for (std::uint32_t i = 0; i < count; ++i) {
         std::string_view key;
         if (form == MsgpackReader::StructForm::Array) {
             key = i < N ? keys[i] : std::string_view();
         } else if (!reader.readText(key)) {
-            return base::Error{base::sentence("{0} has a key that is not a string or is cut off",
-                                              std::string_view(name))};
+            return base::Error{base::phrase("{0} has a key that is not a string or is cut off",
+                                            std::string_view(name))};
         }
         if (!readField(field, key, message)) {
-            return base::Error{base::sentence("{0} has a field that does not fit or is cut off",
-                                              std::string_view(name))};
+            return base::Error{base::phrase("{0} has a field that does not fit or is cut off",
+                                            std::string_view(name))};
         }
     }
     bytes = bytes.last(reader.remaining());
@@ -237,16 +237,16 @@ base::Result<Err> decodeErr(base::BytesView body, Scratch& scratch) {
 }
 
 base::Result<Suspect> decodeSuspect(base::BytesView body, Scratch& scratch) {
-    return decodeStruct<Suspect>("suspect", kAccusationKeys, body, scratch);
+    return decodeStruct<Suspect>("suspect", kSuspectOrDeadKeys, body, scratch);
 }
 
 base::Result<Dead> decodeDead(base::BytesView body, Scratch& scratch) {
-    return decodeStruct<Dead>("dead", kAccusationKeys, body, scratch);
+    return decodeStruct<Dead>("dead", kSuspectOrDeadKeys, body, scratch);
 }
 
 base::Result<Alive> decodeAlive(base::BytesView body, Scratch& scratch) {
-    if (Alive usual; fastDecodeAlive(body, usual)) {
-        return usual;
+    if (Alive canonical; fastDecodeAlive(body, canonical)) {
+        return canonical;
     }
     return decodeStruct<Alive>("alive", kAliveKeys, body, scratch);
 }
@@ -268,8 +268,8 @@ base::Result<PushPullHeader> takePushPullHeader(base::BytesView& bytes, Scratch&
 }
 
 base::Result<PushNodeState> takePushNodeState(base::BytesView& bytes, Scratch& scratch) {
-    if (PushNodeState usual; takeUsualNodeState(bytes, usual)) {
-        return usual;
+    if (PushNodeState canonical; fastTakeNodeState(bytes, canonical)) {
+        return canonical;
     }
     return takeStruct<PushNodeState>("node state", kNodeStateKeys, bytes, scratch);
 }

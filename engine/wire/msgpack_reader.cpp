@@ -21,7 +21,7 @@ bool MsgpackReader::takeNil() {
     return true;
 }
 
-bool MsgpackReader::readBig(std::size_t width, std::uint64_t& out) {
+bool MsgpackReader::readBigEndian(std::size_t width, std::uint64_t& out) {
     if (remaining() < width) {
         return false;
     }
@@ -52,7 +52,7 @@ bool MsgpackReader::readStruct(StructForm& form, std::uint32_t& fields) {
     }
     form = first >= 0xde ? StructForm::Map : StructForm::Array;
     std::uint64_t count = 0;
-    if (!readBig(first % 2 == 0 ? 2 : 4, count)) {
+    if (!readBigEndian(first % 2 == 0 ? 2 : 4, count)) {
         return false;
     }
     fields = static_cast<std::uint32_t>(count);
@@ -67,13 +67,13 @@ bool MsgpackReader::readStringHeader(std::uint8_t first, std::uint64_t& length) 
     switch (first) {
         case 0xc4:
         case 0xd9:
-            return readBig(1, length);
+            return readBigEndian(1, length);
         case 0xc5:
         case 0xda:
-            return readBig(2, length);
+            return readBigEndian(2, length);
         case 0xc6:
         case 0xdb:
-            return readBig(4, length);
+            return readBigEndian(4, length);
         default:
             return false;
     }
@@ -129,7 +129,7 @@ bool MsgpackReader::readBytes(std::optional<base::BytesView>& out, Scratch& scra
     return true;
 }
 
-bool MsgpackReader::readFront(base::BytesView& out) {
+bool MsgpackReader::readPartialString(base::BytesView& out) {
     std::uint64_t length = 0;
     return m_next != m_end && readStringHeader(*m_next++, length) &&
            takeBytes(std::min<std::uint64_t>(length, remaining()), out);
@@ -137,7 +137,7 @@ bool MsgpackReader::readFront(base::BytesView& out) {
 
 bool MsgpackReader::readIntArray(std::uint8_t first, base::BytesView& out, Scratch& scratch) {
     std::uint64_t count = first & 15;
-    if (first >= 0xdc && !readBig(first == 0xdc ? 2 : 4, count)) {
+    if (first >= 0xdc && !readBigEndian(first == 0xdc ? 2 : 4, count)) {
         return false;
     }
     // Each item takes at least one byte, so a count that cannot be true allocates nothing.
@@ -180,7 +180,7 @@ bool MsgpackReader::readInteger(Integer& out) {
         return false;
     }
     const std::size_t width = std::size_t{1} << (first & 3);
-    if (!readBig(width, out.magnitude)) {
+    if (!readBigEndian(width, out.magnitude)) {
         return false;
     }
     if (isSigned && (out.magnitude >> (8 * width - 1)) != 0) {

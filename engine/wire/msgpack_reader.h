@@ -28,7 +28,7 @@ public:
     /// Nothing for nil. `scratch` keeps the bytes of a string that came as an array.
     bool readBytes(std::optional<base::BytesView>& out, Scratch& scratch);
     /// A string of which only the front may be there, in any form but the array of ints.
-    bool readFront(base::BytesView& out);
+    bool readPartialString(base::BytesView& out);
     /// An unsigned number up to `max`.
     bool readUnsigned(std::uint64_t max, std::uint64_t& out);
     bool readSigned(std::int64_t& out);
@@ -44,7 +44,7 @@ private:
         bool negative = false;
     };
 
-    bool readBig(std::size_t width, std::uint64_t& out);
+    bool readBigEndian(std::size_t width, std::uint64_t& out);
     bool readInteger(Integer& out);
     bool readStringHeader(std::uint8_t first, std::uint64_t& length);
     bool takeBytes(std::uint64_t length, base::BytesView& out);

@@ -14,7 +14,7 @@ void MsgpackWriter::finish() {
     m_out.resize(static_cast<std::size_t>(m_next - m_out.data()));
 }
 
-void MsgpackWriter::big(std::uint64_t value, std::size_t width) {
+void MsgpackWriter::writeBigEndian(std::uint64_t value, std::size_t width) {
     for (std::size_t i = width; i > 0; --i) {
         byte(static_cast<std::uint8_t>(value >> (8 * (i - 1))));
     }
@@ -31,10 +31,10 @@ void MsgpackWriter::text(std::string_view value) {
         byte(static_cast<std::uint8_t>(0xa0 | value.size()));
     } else if (value.size() <= 0xffff) {
         byte(0xda);
-        big(value.size(), 2);
+        writeBigEndian(value.size(), 2);
     } else {
         byte(0xdb);
-        big(value.size(), 4);
+        writeBigEndian(value.size(), 4);
     }
     if (!value.empty()) {
         std::memcpy(m_next, value.data(), value.size());
@@ -47,16 +47,16 @@ void MsgpackWriter::number(std::uint64_t value) {
         byte(static_cast<std::uint8_t>(value));
     } else if (value <= 0xff) {
         byte(0xcc);
-        big(value, 1);
+        writeBigEndian(value, 1);
     } else if (value <= 0xffff) {
         byte(0xcd);
-        big(value, 2);
+        writeBigEndian(value, 2);
     } else if (value <= 0xffffffff) {
         byte(0xce);
-        big(value, 4);
+        writeBigEndian(value, 4);
     } else {
         byte(0xcf);
-        big(value, 8);
+        writeBigEndian(value, 8);
     }
 }
 
@@ -68,16 +68,16 @@ void MsgpackWriter::signedNumber(std::int64_t value) {
         byte(static_cast<std::uint8_t>(bits));
     } else if (value >= INT8_MIN) {
         byte(0xd0);
-        big(bits, 1);
+        writeBigEndian(bits, 1);
     } else if (value >= INT16_MIN) {
         byte(0xd1);
-        big(bits, 2);
+        writeBigEndian(bits, 2);
     } else if (value >= INT32_MIN) {
         byte(0xd2);
-        big(bits, 4);
+        writeBigEndian(bits, 4);
     } else {
         byte(0xd3);
-        big(bits, 8);
+        writeBigEndian(bits, 8);
     }
 }
 

@@ -32,7 +32,7 @@ public:
     void finish();
 
 private:
-    void big(std::uint64_t value, std::size_t width);
+    void writeBigEndian(std::uint64_t value, std::size_t width);
 
     base::Bytes& m_out;
     std::uint8_t* m_next;

@@ -9,7 +9,7 @@ namespace swimscope::wire {
 namespace {
 
 /// A node of a real cluster takes more, so there is room for all without believing the count.
-constexpr std::size_t kFewestNodeBytes = 48;
+constexpr std::size_t kMinNodeBytes = 48;
 /// A cluster has few kinds of nodes, but a peer may make up any number.
 constexpr std::size_t kSamplesCompared = 16;
 
@@ -19,25 +19,25 @@ base::Result<NodeStates> NodeStates::take(std::size_t count, base::BytesView& by
                                           Scratch& scratch) {
     NodeStates nodes;
     nodes.m_bytes = bytes;
-    nodes.m_places.reserve(std::min(count, bytes.size() / kFewestNodeBytes));
+    nodes.m_offsets.reserve(std::min(count, bytes.size() / kMinNodeBytes));
     PushNodeState node;
     while (nodes.size() < count && !bytes.empty()) {
-        auto place = static_cast<std::uint32_t>(nodes.m_bytes.size() - bytes.size());
-        if (!takeUsualNodeState(bytes, node)) {
-            const auto unusual = takePushNodeState(bytes, scratch);
-            if (!unusual) {
-                return base::Error{unusual.error()};
+        auto offset = static_cast<std::uint32_t>(nodes.m_bytes.size() - bytes.size());
+        if (!fastTakeNodeState(bytes, node)) {
+            const auto decoded = takePushNodeState(bytes, scratch);
+            if (!decoded) {
+                return base::Error{decoded.error()};
             }
-            place = kUnusual | static_cast<std::uint32_t>(nodes.m_unusual.size());
-            node = nodes.m_unusual.emplace_back(*unusual);
+            offset = kNonCanonicalFlag | static_cast<std::uint32_t>(nodes.m_nonCanonical.size());
+            node = nodes.m_nonCanonical.emplace_back(*decoded);
         }
-        nodes.m_places.push_back(place);
-        nodes.sample(node);
+        nodes.m_offsets.push_back(offset);
+        nodes.addSample(node);
     }
     return nodes;
 }
 
-void NodeStates::sample(const PushNodeState& node) {
+void NodeStates::addSample(const PushNodeState& node) {
     const auto compared = samples().first(std::min(m_samples.size(), kSamplesCompared));
     if (std::none_of(compared.begin(), compared.end(), [&node](const PushNodeState& other) {
             return other.state == node.state && base::equal(other.vsn, node.vsn);
@@ -47,13 +47,13 @@ void NodeStates::sample(const PushNodeState& node) {
 }
 
 PushNodeState NodeStates::operator[](std::size_t index) const {
-    const std::uint32_t place = m_places[index];
+    const std::uint32_t offset = m_offsets[index];
     PushNodeState node;
-    if ((place & kUnusual) != 0) {
-        node = m_unusual[place & ~kUnusual];
+    if ((offset & kNonCanonicalFlag) != 0) {
+        node = m_nonCanonical[offset & ~kNonCanonicalFlag];
     } else {
-        base::BytesView bytes = m_bytes.subspan(place);
-        takeUsualNodeState(bytes, node);
+        base::BytesView bytes = m_bytes.subspan(offset);
+        fastTakeNodeState(bytes, node);
     }
     return node;
 }

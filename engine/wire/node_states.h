@@ -22,7 +22,7 @@ public:
     static base::Result<NodeStates> take(std::size_t count, base::BytesView& bytes,
                                          Scratch& scratch);
 
-    std::size_t size() const { return m_places.size(); }
+    std::size_t size() const { return m_offsets.size(); }
     PushNodeState operator[](std::size_t index) const;
     std::vector<PushNodeState> all() const;
     /// In their order, at least the first of each state with each set of versions: a few that stand
@@ -31,15 +31,15 @@ public:
 
 private:
     /// In a place: the rest of it is an index of m_unusual.
-    static constexpr std::uint32_t kUnusual = 1u << 31;
+    static constexpr std::uint32_t kNonCanonicalFlag = 1u << 31;
 
-    void sample(const PushNodeState& node);
+    void addSample(const PushNodeState& node);
 
     base::BytesView m_bytes;
     /// Where each begins in m_bytes.
-    std::vector<std::uint32_t> m_places;
+    std::vector<std::uint32_t> m_offsets;
     /// Those that only the tolerant decoder reads.
-    std::vector<PushNodeState> m_unusual;
+    std::vector<PushNodeState> m_nonCanonical;
     std::vector<PushNodeState> m_samples;
 };
 

@@ -17,26 +17,26 @@ bool isType(base::BytesView message, MessageType type) {
     return !message.empty() && message[0] == static_cast<std::uint8_t>(type);
 }
 
-std::uint32_t getBig32(base::BytesView bytes) {
+std::uint32_t readBigEndian32(base::BytesView bytes) {
     return std::uint32_t{bytes[0]} << 24 | std::uint32_t{bytes[1]} << 16 |
            std::uint32_t{bytes[2]} << 8 | bytes[3];
 }
 
 /// So many bytes, more than a bare ack has, take seven codes at best: eleven bytes with the first
 /// and the last code, in a wrapper of thirteen.
-constexpr std::size_t kNeverShrinks = 24;
+constexpr std::size_t kMinCompressibleSize = 24;
 
 /// Replaces the packet by its compressed form, but only when that is smaller.
 void compressIfSmaller(base::Bytes& packet) {
-    if (packet.size() <= kNeverShrinks) {
+    if (packet.size() <= kMinCompressibleSize) {
         return;
     }
-    thread_local base::Bytes squeezed;
+    thread_local base::Bytes compressed;
     thread_local base::Bytes wrapped;
-    squeezed.clear();
-    lzwCompress(packet, squeezed);
+    compressed.clear();
+    lzwCompress(packet, compressed);
     wrapped.clear();
-    encode(Compress{0, squeezed}, wrapped);
+    encode(Compress{0, compressed}, wrapped);
     if (wrapped.size() < packet.size()) {
         packet = wrapped;
     }
@@ -52,24 +52,25 @@ void writeCrc(base::Bytes& packet) {
 }
 
 /// In this storage, with so many bytes left free in front; empty when there is no message.
-base::Bytes joined(std::span<const base::BytesView> messages, std::size_t front, base::Bytes out) {
+base::Bytes packMessages(std::span<const base::BytesView> messages, std::size_t headroom,
+                         base::Bytes out) {
     messages = messages.first(std::min(messages.size(), kMaxCompoundPartsSent));
     out.clear();
     if (messages.empty() || (messages.size() == 1 && messages[0].empty())) {
         return out;
     }
     if (messages.size() == 1) {
-        out.reserve(front + messages[0].size());
-        out.resize(front);
+        out.reserve(headroom + messages[0].size());
+        out.resize(headroom);
         out.insert(out.end(), messages[0].begin(), messages[0].end());
         return out;
     }
-    std::size_t total = front + kCompoundHeaderReserve;
+    std::size_t total = headroom + kCompoundHeaderReserve;
     for (const base::BytesView message : messages) {
         total += kCompoundPartOverhead + message.size();
     }
     out.reserve(total);
-    out.resize(front);
+    out.resize(headroom);
     appendCompound(messages, out);
     return out;
 }
@@ -104,18 +105,20 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
     m_inflatedTotal = 0;
     m_partsTotal = 0;
     if (datagram.empty()) {
-        sink.fault(PacketFault::Empty, base::sentence("the datagram is empty"), datagram);
+        sink.fault(PacketFault::Empty, base::phrase("the datagram is empty"), datagram);
         return;
     }
-    if (const auto other = foreignProtocol(datagram)) {
+    if (const auto other = detectForeignProtocol(datagram)) {
         sink.fault(PacketFault::UnknownType, *other, datagram);
         return;
     }
     const LabelCheck label = checkLabel(datagram, security);
     if (label.verdict != LabelCheck::Verdict::Accepted) {
-        const bool cut = label.verdict == LabelCheck::Verdict::NeedMore;
-        sink.fault(PacketFault::BadLabel,
-                   cut ? base::Words(base::sentence("the label is cut off")) : label.why, datagram);
+        const bool truncated = label.verdict == LabelCheck::Verdict::NeedMore;
+        sink.fault(
+            PacketFault::BadLabel,
+            truncated ? base::LocalizedText(base::phrase("the label is cut off")) : label.reason,
+            datagram);
         return;
     }
     base::BytesView rest = datagram.subspan(label.headerLength);
@@ -123,8 +126,8 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
         return;
     }
     if (isType(rest, MessageType::HasCrc) && rest.size() >= kCrcHeader) {
-        if (getBig32(rest.subspan(1)) != crc32(rest.subspan(kCrcHeader))) {
-            sink.fault(PacketFault::BadCrc, base::sentence("the checksum does not match"), rest);
+        if (readBigEndian32(rest.subspan(1)) != crc32(rest.subspan(kCrcHeader))) {
+            sink.fault(PacketFault::BadCrc, base::phrase("the checksum does not match"), rest);
             return;
         }
         rest = rest.subspan(kCrcHeader);
@@ -150,7 +153,7 @@ bool PacketDecoder::decrypt(base::BytesView& rest, const Security& security, Pac
 
 void PacketDecoder::unwrap(base::BytesView message, std::size_t depth, PacketSink& sink) {
     if (message.empty()) {
-        sink.fault(PacketFault::Empty, base::sentence("a message without a type byte"), message);
+        sink.fault(PacketFault::Empty, base::phrase("a message without a type byte"), message);
         return;
     }
     const auto type = static_cast<MessageType>(message[0]);
@@ -168,7 +171,7 @@ void PacketDecoder::unwrap(base::BytesView message, std::size_t depth, PacketSin
         case MessageType::Compound:
         case MessageType::Compress:
             if (depth == kMaxUnwrapDepth) {
-                sink.fault(PacketFault::TooDeep, base::sentence("wrapped too often"), message);
+                sink.fault(PacketFault::TooDeep, base::phrase("wrapped too often"), message);
             } else if (type == MessageType::Compound) {
                 unwrapCompound(message, depth, sink);
             } else {
@@ -177,37 +180,37 @@ void PacketDecoder::unwrap(base::BytesView message, std::size_t depth, PacketSin
             return;
         default:
             sink.fault(PacketFault::UnknownType,
-                       base::sentence("type {0} ({1}) does not belong in a packet here", message[0],
-                                      std::string_view(messageTypeName(message[0]))),
+                       base::phrase("type {0} ({1}) does not belong in a packet here", message[0],
+                                    std::string_view(messageTypeName(message[0]))),
                        message);
     }
 }
 
 void PacketDecoder::unwrapCompound(base::BytesView message, std::size_t depth, PacketSink& sink) {
     std::vector<base::BytesView>& parts = m_parts[depth];
-    const auto cutOff = splitCompound(message.subspan(1), parts);
-    if (!cutOff) {
-        sink.fault(PacketFault::BadCompound, cutOff.error(), message);
+    const auto truncatedParts = splitCompound(message.subspan(1), parts);
+    if (!truncatedParts) {
+        sink.fault(PacketFault::BadCompound, truncatedParts.error(), message);
         return;
     }
     if (parts.size() > kMaxPacketMessages - m_partsTotal) {
         sink.fault(PacketFault::BadCompound,
-                   base::sentence("more than {0} messages in one datagram", kMaxPacketMessages),
+                   base::phrase("more than {0} messages in one datagram", kMaxPacketMessages),
                    message);
         return;
     }
     m_partsTotal += parts.size();
-    sink.ahead(parts);
+    sink.prefetchMessages(parts);
     for (const base::BytesView part : parts) {
         if (m_inflatedTotal >= m_maxInflated) {
-            return sink.ahead({});
+            return sink.prefetchMessages({});
         }
         unwrap(part, depth + 1, sink);
     }
-    sink.ahead({});
-    if (*cutOff > 0) {
+    sink.prefetchMessages({});
+    if (*truncatedParts > 0) {
         sink.fault(PacketFault::BadCompound,
-                   base::sentence("{0} parts of a compound are cut off", *cutOff), message);
+                   base::phrase("{0} parts of a compound are cut off", *truncatedParts), message);
     }
 }
 
@@ -219,7 +222,7 @@ void PacketDecoder::unwrapCompress(base::BytesView message, std::size_t depth, P
         return;
     }
     if (compress->algo != 0) {
-        sink.fault(PacketFault::BadCompress, base::sentence("unknown compression algorithm"),
+        sink.fault(PacketFault::BadCompress, base::phrase("unknown compression algorithm"),
                    message);
         return;
     }
@@ -234,13 +237,13 @@ void PacketDecoder::unwrapCompress(base::BytesView message, std::size_t depth, P
         case LzwResult::Ok:
             unwrap(inflated, depth + 1, sink);
             return;
-        case LzwResult::Damaged:
-            sink.fault(PacketFault::BadCompress, base::sentence("the compressed bytes are damaged"),
+        case LzwResult::Corrupt:
+            sink.fault(PacketFault::BadCompress, base::phrase("the compressed bytes are damaged"),
                        message);
             return;
         case LzwResult::TooLarge:
             sink.fault(PacketFault::BadCompress,
-                       base::sentence("the packet inflates beyond the limit"), message);
+                       base::phrase("the packet inflates beyond the limit"), message);
             return;
     }
 }
@@ -249,7 +252,7 @@ base::Bytes encodePacket(std::span<const base::BytesView> messages, const Securi
                          const PacketOptions& options, base::Bytes storage) {
     // What is compressed first gets its checksum in front later.
     const bool crcInPlace = options.crc && !options.compress;
-    base::Bytes packet = joined(messages, crcInPlace ? kCrcHeader : 0, std::move(storage));
+    base::Bytes packet = packMessages(messages, crcInPlace ? kCrcHeader : 0, std::move(storage));
     if (packet.empty()) {
         return packet;
     }

@@ -37,8 +37,11 @@ public:
     /// Messages, each with its type byte, that are about to come one after the other: an occasion
     /// to fetch what they need side by side. Borrowed until it is called again, with nothing, after
     /// the last of them.
-    virtual void ahead(std::span<const base::BytesView> messages) { static_cast<void>(messages); }
-    virtual void fault(PacketFault fault, const base::Words& why, base::BytesView bytes) = 0;
+    virtual void prefetchMessages(std::span<const base::BytesView> messages) {
+        static_cast<void>(messages);
+    }
+    virtual void fault(PacketFault fault, const base::LocalizedText& reason,
+                       base::BytesView bytes) = 0;
 };
 
 /// Peels datagrams: label, encryption, checksum, compression, compound (protocol.md 2.1). Holds its

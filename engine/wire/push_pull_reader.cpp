@@ -15,13 +15,13 @@ PushPullReader::PushPullReader(base::BytesView body) : m_rest(body) {
 }
 
 std::optional<PushNodeState> PushPullReader::next() {
-    if (m_missing == 0 || m_damaged || m_rest.empty()) {
+    if (m_missing == 0 || m_corrupt || m_rest.empty()) {
         return std::nullopt;
     }
     m_scratch.clear();
     const auto node = takePushNodeState(m_rest, m_scratch);
     if (!node) {
-        m_damaged = true;
+        m_corrupt = true;
         return std::nullopt;
     }
     --m_missing;
@@ -29,15 +29,15 @@ std::optional<PushNodeState> PushPullReader::next() {
 }
 
 base::BytesView PushPullReader::userState() const {
-    if (!m_header || m_missing > 0 || m_damaged || m_header->userStateLen <= 0) {
+    if (!m_header || m_missing > 0 || m_corrupt || m_header->userStateLen <= 0) {
         return {};
     }
     const auto length = static_cast<std::uint64_t>(m_header->userStateLen);
     return m_rest.first(static_cast<std::size_t>(std::min<std::uint64_t>(length, m_rest.size())));
 }
 
-bool PushPullReader::userStateIsWhole() const {
-    return m_header && m_missing == 0 && !m_damaged &&
+bool PushPullReader::isUserStateComplete() const {
+    return m_header && m_missing == 0 && !m_corrupt &&
            m_header->userStateLen == static_cast<std::int64_t>(userState().size());
 }
 

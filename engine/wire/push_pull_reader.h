@@ -10,7 +10,7 @@
 
 namespace swimscope::wire {
 
-/// Reads the body of a push/pull (see StreamDecoder::pushPullSoFar) one node after the other, as
+/// Reads the body of a push/pull (see StreamDecoder::partialPushPull) one node after the other, as
 /// far as it goes. Believes no count: it costs what is there.
 class PushPullReader {
 public:
@@ -29,14 +29,14 @@ public:
     std::size_t missing() const { return m_missing; }
     /// What of the user state is there; only behind the last node.
     base::BytesView userState() const;
-    bool userStateIsWhole() const;
+    bool isUserStateComplete() const;
 
 private:
     base::BytesView m_rest;
     Scratch m_scratch;
     std::optional<PushPullHeader> m_header;
     std::size_t m_missing = 0;
-    bool m_damaged = false;
+    bool m_corrupt = false;
 };
 
 }  // namespace swimscope::wire

@@ -14,12 +14,12 @@
 
 namespace swimscope::wire {
 
-using base::sentence;
+using base::phrase;
 using Fault = StreamFault;
 
 namespace {
 
-bool outside(std::int64_t value, std::size_t limit) {
+bool isOutOfRange(std::int64_t value, std::size_t limit) {
     return value < 0 || static_cast<std::uint64_t>(value) > limit;
 }
 
@@ -30,9 +30,9 @@ LzwResult inflateMessage(const Compress& compress, base::Bytes& out) {
     if (compress.algo != kSnappy) {
         return lzwDecompress(compress.buf, kMaxInflated, out);
     }
-    auto inflated = base::snappyInflated(compress.buf, kMaxInflated);
+    auto inflated = base::snappyDecompress(compress.buf, kMaxInflated);
     if (!inflated) {
-        return LzwResult::Damaged;
+        return LzwResult::Corrupt;
     }
     out = *std::move(inflated);
     return LzwResult::Ok;
@@ -40,7 +40,7 @@ LzwResult inflateMessage(const Compress& compress, base::Bytes& out) {
 
 }  // namespace
 
-StreamDecoder::StreamDecoder(const Security& security, Role role, Nodes nodes)
+StreamDecoder::StreamDecoder(const Security& security, Role role, NodeParsing nodes)
     : m_security(security),
       m_role(role),
       m_nodes(nodes),
@@ -51,7 +51,7 @@ StreamDecoder::Progress StreamDecoder::feed(base::BytesView bytes) {
         return m_progress;
     }
     if (bytes.size() > kMaxStream - m_input.size()) {
-        return fail(Fault::TooLarge, sentence("the stream is longer than any legal one"));
+        return fail(Fault::TooLarge, phrase("the stream is longer than any legal one"));
     }
     m_input.insert(m_input.end(), bytes.begin(), bytes.end());
     return advance();
@@ -61,11 +61,11 @@ StreamDecoder::Progress StreamDecoder::endOfInput() {
     if (m_progress != Progress::NeedMore) {
         return m_progress;
     }
-    return fail(Fault::Truncated, m_input.empty() ? sentence("closed before the first byte")
-                                                  : sentence("closed in the middle of a message"));
+    return fail(Fault::Truncated, m_input.empty() ? phrase("closed before the first byte")
+                                                  : phrase("closed in the middle of a message"));
 }
 
-bool StreamDecoder::wantsErrAnswer() const {
+bool StreamDecoder::needsErrResponse() const {
     if (m_role != Role::Acceptor || m_progress != Progress::Failed) {
         return false;
     }
@@ -78,9 +78,9 @@ std::optional<MessageType> StreamDecoder::type() const {
     return known ? std::optional(m_type) : std::nullopt;
 }
 
-base::BytesView StreamDecoder::pushPullSoFar() {
+base::BytesView StreamDecoder::partialPushPull() {
     if (m_step == Step::Compressed) {
-        inflateFront();
+        inflatePartial();
     }
     const bool inside = m_step == Step::Value || m_step == Step::Tail;
     return inside && m_type == MessageType::PushPull
@@ -90,7 +90,7 @@ base::BytesView StreamDecoder::pushPullSoFar() {
 
 /// Opens a compress message that was cut or is damaged as far as it goes. Its usual form is looked
 /// for, a map: everybody writes that.
-void StreamDecoder::inflateFront() {
+void StreamDecoder::inflatePartial() {
     MsgpackReader reader(base::BytesView(*m_layer).subspan(m_bodyStart));
     MsgpackReader::StructForm form{};
     std::uint32_t fields = 0;
@@ -114,8 +114,8 @@ void StreamDecoder::inflateFront() {
         }
         base::BytesView front;
         m_inflated.clear();
-        if (reader.readFront(front)) {
-            lzwDecompressFront(front, kMaxInflated, m_inflated);
+        if (reader.readPartialString(front)) {
+            lzwDecompressPartial(front, kMaxInflated, m_inflated);
         }
         break;
     }
@@ -161,16 +161,16 @@ StreamDecoder::Progress StreamDecoder::advance() {
     }
 }
 
-StreamDecoder::Progress StreamDecoder::fail(StreamFault fault, base::Words why) {
+StreamDecoder::Progress StreamDecoder::fail(StreamFault fault, base::LocalizedText reason) {
     m_progress = Progress::Failed;
     m_fault = fault;
-    m_why = std::move(why);
+    m_reason = std::move(reason);
     return m_progress;
 }
 
 /// A layer that came whole (decrypted or inflated) will not get longer.
 StreamDecoder::Progress StreamDecoder::needMore() {
-    return m_complete ? fail(Fault::Truncated, sentence("the message is shorter than it says"))
+    return m_complete ? fail(Fault::Truncated, phrase("the message is shorter than it says"))
                       : Progress::NeedMore;
 }
 
@@ -187,7 +187,7 @@ bool StreamDecoder::mayCarry(MessageType type) const {
 }
 
 StreamDecoder::Progress StreamDecoder::readLabel() {
-    if (const auto other = foreignProtocol(rest())) {
+    if (const auto other = detectForeignProtocol(rest())) {
         return fail(Fault::UnknownType, *other);
     }
     const LabelCheck label = checkLabel(rest(), m_security);
@@ -197,7 +197,7 @@ StreamDecoder::Progress StreamDecoder::readLabel() {
             m_step = Step::FirstType;
             return Progress::NeedMore;
         case LabelCheck::Verdict::Refused:
-            return fail(Fault::BadLabel, label.why);
+            return fail(Fault::BadLabel, label.reason);
         default:
             return Progress::NeedMore;
     }
@@ -210,15 +210,14 @@ StreamDecoder::Progress StreamDecoder::readFirstType() {
     }
     if (bytes[0] != kEncryptByte) {
         if (m_security.encryptionEnabled() && m_security.verifyIncoming) {
-            return fail(Fault::NotEncrypted,
-                        sentence("the stream is not encrypted, as we require"));
+            return fail(Fault::NotEncrypted, phrase("the stream is not encrypted, as we require"));
         }
         m_step = Step::BodyType;
         return Progress::NeedMore;
     }
     if (!m_security.encryptionEnabled()) {
         return fail(Fault::EncryptedWithoutKey,
-                    sentence("the stream is encrypted and we have no key"));
+                    phrase("the stream is encrypted and we have no key"));
     }
     if (bytes.size() < kEncryptStreamHeader) {
         return Progress::NeedMore;
@@ -227,7 +226,7 @@ StreamDecoder::Progress StreamDecoder::readFirstType() {
         m_blockLength = m_blockLength << 8 | bytes[i];
     }
     if (m_blockLength > kMaxEncryptedStream) {
-        return fail(Fault::TooLarge, sentence("the encrypted block is larger than the limit"));
+        return fail(Fault::TooLarge, phrase("the encrypted block is larger than the limit"));
     }
     m_step = Step::Block;
     return Progress::NeedMore;
@@ -244,7 +243,7 @@ StreamDecoder::Progress StreamDecoder::readBlock() {
     if (!opened) {
         return fail(Fault::Undecryptable, opened.error());
     }
-    m_openedBy = *opened;
+    m_keyIndex = *opened;
     m_complete = true;
     m_layer = &m_plain;
     m_offset = 0;
@@ -265,8 +264,8 @@ StreamDecoder::Progress StreamDecoder::readBodyType() {
         m_step = Step::Value;
     } else {
         return fail(Fault::UnknownType,
-                    sentence("type {0} ({1}) does not belong in this stream", bytes[0],
-                             std::string_view(messageTypeName(bytes[0]))));
+                    phrase("type {0} ({1}) does not belong in this stream", bytes[0],
+                           std::string_view(messageTypeName(bytes[0]))));
     }
     ++m_offset;
     m_bodyStart = m_offset;
@@ -278,7 +277,7 @@ StreamDecoder::Progress StreamDecoder::readCompressed() {
         case MsgpackScanner::State::NeedMore:
             return needMore();
         case MsgpackScanner::State::Invalid:
-            return fail(Fault::BadCompress, sentence("the compress message is malformed"));
+            return fail(Fault::BadCompress, phrase("the compress message is malformed"));
         case MsgpackScanner::State::Done:
             break;
     }
@@ -287,16 +286,16 @@ StreamDecoder::Progress StreamDecoder::readCompressed() {
         return fail(Fault::BadCompress, compress.error());
     }
     if (compress->algo > kSnappy) {
-        return fail(Fault::BadCompress, sentence("unknown compression algorithm"));
+        return fail(Fault::BadCompress, phrase("unknown compression algorithm"));
     }
     const LzwResult result = inflateMessage(*compress, m_inflated);
     if (result != LzwResult::Ok) {
-        return fail(Fault::BadCompress, result == LzwResult::Damaged
-                                            ? sentence("the compressed bytes are damaged")
-                                            : sentence("the stream inflates beyond the limit"));
+        return fail(Fault::BadCompress, result == LzwResult::Corrupt
+                                            ? phrase("the compressed bytes are damaged")
+                                            : phrase("the stream inflates beyond the limit"));
     }
     if (m_inflated.empty()) {
-        return fail(Fault::BadCompress, sentence("the stream inflates to nothing"));
+        return fail(Fault::BadCompress, phrase("the stream inflates to nothing"));
     }
     m_complete = true;
     m_layer = &m_inflated;
@@ -317,7 +316,7 @@ StreamDecoder::Progress StreamDecoder::readValue() {
         case MsgpackScanner::State::NeedMore:
             return needMore();
         case MsgpackScanner::State::Invalid:
-            return fail(Fault::BadMessage, sentence("the message is malformed"));
+            return fail(Fault::BadMessage, phrase("the message is malformed"));
         case MsgpackScanner::State::Done:
             break;
     }
@@ -340,8 +339,8 @@ StreamDecoder::Progress StreamDecoder::afterHeader(base::BytesView value) {
         if (!header) {
             return fail(Fault::BadMessage, header.error());
         }
-        if (outside(header->userMsgLen, kMaxUserMessage)) {
-            return fail(Fault::TooLarge, sentence("the user message is larger than the limit"));
+        if (isOutOfRange(header->userMsgLen, kMaxUserMessage)) {
+            return fail(Fault::TooLarge, phrase("the user message is larger than the limit"));
         }
         m_tailLength = static_cast<std::size_t>(header->userMsgLen);
         m_step = Step::Tail;
@@ -354,11 +353,11 @@ StreamDecoder::Progress StreamDecoder::afterHeader(base::BytesView value) {
     if (!header) {
         return fail(Fault::BadMessage, header.error());
     }
-    if (outside(header->nodes, kMaxPushPullNodes)) {
-        return fail(Fault::TooLarge, sentence("the push/pull announces more nodes than the limit"));
+    if (isOutOfRange(header->nodes, kMaxPushPullNodes)) {
+        return fail(Fault::TooLarge, phrase("the push/pull announces more nodes than the limit"));
     }
-    if (outside(header->userStateLen, kMaxUserState)) {
-        return fail(Fault::TooLarge, sentence("the user state is larger than the limit"));
+    if (isOutOfRange(header->userStateLen, kMaxUserState)) {
+        return fail(Fault::TooLarge, phrase("the user state is larger than the limit"));
     }
     m_valuesLeft = static_cast<std::size_t>(header->nodes);
     m_tailLength = static_cast<std::size_t>(header->userStateLen);
@@ -403,7 +402,7 @@ StreamDecoder::Progress StreamDecoder::finishPushPull(base::BytesView body) {
         return fail(Fault::BadMessage, header.error());
     }
     PushPull out{*header, {}, {}};
-    if (m_nodes == Nodes::LeftInPlace) {
+    if (m_nodes == NodeParsing::Deferred) {
         m_message = std::move(out);
         return Progress::Done;
     }
@@ -413,11 +412,11 @@ StreamDecoder::Progress StreamDecoder::finishPushPull(base::BytesView body) {
         return fail(Fault::BadMessage, nodes.error());
     }
     if (nodes->size() < count) {
-        return fail(Fault::Truncated, sentence("the push/pull has fewer nodes than it says"));
+        return fail(Fault::Truncated, phrase("the push/pull has fewer nodes than it says"));
     }
     out.nodes = *std::move(nodes);
     if (body.size() < m_tailLength) {
-        return fail(Fault::Truncated, sentence("the user state is shorter than it says"));
+        return fail(Fault::Truncated, phrase("the user state is shorter than it says"));
     }
     out.userState = body.first(m_tailLength);
     m_message = std::move(out);

@@ -47,14 +47,14 @@ enum class StreamFault {
 class StreamDecoder {
 public:
     /// Which end of the connection reads: only the dialling side ever writes a label header.
-    enum class Role { Acceptor, Dialler };
+    enum class Role { Acceptor, Dialer };
     enum class Progress { NeedMore, Done, Failed };
     /// What becomes of a push/pull's nodes and state: taken apart when all are there, or left to a
     /// PushPullReader, which reads what is there, whole or not, one node at a time.
-    enum class Nodes { TakenApart, LeftInPlace };
+    enum class NodeParsing { Eager, Deferred };
 
     /// `security` is borrowed for the life of the decoder.
-    StreamDecoder(const Security& security, Role role, Nodes nodes = Nodes::TakenApart);
+    StreamDecoder(const Security& security, Role role, NodeParsing nodes = NodeParsing::Eager);
     // Borrowed views point into the decoder.
     StreamDecoder(const StreamDecoder&) = delete;
     StreamDecoder& operator=(const StreamDecoder&) = delete;
@@ -67,19 +67,19 @@ public:
     const StreamMessage& message() const { return m_message; }
     /// After Failed.
     StreamFault fault() const { return m_fault; }
-    const base::Words& why() const { return m_why; }
+    const base::LocalizedText& reason() const { return m_reason; }
     /// True when protocol.md 2.4 wants an err answer for this fault.
-    bool wantsErrAnswer() const;
+    bool needsErrResponse() const;
     /// What the stream carries, as soon as the layers around it are open; it may not be whole yet.
     std::optional<MessageType> type() const;
     /// A push/pull behind its type byte, as far as it came and its layers can be opened: after a
     /// failure too, and of a compressed one the front that can be inflated. Empty when it is none.
     /// Feed nothing afterwards. Borrowed from the decoder.
-    base::BytesView pushPullSoFar();
+    base::BytesView partialPushPull();
     /// Bytes taken in so far.
     std::size_t received() const { return m_input.size(); }
     /// Which key of the ring opened it, from 0; nothing when it came in the clear.
-    std::optional<std::size_t> openedBy() const { return m_openedBy; }
+    std::optional<std::size_t> keyIndex() const { return m_keyIndex; }
     /// True when the body came compressed (and was inflated).
     bool wasCompressed() const { return m_layer == &m_inflated; }
 
@@ -88,7 +88,7 @@ private:
     enum class Step { Label, FirstType, Block, Compressed, BodyType, Value, Tail };
 
     Progress advance();
-    Progress fail(StreamFault fault, base::Words why);
+    Progress fail(StreamFault fault, base::LocalizedText reason);
     Progress needMore();
     Progress readLabel();
     Progress readFirstType();
@@ -100,7 +100,7 @@ private:
     Progress afterHeader(base::BytesView value);
     Progress finish();
     Progress finishPushPull(base::BytesView body);
-    void inflateFront();
+    void inflatePartial();
     template <typename T>
     Progress finishSingle(base::Result<T> decoded);
 
@@ -110,10 +110,10 @@ private:
 
     const Security& m_security;
     Role m_role;
-    Nodes m_nodes;
+    NodeParsing m_nodes;
     Step m_step = Step::Label;
     Progress m_progress = Progress::NeedMore;
-    std::optional<std::size_t> m_openedBy;
+    std::optional<std::size_t> m_keyIndex;
     /// True when the body is in m_plain or m_inflated and can not grow any more.
     bool m_complete = false;
     base::Bytes m_input;
@@ -134,7 +134,7 @@ private:
     Scratch m_scratch;
     StreamMessage m_message;
     StreamFault m_fault = StreamFault::Truncated;
-    base::Words m_why;
+    base::LocalizedText m_reason;
 };
 
 /// One direction of a stream as it goes on the wire: [compress] [encrypt]; `message` starts with
@@ -143,8 +143,8 @@ private:
 base::Bytes encodeStream(base::BytesView message, const Security& security, bool compress,
                          const Nonce& nonce);
 /// Its two steps, for who sends the same message often: the first one costs ten times the second.
-base::Bytes compressedStream(base::BytesView message);
-base::Bytes sealedStream(base::Bytes message, const Security& security, const Nonce& nonce);
+base::Bytes compressStream(base::BytesView message);
+base::Bytes sealStream(base::Bytes message, const Security& security, const Nonce& nonce);
 /// f4, length, label; empty without a label.
 base::Bytes encodeLabelHeader(const Security& security);
 

@@ -7,7 +7,7 @@
 
 namespace swimscope::wire {
 
-base::Bytes compressedStream(base::BytesView message) {
+base::Bytes compressStream(base::BytesView message) {
     base::Bytes squeezed;
     lzwCompress(message, squeezed);
     return encoded(Compress{0, squeezed});
@@ -15,11 +15,10 @@ base::Bytes compressedStream(base::BytesView message) {
 
 base::Bytes encodeStream(base::BytesView message, const Security& security, bool compress,
                          const Nonce& nonce) {
-    return sealedStream(compress ? compressedStream(message) : base::toBytes(message), security,
-                        nonce);
+    return sealStream(compress ? compressStream(message) : base::toBytes(message), security, nonce);
 }
 
-base::Bytes sealedStream(base::Bytes message, const Security& security, const Nonce& nonce) {
+base::Bytes sealStream(base::Bytes message, const Security& security, const Nonce& nonce) {
     if (!security.encryptionEnabled() || !security.verifyOutgoing) {
         return message;
     }

@@ -27,10 +27,10 @@ struct Badge {
 };
 
 /// As many as the headline speaks of; what is only worth knowing counts where nothing is wrong.
-Badge badgeOf(const FindingsModel& findings) {
-    const int critical = findings.countOf(diagnosis::Severity::Critical);
-    const int warnings = findings.countOf(diagnosis::Severity::Warning);
-    const int infos = findings.countOf(diagnosis::Severity::Info);
+Badge makeFindingsBadge(const FindingsModel& findings) {
+    const int critical = findings.countBySeverity(diagnosis::Severity::Critical);
+    const int warnings = findings.countBySeverity(diagnosis::Severity::Warning);
+    const int infos = findings.countBySeverity(diagnosis::Severity::Info);
     if (critical + warnings > 0) {
         return {critical + warnings, glyphOf(critical > 0 ? diagnosis::Severity::Critical
                                                           : diagnosis::Severity::Warning)};
@@ -40,9 +40,9 @@ Badge badgeOf(const FindingsModel& findings) {
 
 }  // namespace
 
-ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowParts& parts,
-                           const WindowLayout& layout, const ConnectionFlow& connections,
-                           const LabFlow& labs, QWidget& window)
+ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
+                           const WindowLayout& layout, const ConnectionController& connections,
+                           const LabController& labs, QWidget& window)
     : QObject(&window),
       m_bridge(bridge),
       m_parts(parts),
@@ -51,9 +51,10 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowParts& parts,
       m_labs(labs),
       m_window(window) {
     window.setWindowIcon(applicationIcon());
-    connect(&bridge.findings(), &FindingsModel::concluded, this, &ClusterTitle::onConcluded);
-    connect(&bridge.lab(), &LabModel::nodesChanged, this, &ClusterTitle::refreshNote);
-    connect(&labs, &LabFlow::started, this, &ClusterTitle::refresh);
+    connect(&bridge.findings(), &FindingsModel::statusUpdated, this,
+            &ClusterTitle::onStatusUpdated);
+    connect(&bridge.lab(), &LabModel::nodesChanged, this, &ClusterTitle::refreshLabSummary);
+    connect(&labs, &LabController::started, this, &ClusterTitle::refresh);
 }
 
 QString ClusterTitle::name() const {
@@ -68,27 +69,28 @@ QString ClusterTitle::name() const {
 
 void ClusterTitle::refresh() {
     refreshButton();
-    refreshNote();
+    refreshLabSummary();
     const SessionStatus& status = m_bridge.status();
     const ClusterProfile& cluster = m_connections.cluster();
-    const bool ours = status.demo() || status.lab() != LabKind::None;
-    const bool production = cluster.production && !ours;
-    m_parts.strip->setCluster(ours ? QString() : cluster.colour, production);
+    const bool isLocalCluster = status.demo() || status.lab() != LabKind::None;
+    const bool production = cluster.production && !isLocalCluster;
+    m_parts.banner->setCluster(isLocalCluster ? QString() : cluster.color, production);
     const QString title = production ? tr("%1 (production)").arg(name()) : name();
-    const QString brief = m_bridge.findings().headline().brief();
-    const QString said = brief.isEmpty() ? title : tr("%1, %2", "2 dead, prod").arg(brief, title);
-    m_window.setWindowTitle(m_layout.isOpen() ? tr("%1 - Swimscope").arg(said)
-                                              : QStringLiteral("Swimscope"));
+    const QString brief = m_bridge.findings().headline().shortText();
+    const QString fullTitle =
+        brief.isEmpty() ? title : tr("%1, %2", "2 dead, prod").arg(brief, title);
+    m_window.setWindowTitle(m_layout.isSessionVisible() ? tr("%1 - Swimscope").arg(fullTitle)
+                                                        : QStringLiteral("Swimscope"));
 }
 
 void ClusterTitle::refreshButton() {
     const SessionStatus& status = m_bridge.status();
     const bool lab = status.lab() != LabKind::None;
-    const QColor colour =
-        status.demo() || lab ? theme().s3 : clusterColour(m_connections.cluster().colour);
+    const QColor color =
+        status.demo() || lab ? theme().s3 : clusterColor(m_connections.cluster().color);
     QPushButton& button = *m_parts.cluster;
     button.setText(name());
-    button.setIcon(QIcon(clusterSwatch(colour, kButtonSwatch)));
+    button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));
     button.setAccessibleName(tr("Cluster: %1").arg(name()));
     button.setToolTip(
         lab ? tr("Press to connect to a cluster")
@@ -97,23 +99,23 @@ void ClusterTitle::refreshButton() {
             : tr("Press to change this connection."));
 }
 
-void ClusterTitle::refreshNote() {
+void ClusterTitle::refreshLabSummary() {
     const sim::LabFrame& frame = m_bridge.lab().frame();
     if (frame.nodes.empty() || frame.script == nullptr) {
-        return m_parts.strip->setNote({});
+        return m_parts.banner->setNote({});
     }
     const QString nodes = tr("%n node(s)", nullptr, static_cast<int>(frame.nodes.size()));
-    m_parts.strip->setNote(
+    m_parts.banner->setNote(
         frame.live ? nodes : tr("%1, seed %2").arg(nodes).arg(frame.script->cluster.seed));
 }
 
-void ClusterTitle::onConcluded() {
+void ClusterTitle::onStatusUpdated() {
     const FindingsModel& findings = m_bridge.findings();
-    const Badge badge = badgeOf(findings);
-    m_parts.rail->setBadge(ViewRail::Findings, badge.count, badge.mark);
+    const Badge badge = makeFindingsBadge(findings);
+    m_parts.sideBar->setBadge(SideBar::Findings, badge.count, badge.mark);
     const ClusterHeadline::Level level = findings.headline().level();
     if (std::exchange(m_level, level) != level) {
-        m_window.setWindowIcon(markedIcon(level));
+        m_window.setWindowIcon(badgedAppIcon(level));
     }
     refresh();
 }

@@ -8,11 +8,11 @@ class QWidget;
 
 namespace swimscope::gui {
 
-class ConnectionFlow;
-class LabFlow;
+class ConnectionController;
+class LabController;
 class SessionBridge;
 class WindowLayout;
-class WindowParts;
+class WindowWidgets;
 
 /// What the window calls the cluster, and what it says of it wherever one looks: in the title and
 /// the icon, which the desktop shows, in the tool bar, the strip and the rail.
@@ -20,23 +20,24 @@ class ClusterTitle final : public QObject {
     Q_OBJECT
 
 public:
-    ClusterTitle(SessionBridge& bridge, const WindowParts& parts, const WindowLayout& layout,
-                 const ConnectionFlow& connections, const LabFlow& labs, QWidget& window);
+    ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts, const WindowLayout& layout,
+                 const ConnectionController& connections, const LabController& labs,
+                 QWidget& window);
 
     QString name() const;
     void refresh();
 
 private:
-    void onConcluded();
+    void onStatusUpdated();
     void refreshButton();
     /// What a lab is made of.
-    void refreshNote();
+    void refreshLabSummary();
 
     SessionBridge& m_bridge;
-    const WindowParts& m_parts;
+    const WindowWidgets& m_parts;
     const WindowLayout& m_layout;
-    const ConnectionFlow& m_connections;
-    const LabFlow& m_labs;
+    const ConnectionController& m_connections;
+    const LabController& m_labs;
     QWidget& m_window;
     /// As the icon has it.
     ClusterHeadline::Level m_level = ClusterHeadline::Level::Unknown;

@@ -16,7 +16,7 @@ namespace {
 
 constexpr int kMaxDemoNodes = 200;
 constexpr int kMaxLabNodes = 10000;
-constexpr int kMaxShootSeconds = 600;
+constexpr int kMaxScreenshotDelaySeconds = 600;
 
 struct CommandLine {
     Q_DECLARE_TR_FUNCTIONS(CommandLine)
@@ -28,10 +28,10 @@ struct Options {
     QCommandLineOption merge{
         "merge",
         CommandLine::tr("Join also where these are of several clusters, and make one of them.")};
-    QCommandLineOption peek{
+    QCommandLineOption observeTcp{
         "peek", CommandLine::tr("Read from this member without joining; may be repeated."),
         "address"};
-    QCommandLineOption tap{
+    QCommandLineOption observe{
         "tap", CommandLine::tr("As --peek, and ping the members gently; may be repeated."),
         "address"};
     QCommandLineOption demo{
@@ -63,7 +63,7 @@ struct Options {
         CommandLine::tr("File with gossip keys, primary first: one a line, a keyring of Serf's or "
                         "Consul's, or a configuration."),
         "file"};
-    QCommandLineOption dialect{
+    QCommandLineOption app{
         "dialect",
         CommandLine::tr("What the cluster speaks; alertmanager can only be read (auto)."),
         "auto|plain|serf|alertmanager"};
@@ -75,24 +75,24 @@ struct Options {
     QCommandLineOption theme{"theme", CommandLine::tr("Colours of the window."),
                              "light|dark|system"};
     QCommandLineOption lang{"lang", CommandLine::tr("Language of the window."), "en|zh_CN|system"};
-    QCommandLineOption shoot{
+    QCommandLineOption screenshot{
         "shoot",
         CommandLine::tr("Run, write screenshots and a summary into this directory, and leave."),
         "directory"};
-    QCommandLineOption shootAfter{
+    QCommandLineOption screenshotAfter{
         "shoot-after", CommandLine::tr("Seconds to run before the screenshots (20)."), "seconds"};
     QCommandLineOption help{{"h", "help"}, CommandLine::tr("Show this help.")};
     QCommandLineOption version{{"v", "version"}, CommandLine::tr("Show the version.")};
 
     QList<QCommandLineOption> all() const {
-        return {join, merge, peek,      tap,   demo,  simulate,   profile, name,
-                bind, live,  advertise, label, key,   keyFile,    dialect, timing,
-                tag,  meta,  theme,     lang,  shoot, shootAfter, help,    version};
+        return {join, merge, observeTcp, observe, demo,       simulate,        profile, name,
+                bind, live,  advertise,  label,   key,        keyFile,         app,     timing,
+                tag,  meta,  theme,      lang,    screenshot, screenshotAfter, help,    version};
     }
 };
 
 /// "--demo" may stand without its number; the parser knows no optional values.
-QStringList withDemoNumber(const QStringList& arguments) {
+QStringList insertDefaultNodeCounts(const QStringList& arguments) {
     QStringList result;
     for (int i = 0; i < arguments.size(); ++i) {
         result << arguments[i];
@@ -115,14 +115,14 @@ QStringList withDemoNumber(const QStringList& arguments) {
 }
 
 /// Reads a whole number in 1..most; on failure says which option was wrong.
-int readNumber(const QCommandLineParser& parser, const QCommandLineOption& option, int most,
+int readNumber(const QCommandLineParser& parser, const QCommandLineOption& option, int maximum,
                QString& error) {
     bool isNumber = false;
     const int number = parser.value(option).toInt(&isNumber);
-    if (!isNumber || number < 1 || number > most) {
+    if (!isNumber || number < 1 || number > maximum) {
         error = CommandLine::tr("--%1 takes a number from 1 to %2")
                     .arg(option.names().constLast())
-                    .arg(most);
+                    .arg(maximum);
     }
     return number;
 }
@@ -143,16 +143,16 @@ QVector<QByteArray> readKeys(const QCommandLineParser& parser, const Options& op
     }
     QVector<QByteArray> result;
     for (const base::Bytes& key : *keys) {
-        result << byteArrayOf(key);
+        result << toByteArray(key);
     }
     return result;
 }
 
-void requireOneOf(const QString& value, const QStringList& words, const char* option,
+void requireOneOf(const QString& value, const QStringList& choices, const char* option,
                   QString& error) {
-    if (error.isEmpty() && !value.isEmpty() && !words.contains(value)) {
+    if (error.isEmpty() && !value.isEmpty() && !choices.contains(value)) {
         error = CommandLine::tr("--%1 is one of %2")
-                    .arg(QLatin1String(option), words.join(QStringLiteral(", ")));
+                    .arg(QLatin1String(option), choices.join(QStringLiteral(", ")));
     }
 }
 
@@ -160,8 +160,8 @@ void requireOneOf(const QString& value, const QStringList& words, const char* op
 void readProfile(const QCommandLineParser& parser, const Options& o,
                  const std::optional<std::string>& environmentKeys, StartOptions& start) {
     for (const QCommandLineOption& other :
-         {o.join, o.peek, o.tap, o.demo, o.simulate, o.name, o.bind, o.advertise, o.label,
-          o.dialect, o.timing, o.tag, o.meta, o.merge}) {
+         {o.join, o.observeTcp, o.observe, o.demo, o.simulate, o.name, o.bind, o.advertise, o.label,
+          o.app, o.timing, o.tag, o.meta, o.merge}) {
         if (parser.isSet(other)) {
             start.error = CommandLine::tr("--profile and --%1 exclude each other")
                               .arg(other.names().constFirst());
@@ -180,18 +180,19 @@ void readProfile(const QCommandLineParser& parser, const Options& o,
 void readLab(const QCommandLineParser& parser, const Options& o, StartOptions& start) {
     LabRequest lab;
     lab.live = parser.isSet(o.live);
-    QList<QCommandLineOption> foreign{o.join, o.peek, o.tap, o.demo,    o.name, o.advertise,
-                                      o.tag,  o.meta, o.key, o.keyFile, o.merge};
+    QList<QCommandLineOption> incompatible{o.join, o.observeTcp, o.observe, o.demo,
+                                           o.name, o.advertise,  o.tag,     o.meta,
+                                           o.key,  o.keyFile,    o.merge};
     if (lab.live) {
         lab.bind = parser.isSet(o.bind) ? parser.value(o.bind) : lab.bind;
         lab.label = parser.value(o.label);
-        lab.dialect = parser.isSet(o.dialect) ? parser.value(o.dialect) : lab.dialect;
-        requireOneOf(lab.dialect, {QStringLiteral("plain"), QStringLiteral("serf")}, "dialect",
+        lab.app = parser.isSet(o.app) ? parser.value(o.app) : lab.app;
+        requireOneOf(lab.app, {QStringLiteral("plain"), QStringLiteral("serf")}, "dialect",
                      start.error);
     } else {
-        foreign << o.dialect << o.bind << o.label;
+        incompatible << o.app << o.bind << o.label;
     }
-    for (const QCommandLineOption& other : std::as_const(foreign)) {
+    for (const QCommandLineOption& other : std::as_const(incompatible)) {
         if (parser.isSet(other)) {
             start.error = CommandLine::tr("--%1 and --%2 exclude each other")
                               .arg(lab.live ? QStringLiteral("live") : QStringLiteral("simulate"),
@@ -202,15 +203,15 @@ void readLab(const QCommandLineParser& parser, const Options& o, StartOptions& s
     if (parser.isSet(o.timing)) {
         lab.timing = parser.value(o.timing);
     }
-    const QString what = parser.value(o.simulate);
+    const QString value = parser.value(o.simulate);
     bool isNumber = false;
-    what.toInt(&isNumber);
-    if (lab.live && what.isEmpty()) {
+    value.toInt(&isNumber);
+    if (lab.live && value.isEmpty()) {
         lab.nodes = kDefaultLiveNodes;
     } else if (isNumber) {
         lab.nodes = readNumber(parser, o.simulate, kMaxLabNodes, start.error);
     } else {
-        start.error = LabFlow::read(what, lab);
+        start.error = LabController::loadFile(value, lab);
     }
     ConnectionSettings settings;
     settings.lab = lab;
@@ -224,9 +225,9 @@ void readConnection(const QCommandLineParser& parser, const Options& o,
         start.error = CommandLine::tr("--demo and --join exclude each other");
         return;
     }
-    const bool watches = parser.isSet(o.peek) || parser.isSet(o.tap);
-    if (watches &&
-        (demo || parser.isSet(o.join) || (parser.isSet(o.peek) && parser.isSet(o.tap)))) {
+    const bool observing = parser.isSet(o.observeTcp) || parser.isSet(o.observe);
+    if (observing &&
+        (demo || parser.isSet(o.join) || (parser.isSet(o.observeTcp) && parser.isSet(o.observe)))) {
         start.error = CommandLine::tr("--peek, --tap, --join and --demo exclude each other");
         return;
     }
@@ -237,14 +238,14 @@ void readConnection(const QCommandLineParser& parser, const Options& o,
         return readProfile(parser, o, environmentKeys, start);
     }
     ConnectionSettings settings;
-    settings.contact = parser.isSet(o.peek)  ? ContactLevel::Peek
-                       : parser.isSet(o.tap) ? ContactLevel::Tap
-                                             : ContactLevel::Join;
+    settings.mode = parser.isSet(o.observeTcp) ? AccessMode::ObserveTcp
+                    : parser.isSet(o.observe)  ? AccessMode::Observe
+                                               : AccessMode::Join;
     const QStringList addresses =
-        parser.values(o.join) + parser.values(o.peek) + parser.values(o.tap);
+        parser.values(o.join) + parser.values(o.observeTcp) + parser.values(o.observe);
     const auto seeds = parseSeeds(addresses.join(QLatin1Char(' ')));
     settings.seeds = seeds.value;
-    settings.merges = parser.isSet(o.merge);
+    settings.allowMerge = parser.isSet(o.merge);
     settings.name = parser.value(o.name);
     settings.bind = parser.value(o.bind);
     settings.advertise = parser.value(o.advertise);
@@ -253,22 +254,22 @@ void readConnection(const QCommandLineParser& parser, const Options& o,
     const auto tags = parseTags(parser.values(o.tag).join(QLatin1Char('\n')));
     settings.tags = tags.value;
     settings.keys = readKeys(parser, o, environmentKeys, start.error);
-    if (parser.isSet(o.dialect)) {
-        settings.dialect = parser.value(o.dialect);
+    if (parser.isSet(o.app)) {
+        settings.app = parser.value(o.app);
     }
     if (parser.isSet(o.timing)) {
         settings.timing = parser.value(o.timing);
     }
-    for (const QString& trouble :
-         {seeds.error, bindError(settings.bind), advertiseError(settings.advertise), tags.error,
-          labelError(settings.label), metaError(settings.meta)}) {
-        start.error = start.error.isEmpty() ? trouble : start.error;
+    for (const QString& problem :
+         {seeds.error, validateBind(settings.bind), validateAdvertise(settings.advertise),
+          tags.error, validateLabel(settings.label), validateMeta(settings.meta)}) {
+        start.error = start.error.isEmpty() ? problem : start.error;
     }
-    QStringList dialects{QStringLiteral("auto"), QStringLiteral("plain"), QStringLiteral("serf")};
-    if (watches) {
-        dialects << QStringLiteral("alertmanager");
+    QStringList apps{QStringLiteral("auto"), QStringLiteral("plain"), QStringLiteral("serf")};
+    if (observing) {
+        apps << QStringLiteral("alertmanager");
     }
-    requireOneOf(parser.value(o.dialect), dialects, "dialect", start.error);
+    requireOneOf(parser.value(o.app), apps, "dialect", start.error);
     requireOneOf(settings.timing,
                  {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")}, "timing",
                  start.error);
@@ -276,7 +277,7 @@ void readConnection(const QCommandLineParser& parser, const Options& o,
         settings.demoNodes = readNumber(parser, o.demo, kMaxDemoNodes, start.error);
     }
     // A cluster of our own, that others are to join, is asked for by an address to listen on.
-    if (demo || watches || parser.isSet(o.join) || parser.isSet(o.bind)) {
+    if (demo || observing || parser.isSet(o.join) || parser.isSet(o.bind)) {
         start.connection = settings;
     }
 }
@@ -291,7 +292,7 @@ StartOptions parseCommandLine(const QStringList& arguments,
     parser.setApplicationDescription(
         CommandLine::tr("See a gossip cluster as its members see it."));
     parser.addOptions(o.all());
-    if (!parser.parse(withDemoNumber(arguments))) {
+    if (!parser.parse(insertDefaultNodeCounts(arguments))) {
         start.error = parser.errorText();
         return start;
     }
@@ -312,16 +313,17 @@ StartOptions parseCommandLine(const QStringList& arguments,
     readConnection(parser, o, environmentKeys, start);
     start.theme = parser.value(o.theme);
     start.language = parser.value(o.lang);
-    start.shootDirectory = parser.value(o.shoot);
+    start.screenshotDirectory = parser.value(o.screenshot);
     requireOneOf(start.theme,
                  {QStringLiteral("light"), QStringLiteral("dark"), QStringLiteral("system")},
                  "theme", start.error);
     requireOneOf(start.language,
                  {QStringLiteral("en"), QStringLiteral("zh_CN"), QStringLiteral("system")}, "lang",
                  start.error);
-    if (parser.isSet(o.shootAfter)) {
-        const int seconds = readNumber(parser, o.shootAfter, kMaxShootSeconds, start.error);
-        start.shootAfterSeconds = seconds;
+    if (parser.isSet(o.screenshotAfter)) {
+        const int seconds =
+            readNumber(parser, o.screenshotAfter, kMaxScreenshotDelaySeconds, start.error);
+        start.screenshotDelaySeconds = seconds;
     }
     return start;
 }

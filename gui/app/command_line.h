@@ -21,8 +21,8 @@ struct StartOptions {
     /// "en", "zh_CN", "system"; empty keeps what the settings say.
     QString language;
     /// Directory for screenshots; empty is an ordinary run.
-    QString shootDirectory;
-    int shootAfterSeconds = 20;
+    QString screenshotDirectory;
+    int screenshotDelaySeconds = 20;
     /// --help and --version: print this and leave.
     QString printAndExit;
     /// One line; not empty means exit 2.

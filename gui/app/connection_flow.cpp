@@ -13,20 +13,20 @@
 
 namespace swimscope::gui {
 
-ConnectionFlow::ConnectionFlow(SessionBridge& bridge, ProfileStore& store, KeyVault& vault,
-                               QWidget& window)
+ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& store,
+                                           KeyStore& keyStore, QWidget& window)
     : QObject(&window),
       m_bridge(bridge),
       m_store(store),
-      m_vault(vault),
+      m_keyStore(keyStore),
       m_window(window),
       m_recents(store),
-      m_cluster(newCluster()) {
-    connect(&vault, &KeyVault::fetched, this, &ConnectionFlow::onKeys);
+      m_cluster(makeDefaultProfile()) {
+    connect(&keyStore, &KeyStore::fetched, this, &ConnectionController::onKeysFetched);
     connect(&m_sessionDoctor, &ConnectionDoctor::finished, this,
-            [this](const diagnosis::ContactFindings& findings) {
-                Q_EMIT examiningChanged(false);
-                const diagnosis::ContactFinding& worst = diagnosis::worstOf(findings);
+            [this](const diagnosis::EndpointDiagnoses& findings) {
+                Q_EMIT diagnosingChanged(false);
+                const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(findings);
                 if (m_bridge.isRunning() && !worst.healthy()) {
                     m_bridge.status().setFailure(worst);
                 } else if (m_bridge.isRunning()) {
@@ -35,20 +35,20 @@ ConnectionFlow::ConnectionFlow(SessionBridge& bridge, ProfileStore& store, KeyVa
             });
 }
 
-QString ConnectionFlow::clusterName() const {
-    return nameOf(m_cluster);
+QString ConnectionController::clusterName() const {
+    return profileDisplayName(m_cluster);
 }
 
-QString ConnectionFlow::start(const ClusterProfile& cluster) {
-    m_waiting.clear();
+QString ConnectionController::start(const ClusterProfile& cluster) {
+    m_pendingProfileId.clear();
     m_sessionDoctor.cancel();
-    Q_EMIT examiningChanged(false);
+    Q_EMIT diagnosingChanged(false);
     // The start is announced before it returns, so the name of the cluster has to be there.
     const ClusterProfile before = std::exchange(m_cluster, cluster);
-    m_cluster.settings.recordFile =
-        cluster.id.isEmpty() ? QString() : m_store.recordFile(cluster.id);
-    m_cluster.settings.unheardFolder = m_remembers ? ProfileStore::unheardDirectory() : QString();
-    m_measuringAgreed = false;
+    m_cluster.settings.stateFile = cluster.id.isEmpty() ? QString() : m_store.stateFile(cluster.id);
+    m_cluster.settings.pendingLeaveDir =
+        m_persistent ? ProfileStore::pendingLeaveDirectory() : QString();
+    m_measurementConfirmed = false;
     QString error = m_bridge.start(m_cluster.settings);
     if (!error.isEmpty()) {
         if (m_bridge.isRunning()) {
@@ -56,11 +56,11 @@ QString ConnectionFlow::start(const ClusterProfile& cluster) {
         }
         return error;
     }
-    m_chosen = cluster.settings.contact;
+    m_requestedMode = cluster.settings.mode;
     if (cluster.settings.demoNodes == 0 && !cluster.settings.seeds.isEmpty()) {
-        m_recents.note(cluster.id, cluster.settings, QDateTime::currentMSecsSinceEpoch());
+        m_recents.add(cluster.id, cluster.settings, QDateTime::currentMSecsSinceEpoch());
         // Known at the next start however this one ends.
-        if (m_remembers) {
+        if (m_persistent) {
             m_recents.save();
         }
     }
@@ -68,63 +68,64 @@ QString ConnectionFlow::start(const ClusterProfile& cluster) {
     return {};
 }
 
-void ConnectionFlow::startSaved(const QString& id, const QVector<QByteArray>& keys) {
+void ConnectionController::startSaved(const QString& id, const QVector<QByteArray>& keys) {
     const ClusterProfile* found = m_store.find(id);
     if (!found) {
         return;
     }
     ClusterProfile cluster = *found;
     // Neither a click nor a command line announces anything by itself.
-    if (cluster.settings.contact == ContactLevel::Join &&
-        !mayJoin(AskedCluster(cluster), &m_window)) {
+    if (cluster.settings.mode == AccessMode::Join &&
+        !confirmJoin(ConfirmationContext(cluster), &m_window)) {
         return;
     }
     if (!keys.isEmpty()) {
         cluster.settings.keys = keys;
-        return startOrAsk(cluster);
+        return startOrOpenDialog(cluster);
     }
-    m_waiting = id;
-    m_vault.fetch(id);
+    m_pendingProfileId = id;
+    m_keyStore.fetch(id);
 }
 
-void ConnectionFlow::onKeys(const QString& id, const QVector<QByteArray>& keys) {
+void ConnectionController::onKeysFetched(const QString& id, const QVector<QByteArray>& keys) {
     const ClusterProfile* found = m_store.find(id);
-    if (m_waiting != id || !found) {
+    if (m_pendingProfileId != id || !found) {
         return;
     }
-    m_waiting.clear();
+    m_pendingProfileId.clear();
     ClusterProfile cluster = *found;
     cluster.settings.keys = keys;
-    startOrAsk(cluster);
+    startOrOpenDialog(cluster);
 }
 
-void ConnectionFlow::startOrAsk(const ClusterProfile& cluster) {
-    const QString error =
-        cluster.settings.lacksKeys() ? tr("The key of this connection is missing") : start(cluster);
+void ConnectionController::startOrOpenDialog(const ClusterProfile& cluster) {
+    const QString error = cluster.settings.isMissingKeys()
+                              ? tr("The key of this connection is missing")
+                              : start(cluster);
     if (!error.isEmpty()) {
-        ask(cluster, error);
+        openDialog(cluster, error);
     }
 }
 
-void ConnectionFlow::startRecent(const RecentCluster& recent) {
+void ConnectionController::startRecent(const RecentCluster& recent) {
     if (!recent.profile.isEmpty()) {
         return startSaved(recent.profile);
     }
     ClusterProfile cluster;
     cluster.settings = recent.settings;
-    if (recent.settings.contact == ContactLevel::Join &&
-        !mayJoin(AskedCluster(cluster), &m_window)) {
+    if (recent.settings.mode == AccessMode::Join &&
+        !confirmJoin(ConfirmationContext(cluster), &m_window)) {
         return;
     }
-    startOrAsk(cluster);
+    startOrOpenDialog(cluster);
 }
 
-void ConnectionFlow::ask() {
-    ask(newCluster());
+void ConnectionController::openDialog() {
+    openDialog(makeDefaultProfile());
 }
 
-void ConnectionFlow::askAgain() {
-    ClusterProfile cluster = m_cluster.settings.demoNodes > 0 ? newCluster() : m_cluster;
+void ConnectionController::editCurrentConnection() {
+    ClusterProfile cluster = m_cluster.settings.demoNodes > 0 ? makeDefaultProfile() : m_cluster;
     // What was saved since the session began is the newer word.
     if (const ClusterProfile* saved = m_store.find(cluster.id)) {
         const auto keys = cluster.settings.keys;
@@ -133,49 +134,50 @@ void ConnectionFlow::askAgain() {
     } else {
         cluster.id.clear();
     }
-    ask(cluster);
+    openDialog(cluster);
 }
 
-void ConnectionFlow::manage() {
+void ConnectionController::manageProfiles() {
     const ClusterProfile* profile = m_store.find(m_cluster.id);
-    ask(profile                      ? *profile
-        : m_store.profiles().empty() ? newCluster()
-                                     : m_store.profiles().first());
+    openDialog(profile                      ? *profile
+               : m_store.profiles().empty() ? makeDefaultProfile()
+                                            : m_store.profiles().first());
 }
 
-void ConnectionFlow::ask(ClusterProfile cluster, const QString& failure) {
+void ConnectionController::openDialog(ClusterProfile cluster, const QString& failure) {
     QString problem = failure;
     for (bool started = false; !started;) {
-        ConnectionDialog dialog(m_store, m_vault, &m_window);
-        wireDialog(dialog);
-        dialog.edit(cluster);
+        ConnectionDialog dialog(m_store, m_keyStore, &m_window);
+        connectDialog(dialog);
+        dialog.editProfile(cluster);
         dialog.setFailure(problem);
         if (dialog.exec() != QDialog::Accepted) {
             return;
         }
         cluster = dialog.profile();
         // Accepting the dialog confirms a join, except for production or risky tags.
-        const AskedCluster target(cluster);
-        bool agreed = cluster.settings.contact != ContactLevel::Join ||
-                      (!target.production && target.warning.isEmpty()) ||
-                      mayJoin(target, &m_window);
-        if (agreed && cluster.settings.lacksKeys()) {
-            agreed = mayGoWithoutKey(AskedCluster(cluster), &m_window);
-            cluster.settings.encrypted = !agreed;
+        const ConfirmationContext target(cluster);
+        bool confirmed = cluster.settings.mode != AccessMode::Join ||
+                         (!target.production && target.warning.isEmpty()) ||
+                         confirmJoin(target, &m_window);
+        if (confirmed && cluster.settings.isMissingKeys()) {
+            confirmed = confirmConnectWithoutKey(ConfirmationContext(cluster), &m_window);
+            cluster.settings.encrypted = !confirmed;
         }
-        if (agreed && actsAsServer(cluster.settings)) {
-            agreed = mayActAsServer(cluster.settings.tags.value(QStringLiteral("role")), &m_window);
-            cluster.settings.allowServerTags = agreed;
+        if (confirmed && actsAsServer(cluster.settings)) {
+            confirmed =
+                confirmServerRole(cluster.settings.tags.value(QStringLiteral("role")), &m_window);
+            cluster.settings.allowServerTags = confirmed;
         }
-        problem = agreed ? start(cluster) : QString();
-        started = agreed && problem.isEmpty();
+        problem = confirmed ? start(cluster) : QString();
+        started = confirmed && problem.isEmpty();
     }
 }
 
-void ConnectionFlow::wireDialog(ConnectionDialog& dialog) {
+void ConnectionController::connectDialog(ConnectionDialog& dialog) {
     m_dialog = &dialog;
     connect(&dialog, &ConnectionDialog::testRequested, &dialog, [this, &dialog] {
-        const QString error = m_testDoctor.examine(dialog.settings());
+        const QString error = m_testDoctor.check(dialog.settings());
         if (!error.isEmpty()) {
             dialog.showTestError(error);
         }
@@ -185,73 +187,75 @@ void ConnectionFlow::wireDialog(ConnectionDialog& dialog) {
     connect(&m_testDoctor, &ConnectionDoctor::finished, &dialog, &ConnectionDialog::showFindings);
 }
 
-void ConnectionFlow::retry() {
+void ConnectionController::retry() {
     if (!m_bridge.isRunning()) {
-        startOrAsk(ClusterProfile(m_cluster));
-    } else if (m_bridge.status().watches()) {
-        m_bridge.sweepNow();
-    } else if (const AskedCluster cluster = asked();
-               cluster.refusal.isEmpty() || mayJoin(cluster, &m_window)) {
+        startOrOpenDialog(ClusterProfile(m_cluster));
+    } else if (m_bridge.status().isObserving()) {
+        m_bridge.pollNow();
+    } else if (const ConfirmationContext cluster = confirmationContext();
+               cluster.refusal.isEmpty() || confirmJoin(cluster, &m_window)) {
         // Joining again overrides a refusal, so the user must have seen the reason.
-        m_bridge.setContact(ContactLevel::Join);
+        m_bridge.setAccessMode(AccessMode::Join);
     }
 }
 
-AskedCluster ConnectionFlow::asked() const {
+ConfirmationContext ConnectionController::confirmationContext() const {
     const NodeTableModel& nodes = m_bridge.nodes();
-    const auto lives = [](const NodeRecord* node) {
+    const auto isLive = [](const NodeRecord* node) {
         return node != nullptr &&
                (node->state() == MemberState::Alive || node->state() == MemberState::Suspect);
     };
-    const int living = nodes.countOf(MemberState::Alive) + nodes.countOf(MemberState::Suspect);
-    const bool weAreOne = lives(nodes.record(m_bridge.status().nodeName()));
-    AskedCluster asked(m_cluster, living - (weAreOne ? 1 : 0));
-    const observe::ContactState& state = m_bridge.status().contactState();
-    if (state.kind == observe::ContactState::Kind::Refused) {
-        asked.refusal = engineText(state.text);
+    const int liveCount =
+        nodes.countByState(MemberState::Alive) + nodes.countByState(MemberState::Suspect);
+    const bool localNodeIsLive = isLive(nodes.record(m_bridge.status().nodeName()));
+    ConfirmationContext context(m_cluster, liveCount - (localNodeIsLive ? 1 : 0));
+    const observe::ConnectionState& state = m_bridge.status().connectionState();
+    if (state.kind == observe::ConnectionState::Kind::Refused) {
+        context.refusal = engineText(state.text);
     }
-    return asked;
+    return context;
 }
 
 /// The session tells its level a moment after it was chosen, so what it told last is no reason to
 /// ignore a choice.
-void ConnectionFlow::chooseContact(ContactLevel level) {
-    const observe::ContactState& state = m_bridge.status().contactState();
-    const bool joined = m_chosen == ContactLevel::Join && state.level == ContactLevel::Join &&
-                        state.kind != observe::ContactState::Kind::Refused;
-    if (level == ContactLevel::Join && (joined || !mayJoin(asked(), &m_window))) {
+void ConnectionController::setAccessMode(AccessMode mode) {
+    const observe::ConnectionState& state = m_bridge.status().connectionState();
+    const bool joined = m_requestedMode == AccessMode::Join && state.mode == AccessMode::Join &&
+                        state.kind != observe::ConnectionState::Kind::Refused;
+    if (mode == AccessMode::Join && (joined || !confirmJoin(confirmationContext(), &m_window))) {
         return;
     }
-    m_chosen = level;
-    m_bridge.setContact(level);
+    m_requestedMode = mode;
+    m_bridge.setAccessMode(mode);
 }
 
-bool ConnectionFlow::mayMeasureLinks() {
-    const bool peeks =
-        m_bridge.isRunning() && m_bridge.status().contactState().level == ContactLevel::Peek;
-    const AskedCluster cluster = asked();
+bool ConnectionController::confirmMeasurement() {
+    const bool tcpOnlyMode =
+        m_bridge.isRunning() && m_bridge.status().connectionState().mode == AccessMode::ObserveTcp;
+    const ConfirmationContext cluster = confirmationContext();
     // Where nothing will be sent there is nothing to agree to.
-    if (!peeks || m_measuringAgreed || cluster.others < 2 || m_bridge.status().tcpOnly()) {
+    if (!tcpOnlyMode || m_measurementConfirmed || cluster.livePeers < 2 ||
+        m_bridge.status().tcpOnly()) {
         return true;
     }
-    m_measuringAgreed = gui::mayMeasureLinks(cluster, &m_window);
-    return m_measuringAgreed;
+    m_measurementConfirmed = gui::confirmMeasureConnectivity(cluster, &m_window);
+    return m_measurementConfirmed;
 }
 
-void ConnectionFlow::diagnose() {
-    const QString error = m_sessionDoctor.examine(m_cluster.settings);
+void ConnectionController::diagnose() {
+    const QString error = m_sessionDoctor.check(m_cluster.settings);
     if (error.isEmpty()) {
-        Q_EMIT examiningChanged(true);
+        Q_EMIT diagnosingChanged(true);
     }
 }
 
-void ConnectionFlow::restore() {
-    adoptLastConnection(m_store);
+void ConnectionController::restore() {
+    migrateLastConnection(m_store);
     m_recents.restore();
-    m_remembers = true;
+    m_persistent = true;
 }
 
-void ConnectionFlow::save() const {
+void ConnectionController::save() const {
     m_recents.save();
 }
 

@@ -13,23 +13,24 @@ class QWidget;
 namespace swimscope::gui {
 
 class ConnectionDialog;
-class KeyVault;
+class KeyStore;
 class SessionBridge;
 
 /// How the window comes to a session: from the dialog, a profile, a recent cluster or the command
 /// line; what it does when the contact fails; and which cluster it was last.
-class ConnectionFlow final : public QObject {
+class ConnectionController final : public QObject {
     Q_OBJECT
 
 public:
-    ConnectionFlow(SessionBridge& bridge, ProfileStore& store, KeyVault& vault, QWidget& window);
+    ConnectionController(SessionBridge& bridge, ProfileStore& store, KeyStore& keyStore,
+                         QWidget& window);
 
     /// Of the newest session; empty before the first.
     const ClusterProfile& cluster() const { return m_cluster; }
     /// The profile's name, or else what the cluster is known by.
     QString clusterName() const;
     /// The same with all that a question says of it.
-    AskedCluster asked() const;
+    ConfirmationContext confirmationContext() const;
     const RecentClusters& recents() const { return m_recents; }
 
     /// An error is one sentence; a running session then goes on as before.
@@ -40,17 +41,17 @@ public:
     void startRecent(const RecentCluster& recent);
     /// The dialog, until it is left or a session has started; it begins with a new connection, with
     /// that of the newest session, with the profiles, or with the given one.
-    void ask();
-    void askAgain();
-    void manage();
-    void ask(ClusterProfile cluster, const QString& failure = {});
+    void openDialog();
+    void editCurrentConnection();
+    void manageProfiles();
+    void openDialog(ClusterProfile cluster, const QString& failure = {});
     /// Tries the same contact again now.
     void retry();
     /// Changes what may be sent while the session runs; joining is asked about first. The last
     /// choice holds, even one that is made while we still leave.
-    void chooseContact(ContactLevel level);
+    void setAccessMode(AccessMode mode);
     /// Measuring links sends datagrams: whoever only peeks is asked once in a session.
-    bool mayMeasureLinks();
+    bool confirmMeasurement();
     /// Asks the doctor why the contact fails; its words go to the session's status.
     void diagnose();
 
@@ -59,26 +60,26 @@ public:
 
 Q_SIGNALS:
     void started();
-    void examiningChanged(bool examining);
+    void diagnosingChanged(bool diagnosing);
 
 private:
-    void wireDialog(ConnectionDialog& dialog);
-    void onKeys(const QString& id, const QVector<QByteArray>& keys);
-    void startOrAsk(const ClusterProfile& cluster);
+    void connectDialog(ConnectionDialog& dialog);
+    void onKeysFetched(const QString& id, const QVector<QByteArray>& keys);
+    void startOrOpenDialog(const ClusterProfile& cluster);
 
     SessionBridge& m_bridge;
     ProfileStore& m_store;
-    KeyVault& m_vault;
+    KeyStore& m_keyStore;
     QWidget& m_window;
     RecentClusters m_recents;
     /// Other starts hear of what is done here.
-    bool m_remembers = false;
+    bool m_persistent = false;
     ClusterProfile m_cluster;
-    bool m_measuringAgreed = false;
+    bool m_measurementConfirmed = false;
     /// The last level that a person chose.
-    ContactLevel m_chosen = ContactLevel::Peek;
+    AccessMode m_requestedMode = AccessMode::ObserveTcp;
     /// The profile that starts when its keys are there.
-    QString m_waiting;
+    QString m_pendingProfileId;
     ConnectionDoctor m_sessionDoctor;
     ConnectionDoctor m_testDoctor;
     QPointer<ConnectionDialog> m_dialog;

@@ -16,83 +16,84 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kLookMilliseconds = 1000;
+constexpr int kEvaluateIntervalMs = 1000;
 
-QString wantedSetting() {
+QString enabledSettingsKey() {
     return QStringLiteral("alerts/wanted");
 }
 
 /// A cluster's name may hold what settings take for a path.
-QString mutesOf(const QString& cluster) {
+QString mutesSettingsKey(const QString& cluster) {
     return QStringLiteral("alerts/muted-") + QString::fromLatin1(QUrl::toPercentEncoding(cluster));
 }
 
 }  // namespace
 
 DesktopAlerts::DesktopAlerts(const FindingsModel& findings, const SessionStatus& status,
-                             QAction& wanted, std::function<QString()> cluster, bool remember,
-                             QWidget& window)
+                             QAction& enabledAction, std::function<QString()> cluster,
+                             bool persistent, QWidget& window)
     : QObject(&window),
       m_findings(findings),
       m_status(status),
-      m_wanted(wanted),
+      m_enabledAction(enabledAction),
       m_cluster(std::move(cluster)),
-      m_remember(remember),
+      m_persistent(persistent),
       m_window(window) {
-    m_wanted.setChecked(!remember || QSettings().value(wantedSetting(), true).toBool());
-    connect(&m_wanted, &QAction::toggled, this, [this](bool on) {
-        if (m_remember) {
-            QSettings().setValue(wantedSetting(), on);
+    m_enabledAction.setChecked(!persistent ||
+                               QSettings().value(enabledSettingsKey(), true).toBool());
+    connect(&m_enabledAction, &QAction::toggled, this, [this](bool on) {
+        if (m_persistent) {
+            QSettings().setValue(enabledSettingsKey(), on);
         }
     });
-    connect(&m_notifier, &DesktopNotifier::activated, this, [this] { summon(m_shown); });
-    connect(&findings, &FindingsModel::concluded, this, &DesktopAlerts::look);
-    connect(&m_timer, &QTimer::timeout, this, &DesktopAlerts::look);
-    m_timer.setInterval(kLookMilliseconds);
+    connect(&m_notifier, &DesktopNotifier::activated, this, [this] { raiseWindow(m_notifiedKey); });
+    connect(&findings, &FindingsModel::statusUpdated, this, &DesktopAlerts::evaluate);
+    connect(&m_timer, &QTimer::timeout, this, &DesktopAlerts::evaluate);
+    m_timer.setInterval(kEvaluateIntervalMs);
     m_clock.start();
 }
 
 /// A cluster of others: what happens in our own labs calls nobody.
-bool DesktopAlerts::isOurs() const {
+bool DesktopAlerts::isLabOrDemo() const {
     return m_status.demo() || m_status.lab() != LabKind::None;
 }
 
-void DesktopAlerts::begin() {
-    m_policy.forget();
+void DesktopAlerts::resetForSession() {
+    m_policy.reset();
     m_policy.setMuted({});
-    if (m_remember && !isOurs()) {
-        const QStringList keys = QSettings().value(mutesOf(m_cluster())).toStringList();
+    if (m_persistent && !isLabOrDemo()) {
+        const QStringList keys = QSettings().value(mutesSettingsKey(m_cluster())).toStringList();
         m_policy.setMuted({keys.begin(), keys.end()});
     }
-    isOurs() ? m_timer.stop() : m_timer.start();
+    isLabOrDemo() ? m_timer.stop() : m_timer.start();
     updateTray();
 }
 
 void DesktopAlerts::mute(const QString& findingKey, bool muted) {
     m_policy.mute(findingKey, muted);
-    if (m_remember) {
-        QSettings().setValue(mutesOf(m_cluster()),
+    if (m_persistent) {
+        QSettings().setValue(mutesSettingsKey(m_cluster()),
                              QStringList(m_policy.muted().begin(), m_policy.muted().end()));
     }
 }
 
 QString DesktopAlerts::title() const {
-    const QString brief = m_findings.headline().brief();
+    const QString brief = m_findings.headline().shortText();
     return brief.isEmpty() ? m_cluster() : tr("%1, %2", "2 dead, prod").arg(brief, m_cluster());
 }
 
-void DesktopAlerts::look() {
-    if (isOurs() || !m_findings.status()) {
+void DesktopAlerts::evaluate() {
+    if (isLabOrDemo() || !m_findings.status()) {
         return;
     }
     updateTray();
-    const bool attentive = QApplication::activeWindow() != nullptr;
-    const auto alert = m_policy.look(*m_findings.status(), m_clock.elapsed(), attentive);
-    if (attentive) {
+    const bool windowActive = QApplication::activeWindow() != nullptr;
+    const auto alert = m_policy.evaluate(*m_findings.status(), m_clock.elapsed(), windowActive);
+    if (windowActive) {
         m_notifier.close();
     }
-    if (alert && m_wanted.isChecked()) {
-        m_shown = alert->about;
+    if (alert && m_enabledAction.isChecked()) {
+        m_notifiedKey = alert->key;
         m_notifier.show(title(), alert->lines.join(QLatin1Char('\n')),
                         alert->severity == diagnosis::Severity::Critical);
         QApplication::alert(&m_window);
@@ -100,7 +101,7 @@ void DesktopAlerts::look() {
 }
 
 void DesktopAlerts::updateTray() {
-    if (isOurs() || !QSystemTrayIcon::isSystemTrayAvailable()) {
+    if (isLabOrDemo() || !QSystemTrayIcon::isSystemTrayAvailable()) {
         delete std::exchange(m_tray, nullptr);
         return;
     }
@@ -108,26 +109,26 @@ void DesktopAlerts::updateTray() {
         m_tray = new QSystemTrayIcon(this);
         auto* menu = new QMenu(&m_window);
         menu->setObjectName(QStringLiteral("trayMenu"));
-        menu->addAction(tr("Show the window"), this, [this] { summon({}); });
-        menu->addAction(&m_wanted);
+        menu->addAction(tr("Show the window"), this, [this] { raiseWindow({}); });
+        menu->addAction(&m_enabledAction);
         connect(m_tray, &QObject::destroyed, menu, &QObject::deleteLater);
-        connect(m_tray, &QSystemTrayIcon::activated, this, [this] { summon({}); });
+        connect(m_tray, &QSystemTrayIcon::activated, this, [this] { raiseWindow({}); });
         m_tray->setContextMenu(menu);
     }
     const QString tip = title() + QLatin1Char('\n') + m_findings.headline().text();
     if (m_tray->toolTip() != tip || !m_tray->isVisible()) {
-        m_tray->setIcon(markedIcon(m_findings.headline().level()));
+        m_tray->setIcon(badgedAppIcon(m_findings.headline().level()));
         m_tray->setToolTip(tip);
         m_tray->show();
     }
 }
 
-void DesktopAlerts::summon(const QString& findingKey) {
+void DesktopAlerts::raiseWindow(const QString& findingKey) {
     m_window.setWindowState(m_window.windowState() & ~Qt::WindowMinimized);
     m_window.show();
     m_window.raise();
     m_window.activateWindow();
-    Q_EMIT summoned(QString(findingKey));
+    Q_EMIT windowRequested(QString(findingKey));
 }
 
 }  // namespace swimscope::gui

@@ -26,36 +26,37 @@ class DesktopAlerts final : public QObject {
 public:
     /// `wanted` is the checkable choice of a menu; `cluster` names the cluster that is watched.
     /// Without `remember` the choice and the mutes are neither read nor kept.
-    DesktopAlerts(const FindingsModel& findings, const SessionStatus& status, QAction& wanted,
-                  std::function<QString()> cluster, bool remember, QWidget& window);
+    DesktopAlerts(const FindingsModel& findings, const SessionStatus& status,
+                  QAction& enabledAction, std::function<QString()> cluster, bool persistent,
+                  QWidget& window);
 
     bool isMuted(const QString& findingKey) const { return m_policy.isMuted(findingKey); }
     void mute(const QString& findingKey, bool muted);
     /// For another cluster than before.
-    void begin();
+    void resetForSession();
 
 Q_SIGNALS:
     /// The window was called to the front from the desktop: show the finding of this findingKey(),
     /// or how the cluster is when there is none.
-    void summoned(const QString& findingKey);
+    void windowRequested(const QString& findingKey);
 
 private:
-    bool isOurs() const;
-    void look();
+    bool isLabOrDemo() const;
+    void evaluate();
     void updateTray();
-    void summon(const QString& findingKey);
+    void raiseWindow(const QString& findingKey);
     QString title() const;
 
     const FindingsModel& m_findings;
     const SessionStatus& m_status;
-    QAction& m_wanted;
+    QAction& m_enabledAction;
     std::function<QString()> m_cluster;
-    const bool m_remember;
+    const bool m_persistent;
     QWidget& m_window;
     AlertPolicy m_policy;
     DesktopNotifier m_notifier;
     /// What the notification is about.
-    QString m_shown;
+    QString m_notifiedKey;
     QTimer m_timer;
     QElapsedTimer m_clock;
     /// Null where there is no tray.

@@ -18,7 +18,7 @@ QString path() {
     return QStringLiteral("/org/freedesktop/Notifications");
 }
 
-QDBusMessage call(const char* method) {
+QDBusMessage makeMethodCall(const char* method) {
     return QDBusMessage::createMethodCall(service(), path(), service(), QLatin1String(method));
 }
 
@@ -26,10 +26,11 @@ QDBusMessage call(const char* method) {
 
 DesktopNotifier::DesktopNotifier(QObject* parent) : QObject(parent) {}
 
-void DesktopNotifier::listen() {
-    m_listens = m_listens || QDBusConnection::sessionBus().connect(
-                                 service(), path(), service(), QStringLiteral("ActionInvoked"),
-                                 this, SLOT(onAction(quint32, QString)));
+void DesktopNotifier::subscribe() {
+    m_subscribed =
+        m_subscribed || QDBusConnection::sessionBus().connect(service(), path(), service(),
+                                                              QStringLiteral("ActionInvoked"), this,
+                                                              SLOT(onAction(quint32, QString)));
 }
 
 void DesktopNotifier::show(const QString& title, const QString& body, bool critical) {
@@ -37,30 +38,30 @@ void DesktopNotifier::show(const QString& title, const QString& body, bool criti
     if (!bus.isConnected()) {
         return;
     }
-    listen();
+    subscribe();
     constexpr uchar kNormal = 1;
     constexpr uchar kCritical = 2;
-    constexpr int kServicesOwnTime = -1;
+    constexpr int kDefaultTimeout = -1;
     const QVariantMap hints{
         {QStringLiteral("urgency"), QVariant::fromValue(critical ? kCritical : kNormal)},
         {QStringLiteral("category"), QStringLiteral("network.error")},
         {QStringLiteral("desktop-entry"), QStringLiteral("swimscope")}};
-    QDBusMessage message = call("Notify");
+    QDBusMessage message = makeMethodCall("Notify");
     // The body may hold markup by the service's rules, and peers choose their names.
     message << QStringLiteral("Swimscope") << m_id << QStringLiteral("swimscope") << title
             << body.toHtmlEscaped() << QStringList{QStringLiteral("default"), tr("Show")} << hints
-            << kServicesOwnTime;
-    auto* answer = new QDBusPendingCallWatcher(bus.asyncCall(message), this);
-    connect(answer, &QDBusPendingCallWatcher::finished, this, [this, answer] {
-        const QDBusPendingReply<quint32> reply = *answer;
+            << kDefaultTimeout;
+    auto* pending = new QDBusPendingCallWatcher(bus.asyncCall(message), this);
+    connect(pending, &QDBusPendingCallWatcher::finished, this, [this, pending] {
+        const QDBusPendingReply<quint32> reply = *pending;
         m_id = reply.isError() ? 0 : reply.value();
-        answer->deleteLater();
+        pending->deleteLater();
     });
 }
 
 void DesktopNotifier::close() {
     if (m_id != 0) {
-        QDBusMessage message = call("CloseNotification");
+        QDBusMessage message = makeMethodCall("CloseNotification");
         message << m_id;
         QDBusConnection::sessionBus().asyncCall(message);
         m_id = 0;

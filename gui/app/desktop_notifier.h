@@ -26,11 +26,11 @@ private Q_SLOTS:
     void onAction(quint32 id, const QString& action);
 
 private:
-    void listen();
+    void subscribe();
 
     /// 0 while there is none.
     quint32 m_id = 0;
-    bool m_listens = false;
+    bool m_subscribed = false;
 };
 
 }  // namespace swimscope::gui

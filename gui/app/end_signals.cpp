@@ -14,13 +14,13 @@ namespace {
 constexpr int kSignals[] = {SIGTERM, SIGINT, SIGHUP};
 
 /// All that a handler may touch.
-volatile std::sig_atomic_t wakeUp = -1;
+volatile std::sig_atomic_t wakeUpFd = -1;
 
 void onSignal(int) {
-    eventfd_write(wakeUp, 1);
+    eventfd_write(wakeUpFd, 1);
 }
 
-void handle(int signal, void (*handler)(int)) {
+void setHandler(int signal, void (*handler)(int)) {
     struct sigaction action {};
     action.sa_handler = handler;
     action.sa_flags = SA_RESTART;
@@ -29,38 +29,38 @@ void handle(int signal, void (*handler)(int)) {
 
 /// By nohup, for one.
 bool isIgnored(int signal) {
-    struct sigaction now {};
-    sigaction(signal, nullptr, &now);
-    return now.sa_handler == SIG_IGN;
+    struct sigaction current {};
+    sigaction(signal, nullptr, &current);
+    return current.sa_handler == SIG_IGN;
 }
 
 }  // namespace
 
-EndSignals::EndSignals() {
-    wakeUp = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-    if (wakeUp < 0) {
+TerminationSignals::TerminationSignals() {
+    wakeUpFd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    if (wakeUpFd < 0) {
         throw std::system_error(errno, std::generic_category(), "eventfd");
     }
-    auto* notifier = new QSocketNotifier(wakeUp, QSocketNotifier::Read, this);
+    auto* notifier = new QSocketNotifier(wakeUpFd, QSocketNotifier::Read, this);
     connect(notifier, &QSocketNotifier::activated, this, [this] {
         eventfd_t ignored = 0;
-        eventfd_read(wakeUp, &ignored);
+        eventfd_read(wakeUpFd, &ignored);
         Q_EMIT received();
     });
     for (const int signal : kSignals) {
         if (signal != SIGHUP || !isIgnored(signal)) {
-            handle(signal, onSignal);
+            setHandler(signal, onSignal);
         }
     }
 }
 
-EndSignals::~EndSignals() {
+TerminationSignals::~TerminationSignals() {
     for (const int signal : kSignals) {
         if (!isIgnored(signal)) {
-            handle(signal, SIG_DFL);
+            setHandler(signal, SIG_DFL);
         }
     }
-    ::close(wakeUp);
+    ::close(wakeUpFd);
 }
 
 }  // namespace swimscope::gui

@@ -20,14 +20,14 @@ namespace {
 
 /// So that the dialog has room on the smallest screen.
 constexpr int kListHeight = 420;
-constexpr int kMarkSize = 48;
+constexpr int kLogoSize = 48;
 
 struct HelpDialogs {
     Q_DECLARE_TR_FUNCTIONS(HelpDialogs)
 };
 
-QVBoxLayout* prepare(QDialog& dialog, const QString& objectName, const QString& title) {
-    nameWidget(dialog, objectName, title);
+QVBoxLayout* initDialog(QDialog& dialog, const QString& objectName, const QString& title) {
+    setWidgetNames(dialog, objectName, title);
     dialog.setWindowTitle(title);
     auto* column = new QVBoxLayout(&dialog);
     column->setContentsMargins(20, 16, 20, 16);
@@ -36,14 +36,14 @@ QVBoxLayout* prepare(QDialog& dialog, const QString& objectName, const QString& 
 }
 
 /// Without the letter that opens it in a menu, which Chinese puts in brackets behind.
-QString plainText(const QAction& action) {
+QString stripMnemonic(const QAction& action) {
     static const QRegularExpression letter(QStringLiteral("\\(&\\w\\)"));
     return action.text().remove(letter).remove(QLatin1Char('&'));
 }
 
-void addClose(QDialog& dialog, QVBoxLayout& column) {
+void addCloseButton(QDialog& dialog, QVBoxLayout& column) {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, &dialog);
-    nameWidget(*buttons, QStringLiteral("closeButtons"), HelpDialogs::tr("Close"));
+    setWidgetNames(*buttons, QStringLiteral("closeButtons"), HelpDialogs::tr("Close"));
     QObject::connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
     column.addWidget(buttons);
 }
@@ -52,16 +52,17 @@ void addClose(QDialog& dialog, QVBoxLayout& column) {
 
 void showShortcuts(const WindowMenus& menus, QWidget* parent) {
     QDialog dialog(parent);
-    QVBoxLayout* column =
-        prepare(dialog, QStringLiteral("shortcutsDialog"), HelpDialogs::tr("Keyboard shortcuts"));
+    QVBoxLayout* column = initDialog(dialog, QStringLiteral("shortcutsDialog"),
+                                     HelpDialogs::tr("Keyboard shortcuts"));
     auto* list = new QWidget(&dialog);
     auto* grid = new QGridLayout(list);
     grid->setContentsMargins(0, 0, 12, 0);
     grid->setHorizontalSpacing(24);
     grid->setVerticalSpacing(6);
     QList<QPair<QString, QString>> lines;
-    for (const QAction* action : menus.withShortcuts()) {
-        lines.append({action->shortcut().toString(QKeySequence::NativeText), plainText(*action)});
+    for (const QAction* action : menus.actionsWithShortcuts()) {
+        lines.append(
+            {action->shortcut().toString(QKeySequence::NativeText), stripMnemonic(*action)});
     }
     lines.append({QStringLiteral("Space"), HelpDialogs::tr("Run the lab or stop it")});
     lines.append({QStringLiteral("Ctrl+Z"), HelpDialogs::tr("Undo what was done in the lab")});
@@ -80,30 +81,30 @@ void showShortcuts(const WindowMenus& menus, QWidget* parent) {
     lines.append({QStringLiteral("Tab"), HelpDialogs::tr("Complete a command in the console")});
     for (int row = 0; row < lines.size(); ++row) {
         auto* key = makeLabel(&dialog, QStringLiteral("shortcutKey"), TypeRole::Mono);
-        auto* word =
+        auto* description =
             makeLabel(&dialog, QStringLiteral("shortcutWord"), TypeRole::Body, "secondary");
         key->setText(lines[row].first);
-        word->setText(lines[row].second);
+        description->setText(lines[row].second);
         grid->addWidget(key, row, 0);
-        grid->addWidget(word, row, 1);
+        grid->addWidget(description, row, 1);
     }
-    QScrollArea* scroll = makeScroll(&dialog, QStringLiteral("shortcutsScroll"), list);
+    QScrollArea* scroll = makeScrollArea(&dialog, QStringLiteral("shortcutsScroll"), list);
     scroll->setAccessibleName(HelpDialogs::tr("Keyboard shortcuts"));
-    scrollByKeys(*scroll);
+    enableKeyboardScrolling(*scroll);
     scroll->setMinimumWidth(list->sizeHint().width() +
                             scroll->verticalScrollBar()->sizeHint().width());
     scroll->setMinimumHeight(std::min(list->sizeHint().height(), kListHeight));
     column->addWidget(scroll);
-    addClose(dialog, *column);
+    addCloseButton(dialog, *column);
     dialog.exec();
 }
 
 void showAbout(QWidget* parent) {
     QDialog dialog(parent);
     QVBoxLayout* column =
-        prepare(dialog, QStringLiteral("aboutDialog"), HelpDialogs::tr("About Swimscope"));
+        initDialog(dialog, QStringLiteral("aboutDialog"), HelpDialogs::tr("About Swimscope"));
     auto* mark = makeLabel(&dialog, QStringLiteral("aboutMark"));
-    mark->setPixmap(iconPixmap(QStringLiteral("swimscope"), theme().text, kMarkSize, 2.0));
+    mark->setPixmap(iconPixmap(QStringLiteral("swimscope"), theme().text, kLogoSize, 2.0));
     auto* name = makeLabel(&dialog, QStringLiteral("aboutName"), TypeRole::Page);
     name->setText(QStringLiteral("Swimscope %1").arg(QCoreApplication::applicationVersion()));
     auto* text = makeLabel(&dialog, QStringLiteral("aboutText"), TypeRole::Body, "secondary");
@@ -119,7 +120,7 @@ void showAbout(QWidget* parent) {
     column->addWidget(mark);
     column->addWidget(name);
     column->addWidget(text);
-    addClose(dialog, *column);
+    addCloseButton(dialog, *column);
     dialog.exec();
 }
 

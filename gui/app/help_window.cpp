@@ -22,21 +22,21 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr QSize kFirstSize(820, 620);
+constexpr QSize kInitialSize(820, 620);
 constexpr int kContentsWidth = 220;
 constexpr int kTextMargin = 24;
 constexpr int kChapterGap = 28;
 constexpr int kTopicGap = 12;
-constexpr int kPlaceRole = Qt::UserRole;
+constexpr int kBlockNumberRole = Qt::UserRole;
 
-int topicOf(const QWidget& dialog, int otherwise) {
+int topicForDialog(const QWidget& dialog, int fallback) {
     static const QHash<QString, HelpWindow::Topic> topics{
         {QStringLiteral("connectionDialog"), HelpWindow::Connecting},
         {QStringLiteral("newLabDialog"), HelpWindow::NewLab},
-        {QStringLiteral("invitationWindow"), HelpWindow::Class},
-        {QStringLiteral("confirmDialog"), HelpWindow::Questions}};
+        {QStringLiteral("invitationWindow"), HelpWindow::Classroom},
+        {QStringLiteral("confirmDialog"), HelpWindow::Confirmations}};
     const auto found = topics.find(dialog.objectName());
-    return found != topics.end() ? int(*found) : otherwise;
+    return found != topics.end() ? int(*found) : fallback;
 }
 
 }  // namespace
@@ -67,19 +67,19 @@ HelpWindow::HelpWindow(QWidget* parent) : QDialog(parent) {
     connect(m_contents, &QListWidget::currentItemChanged, this, [this](QListWidgetItem* item) {
         if (item != nullptr) {
             const QTextBlock heading =
-                m_text->document()->findBlockByNumber(item->data(kPlaceRole).toInt());
-            const QTextCursor place(heading);
+                m_text->document()->findBlockByNumber(item->data(kBlockNumberRole).toInt());
+            const QTextCursor cursor(heading);
             QScrollBar* bar = m_text->verticalScrollBar();
-            bar->setValue(bar->value() + m_text->cursorRect(place).top() - kTextMargin);
+            bar->setValue(bar->value() + m_text->cursorRect(cursor).top() - kTextMargin);
         }
     });
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &HelpWindow::refresh);
     connect(&Zoom::instance(), &Zoom::changed, this, &HelpWindow::refresh);
-    resize(kFirstSize.boundedTo(screen()->availableGeometry().size() * 9 / 10));
-    followLanguage(*this, [this] { retranslate(); });
+    resize(kInitialSize.boundedTo(screen()->availableGeometry().size() * 9 / 10));
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-HelpWindow& HelpWindow::of(QWidget& window) {
+HelpWindow& HelpWindow::forWindow(QWidget& window) {
     auto* help = window.findChild<HelpWindow*>(QString(), Qt::FindDirectChildrenOnly);
     return help != nullptr ? *help : *new HelpWindow(&window);
 }
@@ -94,7 +94,7 @@ void HelpWindow::showPage(int page) {
     activateWindow();
 }
 
-void HelpWindow::read() {
+void HelpWindow::loadChapters() {
     QFile file(
         QStringLiteral(":/help/%1.md").arg(tr("en", "name of the help's file in this language")));
     m_chapters.clear();
@@ -113,11 +113,11 @@ void HelpWindow::read() {
 }
 
 void HelpWindow::refresh() {
-    const QStringList words = m_search->text().split(QLatin1Char(' '), Qt::SkipEmptyParts);
-    const auto speaksOfThem = [&words](const Section& section) {
-        return std::all_of(words.begin(), words.end(), [&section](const QString& word) {
-            return section.title.contains(word, Qt::CaseInsensitive) ||
-                   section.text.contains(word, Qt::CaseInsensitive);
+    const QStringList terms = m_search->text().split(QLatin1Char(' '), Qt::SkipEmptyParts);
+    const auto matchesSearch = [&terms](const Section& section) {
+        return std::all_of(terms.begin(), terms.end(), [&section](const QString& term) {
+            return section.title.contains(term, Qt::CaseInsensitive) ||
+                   section.text.contains(term, Qt::CaseInsensitive);
         });
     };
     QString text;
@@ -128,7 +128,7 @@ void HelpWindow::refresh() {
         }
         QString found;
         for (const Section& section : std::as_const(sections)) {
-            if (speaksOfThem(section)) {
+            if (matchesSearch(section)) {
                 found += QStringLiteral("## %1\n\n%2").arg(section.title, section.text);
             }
         }
@@ -137,12 +137,12 @@ void HelpWindow::refresh() {
         }
     }
     m_text->setMarkdown(text.isEmpty() ? tr("Nothing here speaks of that.") : text);
-    dressHeadings();
-    markHits(words);
+    styleHeadings();
+    highlightMatches(terms);
 }
 
 /// Gives the headings the window's own type, and lists them.
-void HelpWindow::dressHeadings() {
+void HelpWindow::styleHeadings() {
     const QSignalBlocker quiet(m_contents);
     m_contents->clear();
     for (QTextBlock block = m_text->document()->begin(); block.isValid(); block = block.next()) {
@@ -151,30 +151,30 @@ void HelpWindow::dressHeadings() {
             continue;
         }
         QTextCursor heading(block);
-        QTextBlockFormat room = block.blockFormat();
+        QTextBlockFormat format = block.blockFormat();
         const bool first = block.blockNumber() == 0;
-        room.setTopMargin(first ? 0 : scaled(level == 1 ? kChapterGap : kTopicGap));
-        room.setBottomMargin(scaled(4));
-        heading.setBlockFormat(room);
+        format.setTopMargin(first ? 0 : scaled(level == 1 ? kChapterGap : kTopicGap));
+        format.setBottomMargin(scaled(4));
+        heading.setBlockFormat(format);
         heading.select(QTextCursor::BlockUnderCursor);
         QTextCharFormat type;
         type.setFont(typeFont(level == 1 ? TypeRole::Page : TypeRole::Heading));
         heading.setCharFormat(type);
         auto* item = new QListWidgetItem(block.text(), m_contents);
-        item->setData(kPlaceRole, block.blockNumber());
+        item->setData(kBlockNumberRole, block.blockNumber());
         if (level == 1) {
             item->setFont(typeFont(TypeRole::SmallStrong));
         }
     }
 }
 
-void HelpWindow::markHits(const QStringList& words) {
+void HelpWindow::highlightMatches(const QStringList& terms) {
     QList<QTextEdit::ExtraSelection> hits;
-    for (const QString& word : words) {
-        QTextCursor place(m_text->document());
-        while (!(place = m_text->document()->find(word, place)).isNull()) {
+    for (const QString& term : terms) {
+        QTextCursor cursor(m_text->document());
+        while (!(cursor = m_text->document()->find(term, cursor)).isNull()) {
             QTextEdit::ExtraSelection hit;
-            hit.cursor = place;
+            hit.cursor = cursor;
             hit.format.setBackground(theme().sel);
             hit.format.setForeground(theme().selText);
             hits << hit;
@@ -202,22 +202,22 @@ void HelpWindow::retranslate() {
     m_search->setAccessibleName(tr("Search the help"));
     m_contents->setAccessibleName(tr("Contents"));
     m_text->setAccessibleName(tr("Help"));
-    read();
+    loadChapters();
     refresh();
 }
 
-DialogHelp::DialogHelp(std::function<int()> page, QObject* parent)
+DialogHelpFilter::DialogHelpFilter(std::function<int()> page, QObject* parent)
     : QObject(parent), m_page(std::move(page)) {
     qApp->installEventFilter(this);
 }
 
-bool DialogHelp::eventFilter(QObject* watched, QEvent* event) {
+bool DialogHelpFilter::eventFilter(QObject* watched, QEvent* event) {
     QWidget* dialog = QApplication::activeModalWidget();
     if (dialog == nullptr || event->type() != QEvent::KeyPress || !watched->isWidgetType() ||
         !static_cast<QKeyEvent*>(event)->matches(QKeySequence::HelpContents)) {
         return QObject::eventFilter(watched, event);
     }
-    HelpWindow::of(*dialog).showPage(topicOf(*dialog, m_page()));
+    HelpWindow::forWindow(*dialog).showPage(topicForDialog(*dialog, m_page()));
     return true;
 }
 

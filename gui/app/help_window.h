@@ -19,13 +19,13 @@ class HelpWindow final : public QDialog {
     Q_OBJECT
 
 public:
-    /// Topics that follow those of ViewRail::View.
-    enum Topic { StartPage = ViewRail::ViewCount, Connecting, NewLab, Class, Questions };
+    /// Topics that follow those of SideBar::View.
+    enum Topic { StartPage = SideBar::ViewCount, Connecting, NewLab, Classroom, Confirmations };
 
     explicit HelpWindow(QWidget* parent);
     /// The one beside this window, made when it is first asked for.
-    static HelpWindow& of(QWidget& window);
-    /// A value of ViewRail::View or Topic.
+    static HelpWindow& forWindow(QWidget& window);
+    /// A value of SideBar::View or Topic.
     void showPage(int page);
 
 protected:
@@ -41,10 +41,10 @@ private:
         QList<Section> sections;
     };
 
-    void read();
+    void loadChapters();
     void refresh();
-    void dressHeadings();
-    void markHits(const QStringList& words);
+    void styleHeadings();
+    void highlightMatches(const QStringList& terms);
     void retranslate();
 
     /// Pages first, in the order of the rail.
@@ -57,11 +57,11 @@ private:
 
 /// F1 while a dialog holds all other windows back: opens a help window of the dialog's own, with
 /// what is about it first. `page` says what the window shows, for dialogs without a topic.
-class DialogHelp final : public QObject {
+class DialogHelpFilter final : public QObject {
     Q_OBJECT
 
 public:
-    DialogHelp(std::function<int()> page, QObject* parent);
+    DialogHelpFilter(std::function<int()> page, QObject* parent);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

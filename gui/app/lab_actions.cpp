@@ -21,62 +21,64 @@
 
 namespace swimscope::gui {
 
-LabActions::LabActions(LabModel& lab, LabFlow& labs, const LessonLibrary& lessons,
-                       const WindowParts& parts, const WindowMenus& menus, QMainWindow& window)
+LabMenuBindings::LabMenuBindings(LabModel& lab, LabController& labs, const LessonLibrary& lessons,
+                                 const WindowWidgets& parts, const WindowMenus& menus,
+                                 QMainWindow& window)
     : QObject(&window), m_labs(labs), m_lessons(lessons), m_parts(parts), m_menus(menus) {
     QMenuBar& bar = *window.menuBar();
     bar.insertMenu(menus.helpMenu()->menuAction(), new LabMenu(lab, &bar));
-    connectStart();
+    connectWelcomeView();
     connectMenus(lab);
-    connect(&labs, &LabFlow::done, parts.status, &StatusLine::setProgress);
-    connect(&lessons, &LessonLibrary::changed, this, &LabActions::offerLessons);
+    connect(&labs, &LabController::statusMessage, parts.status, &StatusLine::setProgress);
+    connect(&lessons, &LessonLibrary::changed, this, &LabMenuBindings::rebuildLessonActions);
 }
 
-void LabActions::connectStart() {
-    const WelcomeView* welcome = m_parts.welcome;
-    connect(welcome, &WelcomeView::labRequested, &m_labs, &LabFlow::startNodes);
-    connect(welcome, &WelcomeView::openRunRequested, &m_labs, [this] { m_labs.open(); });
-    connect(welcome, &WelcomeView::newLabRequested, &m_labs, &LabFlow::ask);
-    connect(welcome, &WelcomeView::lessonRequested, &m_labs, &LabFlow::startLesson);
-    connect(&m_labs, &LabFlow::started, this, &LabActions::connectLessons,
+void LabMenuBindings::connectWelcomeView() {
+    const WelcomePage* welcome = m_parts.welcome;
+    connect(welcome, &WelcomePage::labRequested, &m_labs, &LabController::startWithNodes);
+    connect(welcome, &WelcomePage::openRunRequested, &m_labs, [this] { m_labs.open(); });
+    connect(welcome, &WelcomePage::newLabRequested, &m_labs, &LabController::openNewLabDialog);
+    connect(welcome, &WelcomePage::lessonRequested, &m_labs, &LabController::startLesson);
+    connect(&m_labs, &LabController::started, this, &LabMenuBindings::connectLessons,
             Qt::SingleShotConnection);
 }
 
-void LabActions::connectLessons() {
-    PredictionPanel& asked = m_parts.lab->lesson().prediction();
-    connect(&asked, &PredictionPanel::nextWanted, &m_labs,
+void LabMenuBindings::connectLessons() {
+    PredictionPanel& panel = m_parts.lab->lesson().prediction();
+    connect(&panel, &PredictionPanel::nextLessonRequested, &m_labs,
             [this] { m_labs.startLesson(m_labs.nextLesson().value_or(-1)); });
-    const auto offerNext = [this, &asked] { asked.setHasNext(m_labs.nextLesson().has_value()); };
-    connect(&m_labs, &LabFlow::started, &asked, offerNext);
-    offerNext();
+    const auto updateHasNext = [this, &panel] {
+        panel.setHasNext(m_labs.nextLesson().has_value());
+    };
+    connect(&m_labs, &LabController::started, &panel, updateHasNext);
+    updateHasNext();
 }
 
-void LabActions::connectMenus(LabModel& lab) {
-    connect(&lab, &LabModel::networkWanted, &m_labs, &LabFlow::askForNetwork);
-    connect(m_menus.openLab, &QAction::triggered, &m_labs, &LabFlow::ask);
+void LabMenuBindings::connectMenus(LabModel& lab) {
+    connect(&lab, &LabModel::networkAccessRequested, &m_labs, &LabController::openNetworkLabDialog);
+    connect(m_menus.openLab, &QAction::triggered, &m_labs, &LabController::openNewLabDialog);
     connect(m_menus.openRun, &QAction::triggered, &m_labs, [this] { m_labs.open(); });
-    connect(m_menus.copyLesson, &QAction::triggered, &m_labs, &LabFlow::copyScript);
-    connect(m_menus.ownLessons, &QAction::triggered, &m_labs, &LabFlow::showOwnLessons);
-    connect(m_menus.saveRun, &QAction::triggered, &m_labs, &LabFlow::save);
-    connect(m_menus.exportCounters, &QAction::triggered, &m_labs, &LabFlow::exportCounters);
-    connect(m_menus.exportPicture, &QAction::triggered, &m_labs, [this] {
+    connect(m_menus.copyLesson, &QAction::triggered, &m_labs, &LabController::copyScript);
+    connect(m_menus.userLessons, &QAction::triggered, &m_labs,
+            &LabController::openUserLessonsFolder);
+    connect(m_menus.saveRun, &QAction::triggered, &m_labs, &LabController::save);
+    connect(m_menus.exportCounters, &QAction::triggered, &m_labs, &LabController::exportCounters);
+    connect(m_menus.exportImage, &QAction::triggered, &m_labs, [this] {
         QWidget* page = m_parts.pages->current();
-        QWidget& view = page == m_parts.lab ? m_parts.lab->current() : *page;
+        QWidget& view = page == m_parts.lab ? m_parts.lab->currentView() : *page;
         m_labs.exportView(view, {m_parts.cluster->text(), view.accessibleName()});
     });
-    connect(m_menus.undo, &QAction::triggered, &lab,
-            [&lab] { lab.request(sim::UndoIntervention{}); });
-    connect(m_menus.redo, &QAction::triggered, &lab,
-            [&lab] { lab.request(sim::RedoIntervention{}); });
+    connect(m_menus.undo, &QAction::triggered, &lab, [&lab] { lab.request(sim::UndoAction{}); });
+    connect(m_menus.redo, &QAction::triggered, &lab, [&lab] { lab.request(sim::RedoAction{}); });
 }
 
-void LabActions::offerLessons() {
+void LabMenuBindings::rebuildLessonActions() {
     qDeleteAll(m_lessonActions);
     m_lessonActions.clear();
     QStringList titles;
     for (const Lesson& lesson : m_lessons.lessons()) {
         const int number = static_cast<int>(titles.size());
-        titles << LessonText::of(lesson.title);
+        titles << LessonText::localize(lesson.title);
         auto* action = new QAction(QStringLiteral("%1  %2")
                                        .arg(QString::number(number + 1), titles.last())
                                        .replace(QLatin1Char('&'), QLatin1String("&&")),

@@ -26,15 +26,15 @@ namespace swimscope::gui {
 namespace {
 
 /// Saved runs begin so; no script does.
-constexpr QByteArrayView kRunHead = "swimscope run ";
+constexpr QByteArrayView kSavedRunPrefix = "swimscope run ";
 
 /// Of IPv4 alone: an address is read aloud and typed.
-QList<LabNetwork> networksHere() {
+QList<LabNetwork> listLocalNetworks() {
     QList<LabNetwork> networks;
-    for (const session::InterfaceAddress& own : session::namedAddresses()) {
-        if (own.ip.isV4() && !own.ip.isLoopback() && !own.ip.isLinkLocal()) {
-            networks << LabNetwork{QString::fromStdString(own.ip.toString()),
-                                   QString::fromStdString(own.interface)};
+    for (const session::InterfaceAddress& address : session::listInterfaceAddresses()) {
+        if (address.ip.isV4() && !address.ip.isLoopback() && !address.ip.isLinkLocal()) {
+            networks << LabNetwork{QString::fromStdString(address.ip.toString()),
+                                   QString::fromStdString(address.interface)};
         }
     }
     return networks;
@@ -42,16 +42,16 @@ QList<LabNetwork> networksHere() {
 
 }  // namespace
 
-LabFlow::LabFlow(SessionBridge& bridge, LessonLibrary& lessons, QWidget& window)
+LabController::LabController(SessionBridge& bridge, LessonLibrary& lessons, QWidget& window)
     : QObject(&window),
       m_bridge(bridge),
       m_lessons(lessons),
       m_window(window),
       m_history(bridge.lab()) {
-    connect(&bridge.labBridge(), &LabBridge::saved, this, &LabFlow::write);
+    connect(&bridge.labBridge(), &LabBridge::saved, this, &LabController::writeSavedRun);
 }
 
-QString LabFlow::start(const LabRequest& request) {
+QString LabController::start(const LabRequest& request) {
     ConnectionSettings settings;
     settings.lab = request;
     QString error = m_bridge.start(settings);
@@ -62,7 +62,7 @@ QString LabFlow::start(const LabRequest& request) {
     return error;
 }
 
-void LabFlow::startOrSay(const LabRequest& request) {
+void LabController::startOrShowError(const LabRequest& request) {
     const QString error = start(request);
     if (!error.isEmpty()) {
         QMessageBox::warning(
@@ -71,79 +71,81 @@ void LabFlow::startOrSay(const LabRequest& request) {
     }
 }
 
-void LabFlow::startNodes(int nodes) {
+void LabController::startWithNodes(int nodes) {
     LabRequest request;
     request.nodes = nodes;
-    startOrSay(request);
+    startOrShowError(request);
 }
 
-void LabFlow::startLesson(int lesson) {
+void LabController::startLesson(int currentLessonIndex) {
     const auto& lessons = m_lessons.lessons();
-    if (lesson < 0 || static_cast<std::size_t>(lesson) >= lessons.size()) {
+    if (currentLessonIndex < 0 || static_cast<std::size_t>(currentLessonIndex) >= lessons.size()) {
         return;
     }
     LabRequest request;
-    request.title = LessonText::of(lessons[static_cast<std::size_t>(lesson)].title);
-    request.script = lessons[static_cast<std::size_t>(lesson)].script;
-    startOrSay(request);
+    request.title =
+        LessonText::localize(lessons[static_cast<std::size_t>(currentLessonIndex)].title);
+    request.script = lessons[static_cast<std::size_t>(currentLessonIndex)].script;
+    startOrShowError(request);
 }
 
-std::optional<std::size_t> LabFlow::lesson() const {
+std::optional<std::size_t> LabController::currentLessonIndex() const {
     const auto& lessons = m_lessons.lessons();
-    const auto shown = std::find_if(lessons.begin(), lessons.end(), [this](const Lesson& lesson) {
-        return !m_request.script.isEmpty() && lesson.script == m_request.script;
-    });
-    return shown == lessons.end()
+    const auto current =
+        std::find_if(lessons.begin(), lessons.end(), [this](const Lesson& currentLessonIndex) {
+            return !m_request.script.isEmpty() && currentLessonIndex.script == m_request.script;
+        });
+    return current == lessons.end()
                ? std::nullopt
-               : std::optional(static_cast<std::size_t>(shown - lessons.begin()));
+               : std::optional(static_cast<std::size_t>(current - lessons.begin()));
 }
 
-std::optional<int> LabFlow::nextLesson() const {
+std::optional<int> LabController::nextLesson() const {
     const auto& lessons = m_lessons.lessons();
-    const auto shown = lesson();
-    const bool last =
-        !shown || *shown + 1 == lessons.size() || lessons[*shown + 1].own != lessons[*shown].own;
-    return last ? std::nullopt : std::optional(static_cast<int>(*shown) + 1);
+    const auto current = currentLessonIndex();
+    const bool last = !current || *current + 1 == lessons.size() ||
+                      lessons[*current + 1].isUserLesson != lessons[*current].isUserLesson;
+    return last ? std::nullopt : std::optional(static_cast<int>(*current) + 1);
 }
 
-QString LabFlow::title() const {
-    const auto shown = lesson();
-    return shown ? LessonText::of(m_lessons.lessons()[*shown].title) : m_request.title;
+QString LabController::title() const {
+    const auto current = currentLessonIndex();
+    return current ? LessonText::localize(m_lessons.lessons()[*current].title) : m_request.title;
 }
 
-void LabFlow::ask() {
-    propose(m_request);
+void LabController::openNewLabDialog() {
+    runNewLabDialog(m_request);
 }
 
-void LabFlow::askForNetwork() {
+void LabController::openNetworkLabDialog() {
     LabRequest request = m_request;
     request.live = true;
-    const QList<LabNetwork> networks = networksHere();
+    const QList<LabNetwork> networks = listLocalNetworks();
     request.bind = networks.isEmpty() ? request.bind : networks.first().address;
-    propose(request);
+    runNewLabDialog(request);
 }
 
-void LabFlow::propose(const LabRequest& proposed) {
-    NewLabDialog dialog(networksHere(), &m_window);
-    dialog.edit(proposed);
+void LabController::runNewLabDialog(const LabRequest& initial) {
+    NewLabDialog dialog(listLocalNetworks(), &m_window);
+    dialog.setRequest(initial);
     if (dialog.exec() == QDialog::Accepted) {
-        startOrSay(dialog.request());
+        startOrShowError(dialog.request());
     }
 }
 
-QString LabFlow::read(const QString& path, LabRequest& request) {
-    const auto read =
+QString LabController::loadFile(const QString& path, LabRequest& request) {
+    const auto contents =
         base::readTextFile(QFile::encodeName(path).toStdString(), session::kMaxScriptFile);
-    if (!read) {
-        return engineText(read.error().sentence());
+    if (!contents) {
+        return engineText(contents.error().phrase());
     }
-    QByteArray text = QByteArray::fromStdString(*read);
+    QByteArray text = QByteArray::fromStdString(*contents);
     request.title = QFileInfo(path).completeBaseName();
-    (text.startsWith(kRunHead) ? request.savedRun : request.script) = std::move(text);
+    (text.startsWith(kSavedRunPrefix) ? request.savedRun : request.script) = std::move(text);
     return {};
 }
 
-void LabFlow::open(const QString& path) {
+void LabController::open(const QString& path) {
     const QString chosen =
         !path.isEmpty()
             ? path
@@ -153,19 +155,19 @@ void LabFlow::open(const QString& path) {
         return;
     }
     LabRequest request;
-    const QString error = read(chosen, request);
+    const QString error = loadFile(chosen, request);
     if (!error.isEmpty()) {
         QMessageBox::warning(&m_window, tr("Not opened"), error);
         return;
     }
-    startOrSay(request);
+    startOrShowError(request);
 }
 
-QString LabFlow::nameOfLab() const {
+QString LabController::fileBaseName() const {
     return title().isEmpty() ? tr("lab") : title();
 }
 
-bool LabFlow::writeFile(const QString& path, const QByteArray& bytes) {
+bool LabController::writeFile(const QString& path, const QByteArray& bytes) {
     QSaveFile file(path);
     if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit()) {
         return true;
@@ -175,62 +177,62 @@ bool LabFlow::writeFile(const QString& path, const QByteArray& bytes) {
     return false;
 }
 
-void LabFlow::save() {
+void LabController::save() {
     m_savePath = chooseFileToSave(m_window, tr("Save the run"),
-                                  datedFileName({nameOfLab()}) + QStringLiteral(".run"),
+                                  datedFileName({fileBaseName()}) + QStringLiteral(".run"),
                                   {tr("Lab runs (*.run)")});
     if (!m_savePath.isEmpty()) {
         m_bridge.labBridge().save();
     }
 }
 
-void LabFlow::write(const QByteArray& text) {
+void LabController::writeSavedRun(const QByteArray& text) {
     const QString path = std::exchange(m_savePath, {});
     if (!path.isEmpty() && writeFile(path, text)) {
-        Q_EMIT done(tr("The run is saved in %1").arg(path));
+        Q_EMIT statusMessage(tr("The run is saved in %1").arg(path));
     }
 }
 
-void LabFlow::copyScript() {
-    m_lessons.makeOwnFolder();
+void LabController::copyScript() {
+    m_lessons.createUserFolder();
     const QString name = title().isEmpty() ? tr("lesson") : title();
     const QString path = QFileDialog::getSaveFileName(
         &m_window, tr("Copy this lesson"),
-        QStringLiteral("%1/%2.demo").arg(m_lessons.ownFolder(), name), tr("Lessons (*.demo)"));
+        QStringLiteral("%1/%2.demo").arg(m_lessons.userFolder(), name), tr("Lessons (*.demo)"));
     if (!path.isEmpty() && writeFile(path, m_request.script)) {
-        Q_EMIT done(tr("The lesson is a text file in %1").arg(path));
+        Q_EMIT statusMessage(tr("The lesson is a text file in %1").arg(path));
     }
 }
 
-void LabFlow::showOwnLessons() {
-    const QString folder = m_lessons.ownFolder();
-    if (!m_lessons.makeOwnFolder() || !QDesktopServices::openUrl(QUrl::fromLocalFile(folder))) {
-        Q_EMIT done(tr("Your own lessons are kept in %1").arg(folder));
+void LabController::openUserLessonsFolder() {
+    const QString folder = m_lessons.userFolder();
+    if (!m_lessons.createUserFolder() || !QDesktopServices::openUrl(QUrl::fromLocalFile(folder))) {
+        Q_EMIT statusMessage(tr("Your own lessons are kept in %1").arg(folder));
     }
 }
 
-void LabFlow::exportView(QWidget& view, const QStringList& words) {
+void LabController::exportView(QWidget& view, const QStringList& nameParts) {
     const QString path = chooseFileToSave(m_window, tr("Export this view"),
-                                          datedFileName(words) + QStringLiteral(".png"),
+                                          datedFileName(nameParts) + QStringLiteral(".png"),
                                           {tr("Pictures (*.png *.svg)")});
     if (path.isEmpty()) {
         return;
     }
-    const QString error = exportPicture(view, path);
+    const QString error = exportImage(view, path);
     if (error.isEmpty()) {
-        Q_EMIT done(tr("The picture is saved in %1").arg(path));
+        Q_EMIT statusMessage(tr("The picture is saved in %1").arg(path));
     } else {
         QMessageBox::warning(&m_window, tr("Not saved"), error);
     }
 }
 
-void LabFlow::exportCounters() {
+void LabController::exportCounters() {
     const QString path =
         chooseFileToSave(m_window, tr("Export the counters"),
-                         datedFileName({nameOfLab(), tr("counters")}) + QStringLiteral(".csv"),
+                         datedFileName({fileBaseName(), tr("counters")}) + QStringLiteral(".csv"),
                          {tr("Tables (*.csv)")});
-    if (!path.isEmpty() && writeFile(path, m_history.csv())) {
-        Q_EMIT done(tr("The counters are saved in %1").arg(path));
+    if (!path.isEmpty() && writeFile(path, m_history.toCsv())) {
+        Q_EMIT statusMessage(tr("The counters are saved in %1").arg(path));
     }
 }
 

@@ -10,43 +10,46 @@ namespace swimscope::gui {
 LabMenu::LabMenu(LabModel& model, QWidget* parent) : QMenu(parent), m_model(model) {
     setObjectName(QStringLiteral("labMenu"));
     setToolTipsVisible(true);
-    m_run = add("labMenuRun", &LabMenu::run);
+    m_run = addLabAction("labMenuRun", &LabMenu::toggleRunning);
     addSeparator();
-    m_event = add("labMenuStepEvent", &LabMenu::stepEvent);
-    m_period = add("labMenuStepPeriod", &LabMenu::stepPeriod);
-    m_tick = add("labMenuStepTick", &LabMenu::stepTick);
-    m_back = add("labMenuBack", &LabMenu::back);
+    m_event = addLabAction("labMenuStepEvent", &LabMenu::stepEvent);
+    m_period = addLabAction("labMenuStepPeriod", &LabMenu::stepPeriod);
+    m_tick = addLabAction("labMenuStepTick", &LabMenu::stepTick);
+    m_back = addLabAction("labMenuBack", &LabMenu::stepBack);
     addSeparator();
     m_faults = addMenu(QString());
     m_faults->setObjectName(QStringLiteral("labMenuFaults"));
     m_faults->setIcon(gui::icon(QStringLiteral("cut-link")));
     connect(m_faults, &QMenu::aboutToShow, this, &LabMenu::fillFaults);
     connect(this, &QMenu::aboutToShow, this, &LabMenu::refresh);
-    const auto follow = [this] { menuAction()->setVisible(m_model.hasNodes()); };
-    connect(&model, &LabModel::nodesChanged, this, follow);
-    follow();
-    followLanguage(*this, [this] { retranslate(); });
+    const auto updateVisibility = [this] { menuAction()->setVisible(m_model.hasNodes()); };
+    connect(&model, &LabModel::nodesChanged, this, updateVisibility);
+    updateVisibility();
+    onLanguageChange(*this, [this] { retranslate(); });
     refresh();
 }
 
-QAction* LabMenu::add(const char* name, void (LabMenu::*act)()) {
+QAction* LabMenu::addLabAction(const char* name, void (LabMenu::*slot)()) {
     QAction* action = addAction(QString());
     action->setObjectName(QLatin1String(name));
-    connect(action, &QAction::triggered, this, act);
+    connect(action, &QAction::triggered, this, slot);
     return action;
 }
 
 void LabMenu::refresh() {
     const sim::LabFrame& frame = m_model.frame();
-    const QString whyNot = frame.live ? tr("Real sockets go by the clock: nothing can be stopped, "
-                                           "stepped or taken back.")
-                           : m_model.over()      ? tr("The lab has ended.")
-                           : !m_model.hasNodes() ? tr("No lab is open")
-                                                 : QString();
+    const QString disabledReason = frame.live
+                                       ? tr("Real sockets go by the clock: nothing can be stopped, "
+                                            "stepped or taken back.")
+                                   : m_model.hasEnded()  ? tr("The lab has ended.")
+                                   : !m_model.hasNodes() ? tr("No lab is open")
+                                                         : QString();
     for (QAction* action : {m_run, m_event, m_period, m_tick}) {
-        offer(*action, whyNot);
+        setDisabledReason(*action, disabledReason);
     }
-    offer(*m_back, whyNot.isEmpty() && frame.steps == 0 ? tr("Nothing has happened yet") : whyNot);
+    setDisabledReason(*m_back, disabledReason.isEmpty() && frame.steps == 0
+                                   ? tr("Nothing has happened yet")
+                                   : disabledReason);
     m_run->setText(frame.running ? tr("&Pause") : tr("&Run"));
     m_run->setIcon(gui::icon(frame.running ? QStringLiteral("pause") : QStringLiteral("run")));
 }
@@ -55,24 +58,24 @@ void LabMenu::fillFaults() {
     fillFaultMenu(*m_faults, m_model);
 }
 
-void LabMenu::run() {
-    TimeRequests(m_model).toggle();
+void LabMenu::toggleRunning() {
+    TimeRequests(m_model).toggleRunning();
 }
 
-void LabMenu::back() {
-    TimeRequests(m_model).back(sim::Step::Unit::Event);
+void LabMenu::stepBack() {
+    TimeRequests(m_model).stepBack(sim::StepPlayback::Unit::Event);
 }
 
 void LabMenu::stepEvent() {
-    TimeRequests(m_model).forth(sim::Step::Unit::Event);
+    TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::Event);
 }
 
 void LabMenu::stepPeriod() {
-    TimeRequests(m_model).forth(sim::Step::Unit::ProbePeriod);
+    TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::ProbePeriod);
 }
 
 void LabMenu::stepTick() {
-    TimeRequests(m_model).forth(sim::Step::Unit::GossipTick);
+    TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::GossipTick);
 }
 
 void LabMenu::retranslate() {

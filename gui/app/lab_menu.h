@@ -16,11 +16,11 @@ public:
     explicit LabMenu(LabModel& model, QWidget* parent = nullptr);
 
 private:
-    QAction* add(const char* name, void (LabMenu::*act)());
+    QAction* addLabAction(const char* name, void (LabMenu::*slot)());
     void refresh();
     void fillFaults();
-    void run();
-    void back();
+    void toggleRunning();
+    void stepBack();
     void stepEvent();
     void stepPeriod();
     void stepTick();

@@ -34,7 +34,7 @@ namespace {
 
 using namespace swimscope::gui;
 
-constexpr int kBadOptions = 2;
+constexpr int kExitBadOptions = 2;
 /// Qt, GLib and the display libraries abort or misreport the cause if they lack file descriptors.
 constexpr std::size_t kStartupDescriptors = 24;
 
@@ -51,7 +51,7 @@ bool styleWasChosen(int argc, char** argv) {
 
 /// The X11 platform takes "--name VALUE" away for its window class; ours reaches the parser under
 /// its other spelling.
-std::vector<char*> withNodeName(int argc, char** argv) {
+std::vector<char*> rewriteNameOption(int argc, char** argv) {
     static char nodeName[] = "--node-name";
     std::vector<char*> arguments(argv, argv + argc);
     for (char*& argument : arguments) {
@@ -65,12 +65,12 @@ std::vector<char*> withNodeName(int argc, char** argv) {
 
 /// --help and --version are for terminals too, which may have no screen for a QApplication. Options
 /// of Qt's own are not known here: beside them a QApplication reads the rest.
-bool printsWithoutScreen(int argc, char** argv) {
-    const bool asked = std::any_of(argv, argv + argc, [](std::string_view argument) {
+bool printHelpOrVersion(int argc, char** argv) {
+    const bool requested = std::any_of(argv, argv + argc, [](std::string_view argument) {
         return argument == "-h" || argument == "--help" || argument == "-v" ||
                argument == "--version";
     });
-    if (!asked) {
+    if (!requested) {
         return false;
     }
     const QCoreApplication application(argc, argv);
@@ -92,11 +92,11 @@ void explainNoDisplay(QtMsgType type, const QMessageLogContext&, const QString& 
     std::_Exit(EXIT_FAILURE);
 }
 
-QString saved(const QString& given, const char* key) {
+QString optionOrSetting(const QString& given, const char* key) {
     return given.isEmpty() ? QSettings().value(QLatin1String(key)).toString() : given;
 }
 
-QString idOf(const ProfileStore& profiles, const QString& name) {
+QString findProfileId(const ProfileStore& profiles, const QString& name) {
     for (const ClusterProfile& profile : profiles.profiles()) {
         if (profile.name.compare(name, Qt::CaseInsensitive) == 0) {
             return profile.id;
@@ -111,13 +111,13 @@ SessionBridge* sessionAtExit = nullptr;
 
 void leaveAtExit() {
     if (sessionAtExit != nullptr) {
-        sessionAtExit->end();
+        sessionAtExit->shutdown();
     }
 }
 
 /// Qt works out the style sheet's rules for the widgets of all pages, and keeps over 10 kB for
 /// each, though one page is shown. What is needed again it works out again.
-void forgetStyleRules() {
+void clearStyleSheetCache() {
     QApplication::style()->unpolish(qApp);
     QApplication::style()->polish(qApp);
     swimscope::base::trimHeap();
@@ -125,46 +125,49 @@ void forgetStyleRules() {
 
 int run(const StartOptions& options) {
     Translator translator;
-    translator.setLanguage(saved(options.language, "language"));
-    ThemeNotifier::instance().apply(themeChoiceOf(saved(options.theme, "theme")));
-    Motion::instance().choose(Motion::choiceOf(saved({}, "motion")));
+    translator.setLanguage(optionOrSetting(options.language, "language"));
+    ThemeNotifier::instance().apply(parseThemeChoice(optionOrSetting(options.theme, "theme")));
+    MotionSettings::instance().setPreference(
+        MotionSettings::parsePreference(optionOrSetting({}, "motion")));
     SessionBridge bridge;
     std::atexit(leaveAtExit);
     sessionAtExit = &bridge;
-    const auto over = qScopeGuard([] { sessionAtExit = nullptr; });
-    const bool shooting = !options.shootDirectory.isEmpty();
+    const auto guard = qScopeGuard([] { sessionAtExit = nullptr; });
+    const bool takesScreenshots = !options.screenshotDirectory.isEmpty();
     ProfileStore profiles(ProfileStore::defaultDirectory());
-    KeyVault vault(makeKeyring());
-    const QString wanted = idOf(profiles, options.profile);
-    if (!options.profile.isEmpty() && wanted.isEmpty()) {
+    KeyStore keyStore(makeKeyring());
+    const QString profileId = findProfileId(profiles, options.profile);
+    if (!options.profile.isEmpty() && profileId.isEmpty()) {
         std::fprintf(
             stderr, "swimscope: %s\n",
             qPrintable(QCoreApplication::translate("CommandLine", "there is no profile called %1")
                            .arg(options.profile)));
-        return kBadOptions;
+        return kExitBadOptions;
     }
-    MainWindow window(bridge, translator, profiles, vault,
-                      shooting ? MainWindow::Memory::Forget : MainWindow::Memory::Remember);
-    const EndSignals signals;
-    QObject::connect(&signals, &EndSignals::received, &window, &QWidget::close);
+    MainWindow window(
+        bridge, translator, profiles, keyStore,
+        takesScreenshots ? MainWindow::Persistence::Disabled : MainWindow::Persistence::Enabled);
+    const TerminationSignals signals;
+    QObject::connect(&signals, &TerminationSignals::received, &window, &QWidget::close);
     window.show();
-    forgetStyleRules();
-    if (shooting) {
-        ScreenshotTour::shootFirstScreen(window, options.shootDirectory);
+    clearStyleSheetCache();
+    if (takesScreenshots) {
+        ScreenshotTour::captureWelcomeScreen(window, options.screenshotDirectory);
     }
-    if (!wanted.isEmpty()) {
+    if (!profileId.isEmpty()) {
         // It may ask, and a signal or the tour has to end the program meanwhile.
-        QTimer::singleShot(0, &window, [&] { window.startProfile(wanted, options.profileKeys); });
+        QTimer::singleShot(0, &window,
+                           [&] { window.startProfile(profileId, options.profileKeys); });
     }
     if (options.connection) {
         const QString error = window.startSession(*options.connection);
         if (!error.isEmpty()) {
             std::fprintf(stderr, "swimscope: %s\n", qPrintable(error));
-            if (shooting) {
+            if (takesScreenshots) {
                 return 1;
             }
             if (options.connection->lab) {
-                return kBadOptions;
+                return kExitBadOptions;
             }
             QTimer::singleShot(0, &window, [&window, &options, error] {
                 window.openConnectionDialog(*options.connection, error);
@@ -172,9 +175,9 @@ int run(const StartOptions& options) {
         }
     }
     std::unique_ptr<ScreenshotTour> tour;
-    if (shooting) {
-        tour = std::make_unique<ScreenshotTour>(window, bridge, options.shootDirectory,
-                                                options.shootAfterSeconds);
+    if (takesScreenshots) {
+        tour = std::make_unique<ScreenshotTour>(window, bridge, options.screenshotDirectory,
+                                                options.screenshotDelaySeconds);
         tour->start();
     }
     return QApplication::exec();
@@ -187,17 +190,17 @@ int main(int argc, char** argv) {
     QCoreApplication::setApplicationName(QStringLiteral("swimscope"));
     QCoreApplication::setApplicationVersion(QStringLiteral(SWIMSCOPE_VERSION));
     if (const auto spare = swimscope::session::checkSpareDescriptors(kStartupDescriptors); !spare) {
-        std::fprintf(stderr, "swimscope: %s\n", spare.error().sentence().english().c_str());
+        std::fprintf(stderr, "swimscope: %s\n", spare.error().phrase().english().c_str());
         return EXIT_FAILURE;
     }
-    if (printsWithoutScreen(argc, argv)) {
+    if (printHelpOrVersion(argc, argv)) {
         return 0;
     }
     const bool styleChosen = styleWasChosen(argc, argv);
-    std::vector<char*> arguments = withNodeName(argc, argv);
-    const QtMessageHandler usual = qInstallMessageHandler(explainNoDisplay);
+    std::vector<char*> arguments = rewriteNameOption(argc, argv);
+    const QtMessageHandler previousHandler = qInstallMessageHandler(explainNoDisplay);
     QApplication application(argc, arguments.data());
-    qInstallMessageHandler(usual);
+    qInstallMessageHandler(previousHandler);
     QSettings::setDefaultFormat(QSettings::IniFormat);
     QApplication::setQuitOnLastWindowClosed(false);
     std::optional<std::string> environmentKeys;
@@ -207,15 +210,15 @@ int main(int argc, char** argv) {
     const StartOptions options = parseCommandLine(QCoreApplication::arguments(), environmentKeys);
     if (!options.error.isEmpty()) {
         std::fprintf(stderr, "swimscope: %s\n", qPrintable(options.error));
-        return kBadOptions;
+        return kExitBadOptions;
     }
     if (!options.printAndExit.isEmpty()) {
         std::fputs(qPrintable(options.printAndExit), stdout);
         return 0;
     }
-    WholeTextStyle::install(styleChosen ? QString() : QStringLiteral("Fusion"));
+    ElidingProxyStyle::install(styleChosen ? QString() : QStringLiteral("Fusion"));
     applyBodyFont();
-    keepFieldsSteady();
+    installWheelGuard();
     try {
         return run(options);
     } catch (const std::system_error& error) {

@@ -39,57 +39,57 @@ namespace {
 
 constexpr int kTickMilliseconds = 1000;
 constexpr int kDemoNodes = 5;
-constexpr int kMostRecent = 5;
+constexpr int kMaxRecent = 5;
 
 }  // namespace
 
 MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileStore& profiles,
-                       KeyVault& vault, Memory memory)
+                       KeyStore& keyStore, Persistence persistence)
     : m_bridge(bridge),
-      m_memory(memory),
+      m_persistence(persistence),
       m_menus(*this),
-      m_connections(bridge, profiles, vault, *this),
-      m_lessons(memory == Memory::Forget ? QString() : LessonLibrary::defaultFolder()),
+      m_connections(bridge, profiles, keyStore, *this),
+      m_lessons(persistence == Persistence::Disabled ? QString() : LessonLibrary::defaultFolder()),
       m_labs(bridge, m_lessons, *this),
       m_parts(*this, bridge, m_menus, m_connections),
       m_layout(m_parts, m_menus, *this),
       m_pages(bridge, m_parts, m_menus, m_layout, this),
       m_sending(bridge, m_parts, m_connections, *this),
       m_title(bridge, m_parts, m_layout, m_connections, m_labs, *this),
-      m_labActions(bridge.lab(), m_labs, m_lessons, m_parts, m_menus, *this),
-      m_offers(bridge, m_parts, m_menus, m_layout, m_pages, m_labs, this),
-      m_leave(bridge, *m_parts.status, *this),
-      m_look(m_menus, translator, *this) {
+      m_labBindings(bridge.lab(), m_labs, m_lessons, m_parts, m_menus, *this),
+      m_actionEnabler(bridge, m_parts, m_menus, m_layout, m_pages, m_labs, this),
+      m_shutdown(bridge, *m_parts.status, *this),
+      m_appearance(m_menus, translator, *this) {
     setObjectName(QStringLiteral("mainWindow"));
     setAccessibleName(QStringLiteral("Swimscope"));
     setContextMenuPolicy(Qt::PreventContextMenu);
-    new ButtonKeys(this);
+    new ButtonKeyFilter(this);
     connectSession();
-    connectWaysIn();
-    connectRequests();
-    connectReading();
-    connectRows();
-    connectAlerts(memory == Memory::Remember);
+    connectSessionActions();
+    connectNodeActions();
+    connectClusterActions();
+    connectRowActions();
+    connectAlerts(persistence == Persistence::Enabled);
     connectHelp();
-    if (memory == Memory::Remember) {
-        m_look.restore(m_layout, m_parts.pages->nodes(), bridge.console());
+    if (persistence == Persistence::Enabled) {
+        m_appearance.restore(m_layout, m_parts.pages->nodes(), bridge.console());
         m_connections.restore();
     }
-    followLanguage(*this, [this] { retranslate(); });
-    m_layout.setOpen(false);
+    onLanguageChange(*this, [this] { retranslate(); });
+    m_layout.setSessionVisible(false);
 }
 
 /// What the window shows follows the session.
 void MainWindow::connectSession() {
-    connect(&m_bridge, &SessionBridge::started, this, [this] { m_layout.setOpen(true); });
+    connect(&m_bridge, &SessionBridge::started, this, [this] { m_layout.setSessionVisible(true); });
     connect(&m_bridge, &SessionBridge::stopped, this, &MainWindow::refresh);
     connect(&m_bridge, &SessionBridge::quitRequested, this, &QWidget::close);
     connect(&m_bridge.status(), &SessionStatus::changed, this, &MainWindow::refresh);
-    connect(&m_layout, &WindowLayout::opened, this, &MainWindow::refresh);
+    connect(&m_layout, &WindowLayout::sessionVisibilityChanged, this, &MainWindow::refresh);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
-    connect(&m_connections, &ConnectionFlow::started, this,
-            [this] { m_pages.showPage(ViewRail::Nodes); });
-    connect(&m_labs, &LabFlow::started, this, [this] { m_pages.showPage(ViewRail::Lab); });
+    connect(&m_connections, &ConnectionController::started, this,
+            [this] { m_pages.showPage(SideBar::Nodes); });
+    connect(&m_labs, &LabController::started, this, [this] { m_pages.showPage(SideBar::Lab); });
     connect(&m_pages, &PageNavigator::pageShown, this, &MainWindow::tick);
     auto* ticker = new QTimer(this);
     connect(ticker, &QTimer::timeout, this, &MainWindow::tick);
@@ -97,44 +97,51 @@ void MainWindow::connectSession() {
 }
 
 /// To a session, to another one, to another contact with the same cluster, and back.
-void MainWindow::connectWaysIn() {
-    const WelcomeView* welcome = m_parts.welcome;
-    connect(welcome, &WelcomeView::peekRequested, this, [this](const QString& seed) {
+void MainWindow::connectSessionActions() {
+    const WelcomePage* welcome = m_parts.welcome;
+    connect(welcome, &WelcomePage::observeRequested, this, [this](const QString& seed) {
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Peek;
+        settings.mode = AccessMode::ObserveTcp;
         settings.seeds = QStringList{seed};
-        m_parts.welcome->setProblem(startSession(settings));
+        m_parts.welcome->setError(startSession(settings));
     });
-    connect(welcome, &WelcomeView::connectRequested, this, [this] { m_connections.ask(); });
-    connect(welcome, &WelcomeView::recentRequested, &m_connections, &ConnectionFlow::startRecent);
-    connect(welcome, &WelcomeView::demoRequested, this, &MainWindow::startDemo);
+    connect(welcome, &WelcomePage::connectRequested, this, [this] { m_connections.openDialog(); });
+    connect(welcome, &WelcomePage::recentRequested, &m_connections,
+            &ConnectionController::startRecent);
+    connect(welcome, &WelcomePage::demoRequested, this, &MainWindow::startDemo);
     connect(m_menus.openDemo, &QAction::triggered, this, [this] { startDemo(kDemoNodes); });
-    connect(m_menus.connectTo, &QAction::triggered, this, [this] { m_connections.ask(); });
-    connect(m_parts.cluster, &QPushButton::clicked, &m_connections, &ConnectionFlow::askAgain);
-    offerRecent(*m_menus.recent, m_connections);
-    connect(&m_connections.recents(), &RecentClusters::changed, this, &MainWindow::showRecent);
-    const FailureStrip* failure = &m_parts.pages->failure();
-    connect(failure, &FailureStrip::retryRequested, &m_connections, &ConnectionFlow::retry);
-    connect(failure, &FailureStrip::diagnoseRequested, &m_connections, &ConnectionFlow::diagnose);
-    connect(failure, &FailureStrip::connectRequested, &m_connections, &ConnectionFlow::askAgain);
-    connect(&m_connections, &ConnectionFlow::examiningChanged, failure,
-            &FailureStrip::setExamining);
-    for (int level = 0; level < m_menus.contacts.size(); ++level) {
-        connect(m_menus.contacts[level], &QAction::triggered, this, [this, level] {
-            m_connections.chooseContact(static_cast<ContactLevel>(level));
+    connect(m_menus.connectTo, &QAction::triggered, this, [this] { m_connections.openDialog(); });
+    connect(m_parts.cluster, &QPushButton::clicked, &m_connections,
+            &ConnectionController::editCurrentConnection);
+    setupRecentMenu(*m_menus.recent, m_connections);
+    connect(&m_connections.recents(), &RecentClusters::changed, this,
+            &MainWindow::updateRecentClusters);
+    const FailureBanner* failure = &m_parts.pages->failure();
+    connect(failure, &FailureBanner::retryRequested, &m_connections, &ConnectionController::retry);
+    connect(failure, &FailureBanner::diagnoseRequested, &m_connections,
+            &ConnectionController::diagnose);
+    connect(failure, &FailureBanner::connectRequested, &m_connections,
+            &ConnectionController::editCurrentConnection);
+    connect(&m_connections, &ConnectionController::diagnosingChanged, failure,
+            &FailureBanner::setDiagnosing);
+    for (int level = 0; level < m_menus.accessModes.size(); ++level) {
+        connect(m_menus.accessModes[level], &QAction::triggered, this, [this, level] {
+            m_connections.setAccessMode(static_cast<AccessMode>(level));
             refresh();
         });
     }
-    connect(m_menus.disconnect, &QAction::triggered, &m_leave, &PoliteLeave::begin);
+    connect(m_menus.disconnect, &QAction::triggered, &m_shutdown, &GracefulShutdown::begin);
     connect(m_menus.startPage, &QAction::triggered, this, &MainWindow::goToStartPage);
     connect(m_menus.quit, &QAction::triggered, this, &QWidget::close);
 }
 
 /// What is asked of one member, wherever it is pressed.
-void MainWindow::connectRequests() {
-    const auto run = [this](const QString& name) { m_bridge.runDemoNode(name, /*running=*/true); };
+void MainWindow::connectNodeActions() {
+    const auto run = [this](const QString& name) {
+        m_bridge.setDemoNodeRunning(name, /*running=*/true);
+    };
     const auto kill = [this](const QString& name) {
-        m_bridge.runDemoNode(name, /*running=*/false);
+        m_bridge.setDemoNodeRunning(name, /*running=*/false);
     };
     const RowMenu* menu = &m_parts.pages->rowMenu();
     connect(menu, &RowMenu::pingRequested, &m_bridge, &SessionBridge::ping);
@@ -143,64 +150,70 @@ void MainWindow::connectRequests() {
     connect(m_parts.details, &NodeDetailsView::pingRequested, &m_bridge, &SessionBridge::ping);
     connect(m_parts.details, &NodeDetailsView::killRequested, &m_bridge, kill);
     connect(m_parts.details, &NodeDetailsView::restartRequested, &m_bridge, run);
-    connect(m_menus.ping, &QAction::triggered, this, [this] { m_bridge.ping(m_pages.node()); });
-    connect(m_menus.kill, &QAction::triggered, this, [this, kill] { kill(m_pages.node()); });
-    connect(m_menus.restart, &QAction::triggered, this, [this, run] { run(m_pages.node()); });
-    connect(menu, &RowMenu::peekRequested, this, [this](const QString& name) {
+    connect(m_menus.ping, &QAction::triggered, this,
+            [this] { m_bridge.ping(m_pages.selectedNode()); });
+    connect(m_menus.kill, &QAction::triggered, this,
+            [this, kill] { kill(m_pages.selectedNode()); });
+    connect(m_menus.restart, &QAction::triggered, this,
+            [this, run] { run(m_pages.selectedNode()); });
+    connect(menu, &RowMenu::fetchRequested, this, [this](const QString& name) {
         if (const NodeRecord* node = m_bridge.nodes().record(name)) {
             // The console tells what came of it.
             m_bridge.submitLine(QStringLiteral("peek ") + node->address);
-            m_layout.setConsoleShown(true);
-            m_pages.showBelief(name, name);
+            m_layout.setConsoleVisible(true);
+            m_pages.showReportedState(name, name);
         }
     });
 }
 
 /// What is asked of all members.
-void MainWindow::connectReading() {
+void MainWindow::connectClusterActions() {
     SessionPages& pages = *m_parts.pages;
-    connect(&pages.beliefs(), &BeliefsView::sweepRequested, &m_bridge, &SessionBridge::sweepNow);
-    connect(&pages.findings(), &FindingsView::sweepRequested, &m_bridge, &SessionBridge::sweepNow);
-    connect(&pages.findings(), &FindingsView::searchRequested, this,
+    connect(&pages.memberViews(), &MemberViewsPage::pollRequested, &m_bridge,
+            &SessionBridge::pollNow);
+    connect(&pages.findings(), &FindingsPage::pollRequested, &m_bridge, &SessionBridge::pollNow);
+    connect(&pages.findings(), &FindingsPage::lookupRequested, this,
             [this] { m_bridge.submitLine(QStringLiteral("find")); });
     const auto measure = [this] { m_sending.submitLine(QStringLiteral("links")); };
-    connect(&pages.links(), &LinksView::measureRequested, this, measure);
-    connect(&pages.findings(), &FindingsView::measureRequested, this, measure);
+    connect(&pages.connectivity(), &ConnectivityPage::measureRequested, this, measure);
+    connect(&pages.findings(), &FindingsPage::measureRequested, this, measure);
 }
 
-void MainWindow::connectRows() {
+void MainWindow::connectRowActions() {
     // These are off where the page has no rows.
     connect(m_menus.copyRows, &QAction::triggered, this,
-            [this] { RowMenu::copyRows(*m_parts.pages->table(), RowMenu::Form::Text); });
+            [this] { RowMenu::copyRows(*m_parts.pages->table(), RowMenu::CopyFormat::Text); });
     connect(m_menus.copyJson, &QAction::triggered, this,
-            [this] { RowMenu::copyRows(*m_parts.pages->table(), RowMenu::Form::Json); });
+            [this] { RowMenu::copyRows(*m_parts.pages->table(), RowMenu::CopyFormat::Json); });
     connect(m_menus.exportRows, &QAction::triggered, this, [this] {
-        exportRows(m_parts.pages->table()->plainRows(TablePage::Rows::Shown), m_title.name(), *this,
-                   [this](const QString& done) { m_parts.status->announce(done); });
+        exportRows(m_parts.pages->table()->plainRows(TablePage::Rows::Visible), m_title.name(),
+                   *this,
+                   [this](const QString& done) { m_parts.status->showTemporaryMessage(done); });
     });
     connect(m_menus.copyAddress, &QAction::triggered, this,
             [this] { QApplication::clipboard()->setText(m_bridge.status().address()); });
     connect(m_menus.clearConsole, &QAction::triggered, &m_bridge.console(), &ConsoleModel::clear);
 }
 
-void MainWindow::connectAlerts(bool remember) {
+void MainWindow::connectAlerts(bool persistent) {
     auto* alerts = new DesktopAlerts(
         m_bridge.findings(), m_bridge.status(), *m_menus.alerts, [this] { return m_title.name(); },
-        remember, *this);
-    connect(alerts, &DesktopAlerts::summoned, &m_pages, &PageNavigator::showFinding);
-    connect(&m_bridge, &SessionBridge::started, alerts, &DesktopAlerts::begin);
-    FindingsView& findings = m_parts.pages->findings();
-    findings.setMutes([alerts](const QString& key) { return alerts->isMuted(key); });
-    connect(&findings, &FindingsView::muteRequested, alerts, &DesktopAlerts::mute);
+        persistent, *this);
+    connect(alerts, &DesktopAlerts::windowRequested, &m_pages, &PageNavigator::showFinding);
+    connect(&m_bridge, &SessionBridge::started, alerts, &DesktopAlerts::resetForSession);
+    FindingsPage& findings = m_parts.pages->findings();
+    findings.setMutePredicate([alerts](const QString& key) { return alerts->isMuted(key); });
+    connect(&findings, &FindingsPage::muteRequested, alerts, &DesktopAlerts::mute);
 }
 
 void MainWindow::connectHelp() {
     const auto page = [this] {
-        return m_layout.isOpen() ? m_parts.pages->view() : static_cast<int>(HelpWindow::StartPage);
+        return m_layout.isSessionVisible() ? m_parts.pages->view()
+                                           : static_cast<int>(HelpWindow::StartPage);
     };
     connect(m_menus.help, &QAction::triggered, this,
-            [this, page] { HelpWindow::of(*this).showPage(page()); });
-    new DialogHelp(page, this);
+            [this, page] { HelpWindow::forWindow(*this).showPage(page()); });
+    new DialogHelpFilter(page, this);
     connect(m_menus.shortcuts, &QAction::triggered, this, [this] { showShortcuts(m_menus, this); });
     connect(m_menus.about, &QAction::triggered, this, [this] { showAbout(this); });
 }
@@ -233,53 +246,53 @@ void MainWindow::startDemo(int nodes) {
 void MainWindow::openConnectionDialog(const ConnectionSettings& settings, const QString& failure) {
     ClusterProfile cluster;
     cluster.settings = settings;
-    m_connections.ask(cluster, failure);
+    m_connections.openDialog(cluster, failure);
 }
 
 void MainWindow::goToStartPage() {
-    const bool joined = m_bridge.status().contactState().level == ContactLevel::Join &&
+    const bool joined = m_bridge.status().connectionState().mode == AccessMode::Join &&
                         m_bridge.status().lab() == LabKind::None;
     if (m_bridge.isRunning()) {
-        if (!mayLeave(m_title.name(), joined, this)) {
+        if (!confirmLeave(m_title.name(), joined, this)) {
             return;
         }
-        m_leave.begin();
+        m_shutdown.begin();
     }
-    m_layout.setOpen(false);
+    m_layout.setSessionVisible(false);
 }
 
-void MainWindow::showRecent() {
-    const QList<RecentCluster> recent = m_connections.recents().list(kMostRecent);
+void MainWindow::updateRecentClusters() {
+    const QList<RecentCluster> recent = m_connections.recents().list(kMaxRecent);
     QList<RecentCluster> unused = m_connections.recents().saved();
-    unused.removeIf([](const RecentCluster& cluster) { return cluster.at != 0; });
-    m_parts.welcome->setRecent((recent + unused).mid(0, kMostRecent),
+    unused.removeIf([](const RecentCluster& cluster) { return cluster.lastUsedAt != 0; });
+    m_parts.welcome->setRecent((recent + unused).mid(0, kMaxRecent),
                                QDateTime::currentMSecsSinceEpoch());
-    offer(*m_menus.recent->menuAction(),
-          recent.isEmpty() ? tr("No cluster has been connected to yet") : QString());
+    setDisabledReason(*m_menus.recent->menuAction(),
+                      recent.isEmpty() ? tr("No cluster has been connected to yet") : QString());
 }
 
 void MainWindow::tick() {
-    const qint64 now = m_bridge.status().clock();
+    const qint64 now = m_bridge.status().referenceTime();
     m_bridge.nodes().tick(now);
-    const qint64 clock = m_bridge.nodes().clock();
+    const qint64 clock = m_bridge.nodes().referenceTime();
     if (m_parts.detailsDock->isVisible()) {
         m_parts.details->tick(clock);
     }
     SessionPages& pages = *m_parts.pages;
     pages.summary().tick(clock);
-    m_parts.strip->tick();
-    pages.beliefs().tick(now);
-    pages.links().tick(now);
+    m_parts.banner->tick();
+    pages.memberViews().tick(now);
+    pages.connectivity().tick(now);
     pages.findings().tick(now);
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-    event->setAccepted(m_leave.mayClose());
+    event->setAccepted(m_shutdown.requestClose());
     if (!event->isAccepted()) {
         return;
     }
-    if (m_memory == Memory::Remember) {
-        m_look.save(m_layout, m_parts.pages->nodes(), m_bridge.console());
+    if (m_persistence == Persistence::Enabled) {
+        m_appearance.save(m_layout, m_parts.pages->nodes(), m_bridge.console());
         m_connections.save();
     }
     QCoreApplication::quit();
@@ -289,7 +302,7 @@ bool MainWindow::event(QEvent* event) {
     const bool done = QMainWindow::event(event);
     // Not at a change of the palette: looking at the desktop's changes it and puts it back.
     if (event->type() == QEvent::ThemeChange) {
-        ThemeNotifier::instance().lookAtDesktop();
+        ThemeNotifier::instance().refreshDesktopTheme();
     }
     return done;
 }
@@ -301,17 +314,17 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 
 /// Whatever follows from the state of the session.
 void MainWindow::refresh() {
-    m_parts.pages->nodes().table().setContact(m_bridge.status().contactState().level);
+    m_parts.pages->nodes().table().setMode(m_bridge.status().connectionState().mode);
     m_title.refresh();
     m_sending.refresh();
-    m_offers.refresh();
+    m_actionEnabler.refresh();
 }
 
 void MainWindow::retranslate() {
     m_menus.retranslate();
     m_parts.retranslate();
-    m_labActions.offerLessons();
-    showRecent();
+    m_labBindings.rebuildLessonActions();
+    updateRecentClusters();
     refresh();
 }
 

@@ -24,11 +24,11 @@ class MainWindow final : public QMainWindow {
     Q_OBJECT
 
 public:
-    enum class Memory { Remember, Forget };
+    enum class Persistence { Enabled, Disabled };
 
-    /// With Memory::Forget nothing is read from or written to the settings.
+    /// With Memory::Disabled nothing is read from or written to the settings.
     MainWindow(SessionBridge& bridge, Translator& translator, ProfileStore& profiles,
-               KeyVault& vault, Memory memory);
+               KeyStore& keyStore, Persistence persistence);
 
     /// Starts a session with a cluster that was never saved; an error is one sentence, shown by the
     /// caller.
@@ -42,9 +42,9 @@ public:
     void showView(int view) { m_pages.showPage(view); }
     /// A value of LabPage::View, on the lab's page.
     void showLabView(int view) { m_pages.showLabView(view); }
-    void selectNode(const QString& name) { m_pages.chooseNode(name); }
-    void setProjector(bool on) { m_layout.setProjector(on); }
-    void setConsoleShown(bool shown) { m_layout.setConsoleShown(shown); }
+    void selectNode(const QString& name) { m_pages.selectNode(name); }
+    void setProjectorMode(bool on) { m_layout.setProjectorMode(on); }
+    void setConsoleVisible(bool visible) { m_layout.setConsoleVisible(visible); }
     /// Repaints what ages.
     void tick();
 
@@ -55,35 +55,35 @@ protected:
 
 private:
     void connectSession();
-    void connectWaysIn();
-    void connectRequests();
-    void connectReading();
-    void connectRows();
-    void connectAlerts(bool remember);
+    void connectSessionActions();
+    void connectNodeActions();
+    void connectClusterActions();
+    void connectRowActions();
+    void connectAlerts(bool persistent);
     void connectHelp();
     void startDemo(int nodes);
     /// Ends the session, if the person agrees.
     void goToStartPage();
-    void showRecent();
+    void updateRecentClusters();
     void refresh();
     void retranslate();
 
     SessionBridge& m_bridge;
-    const Memory m_memory;
+    const Persistence m_persistence;
     // Each is given those above it that it needs, and knows none below.
     WindowMenus m_menus;
-    ConnectionFlow m_connections;
+    ConnectionController m_connections;
     LessonLibrary m_lessons;
-    LabFlow m_labs;
-    WindowParts m_parts;
+    LabController m_labs;
+    WindowWidgets m_parts;
     WindowLayout m_layout;
     PageNavigator m_pages;
-    SendFlow m_sending;
+    SendController m_sending;
     ClusterTitle m_title;
-    LabActions m_labActions;
-    OfferedActions m_offers;
-    PoliteLeave m_leave;
-    WindowLook m_look;
+    LabMenuBindings m_labBindings;
+    ActionEnabler m_actionEnabler;
+    GracefulShutdown m_shutdown;
+    WindowAppearance m_appearance;
 };
 
 }  // namespace swimscope::gui

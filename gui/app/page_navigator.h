@@ -8,7 +8,7 @@ namespace swimscope::gui {
 class SessionBridge;
 class WindowLayout;
 class WindowMenus;
-class WindowParts;
+class WindowWidgets;
 
 /// Which page is open and which node is chosen, on all pages at once; and where a press on a node,
 /// the headline or an alert leads.
@@ -16,21 +16,21 @@ class PageNavigator final : public QObject {
     Q_OBJECT
 
 public:
-    PageNavigator(SessionBridge& bridge, const WindowParts& parts, const WindowMenus& menus,
+    PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, const WindowMenus& menus,
                   WindowLayout& layout, QObject* parent);
 
     /// Empty as long as no node is known.
-    const QString& node() const { return m_node; }
-    /// A value of ViewRail::View.
+    const QString& selectedNode() const { return m_node; }
+    /// A value of SideBar::View.
     void showPage(int page);
     /// A value of LabPage::View, on the lab's page.
     void showLabView(int view);
-    void chooseNode(const QString& name);
+    void selectNode(const QString& name);
     /// Its row among the nodes, also when a filter hides it.
     void showNode(const QString& name);
     /// What `observer` believes of `node`.
-    void showBelief(const QString& node, const QString& observer);
-    void writeTo(const QString& node);
+    void showReportedState(const QString& selectedNode, const QString& observer);
+    void composeMessageTo(const QString& selectedNode);
     /// The page where the headline is best seen, with its members chosen.
     void showHeadline();
     /// By its findingKey(); what is not found any more leads to the headline.
@@ -38,18 +38,18 @@ public:
 
 Q_SIGNALS:
     void pageShown();
-    void nodeChosen();
+    void nodeSelected();
 
 private:
     void connectMenus(const WindowMenus& menus);
     void connectPages();
     void connectLab();
     void connectSession();
-    void step(int rows);
+    void moveSelection(int rows);
     void focusFilter();
 
     SessionBridge& m_bridge;
-    const WindowParts& m_parts;
+    const WindowWidgets& m_parts;
     WindowLayout& m_layout;
     QString m_node;
 };

@@ -9,28 +9,28 @@ namespace swimscope::gui {
 namespace {
 
 /// A polite leave takes about 6 s at most; the window waits a little longer and then goes.
-constexpr int kCeilingSeconds = 9;
+constexpr int kTimeoutSeconds = 9;
 
 }  // namespace
 
-PoliteLeave::PoliteLeave(SessionBridge& bridge, StatusLine& status, QWidget& window)
-    : QObject(&window), m_bridge(bridge), m_status(status), m_window(window), m_seconds(this) {
-    m_seconds.setObjectName(QStringLiteral("leaveTicker"));
-    connect(&m_seconds, &QTimer::timeout, this, &PoliteLeave::onSecond);
-    connect(&bridge, &SessionBridge::gone, this, &PoliteLeave::onGone);
-    connect(&bridge, &SessionBridge::stopped, this, &PoliteLeave::onStopped);
+GracefulShutdown::GracefulShutdown(SessionBridge& bridge, StatusLine& status, QWidget& window)
+    : QObject(&window), m_bridge(bridge), m_status(status), m_window(window), m_ticker(this) {
+    m_ticker.setObjectName(QStringLiteral("leaveTicker"));
+    connect(&m_ticker, &QTimer::timeout, this, &GracefulShutdown::onTick);
+    connect(&bridge, &SessionBridge::sessionDestroyed, this, &GracefulShutdown::onSessionEnded);
+    connect(&bridge, &SessionBridge::stopped, this, &GracefulShutdown::onStopped);
 }
 
-void PoliteLeave::begin() {
-    m_elapsed = 0;
+void GracefulShutdown::begin() {
+    m_elapsedSeconds = 0;
     m_status.setProgress(tr("Leaving the cluster…"));
-    m_seconds.start(1000);
+    m_ticker.start(1000);
     m_bridge.stop();
 }
 
-bool PoliteLeave::mayClose() {
+bool GracefulShutdown::requestClose() {
     // Past the ceiling the bridge's own end finishes what is left.
-    if (m_bridge.isGone() || (m_closing && m_elapsed >= kCeilingSeconds)) {
+    if (m_bridge.isIdle() || (m_closing && m_elapsedSeconds >= kTimeoutSeconds)) {
         return true;
     }
     if (!m_closing) {
@@ -40,23 +40,23 @@ bool PoliteLeave::mayClose() {
     return false;
 }
 
-void PoliteLeave::onSecond() {
-    ++m_elapsed;
-    m_status.setProgress(tr("Leaving the cluster, %1 s").arg(m_elapsed));
-    if (m_elapsed >= kCeilingSeconds && m_closing) {
+void GracefulShutdown::onTick() {
+    ++m_elapsedSeconds;
+    m_status.setProgress(tr("Leaving the cluster, %1 s").arg(m_elapsedSeconds));
+    if (m_elapsedSeconds >= kTimeoutSeconds && m_closing) {
         m_window.close();
     }
 }
 
 /// A window that closes has no use for what is still to be shown.
-void PoliteLeave::onGone() {
+void GracefulShutdown::onSessionEnded() {
     if (m_closing) {
         m_window.close();
     }
 }
 
-void PoliteLeave::onStopped() {
-    m_seconds.stop();
+void GracefulShutdown::onStopped() {
+    m_ticker.stop();
     m_status.setProgress({});
 }
 

@@ -11,26 +11,26 @@ class StatusLine;
 
 /// Ends the session politely, which takes some seconds that the status line counts. A window that
 /// is closed meanwhile waits for the end, up to a ceiling.
-class PoliteLeave final : public QObject {
+class GracefulShutdown final : public QObject {
     Q_OBJECT
 
 public:
-    PoliteLeave(SessionBridge& bridge, StatusLine& status, QWidget& window);
+    GracefulShutdown(SessionBridge& bridge, StatusLine& status, QWidget& window);
 
     void begin();
     /// Whether the window may close now. If not, it will be closed as soon as it may.
-    bool mayClose();
+    bool requestClose();
 
 private:
-    void onSecond();
-    void onGone();
+    void onTick();
+    void onSessionEnded();
     void onStopped();
 
     SessionBridge& m_bridge;
     StatusLine& m_status;
     QWidget& m_window;
-    QTimer m_seconds;
-    int m_elapsed = 0;
+    QTimer m_ticker;
+    int m_elapsedSeconds = 0;
     bool m_closing = false;
 };
 

@@ -18,7 +18,7 @@ struct RowExport {
 
 }  // namespace
 
-void exportRows(PlainTable rows, const QString& cluster, QWidget& window,
+void exportRows(ExportTable rows, const QString& cluster, QWidget& window,
                 std::function<void(const QString&)> done) {
     const QString path =
         chooseFileToSave(window, RowExport::tr("Export the rows"),
@@ -29,18 +29,19 @@ void exportRows(PlainTable rows, const QString& cluster, QWidget& window,
         return;
     }
     done(RowExport::tr("Writing %1").arg(path));
-    const auto why = std::make_shared<QString>();
+    const auto error = std::make_shared<QString>();
     // Whoever closes the window waits for the file.
     auto* writer = new TaskRunner(&window);
-    writer->run([rows = std::move(rows), path, why] { *why = saveTable(rows, path); },
-                [path, why, writer, &window, done = std::move(done)] {
+    writer->run([rows = std::move(rows), path, error] { *error = saveTable(rows, path); },
+                [path, error, writer, &window, done = std::move(done)] {
                     writer->deleteLater();
-                    if (why->isEmpty()) {
+                    if (error->isEmpty()) {
                         return done(RowExport::tr("The rows are saved in %1").arg(path));
                     }
                     done({});
-                    QMessageBox::warning(&window, RowExport::tr("Not saved"),
-                                         RowExport::tr("%1 cannot be written: %2").arg(path, *why));
+                    QMessageBox::warning(
+                        &window, RowExport::tr("Not saved"),
+                        RowExport::tr("%1 cannot be written: %2").arg(path, *error));
                 });
 }
 

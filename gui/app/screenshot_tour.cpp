@@ -32,7 +32,7 @@ constexpr int kRetryMilliseconds = 500;
 /// A view of the lab may have a part of the run gone through again.
 constexpr int kLabViewMilliseconds = 1500;
 /// How long a killed node may take to become suspect before the pictures are taken anyway.
-constexpr int kMostRetries = 40;
+constexpr int kMaxRetries = 40;
 
 void saveScreenshot(QWidget& widget, const QString& path) {
     if (!widget.grab().save(path)) {
@@ -42,7 +42,7 @@ void saveScreenshot(QWidget& widget, const QString& path) {
 
 /// Lets layouts and paint events of the last change happen before a picture is taken, and so long
 /// whatever a view asks of its session.
-void settle(int milliseconds = 0) {
+void processEventsFor(int milliseconds = 0) {
     QEventLoop loop;
     QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
     loop.exec();
@@ -52,12 +52,12 @@ void settle(int milliseconds = 0) {
     }
 }
 
-QString line(const QString& name, const QString& value) {
+QString formatField(const QString& name, const QString& value) {
     return name.leftJustified(14) + value + QLatin1Char('\n');
 }
 
-QString thousandths(std::optional<double> value) {
-    return value ? QString::number(*value, 'f', 3) : TextFormat::none();
+QString formatThreeDecimals(std::optional<double> value) {
+    return value ? QString::number(*value, 'f', 3) : TextFormat::placeholder();
 }
 
 QString membersText(const NodeTableModel& nodes) {
@@ -71,10 +71,11 @@ QString membersText(const NodeTableModel& nodes) {
                     .arg(name.leftJustified(16), record->address.leftJustified(22),
                          QString::fromLatin1(memberStateName(record->state())).leftJustified(8))
                     .arg(record->incarnation)
-                    .arg(thousandths(rtt.min), thousandths(rtt.median), thousandths(rtt.p99))
+                    .arg(formatThreeDecimals(rtt.min), formatThreeDecimals(rtt.median),
+                         formatThreeDecimals(rtt.p99))
                     .arg(rtt.samples)
                     .arg(rtt.lossPercent ? QString::number(*rtt.lossPercent, 'f', 1)
-                                         : TextFormat::none());
+                                         : TextFormat::placeholder());
     }
     return text;
 }
@@ -101,12 +102,12 @@ ScreenshotTour::ScreenshotTour(MainWindow& window, SessionBridge& bridge, const 
       m_directory(directory),
       m_seconds(seconds) {}
 
-void ScreenshotTour::shootFirstScreen(MainWindow& window, const QString& directory) {
+void ScreenshotTour::captureWelcomeScreen(MainWindow& window, const QString& directory) {
     const ThemeChoice before = ThemeNotifier::instance().choice();
     QDir().mkpath(directory);
     for (const char* theme : {"light", "dark"}) {
-        ThemeNotifier::instance().apply(themeChoiceOf(QLatin1String(theme)));
-        settle();
+        ThemeNotifier::instance().apply(parseThemeChoice(QLatin1String(theme)));
+        processEventsFor();
         saveScreenshot(window, QDir(directory).filePath(
                                    QStringLiteral("welcome-%1.png").arg(QLatin1String(theme))));
     }
@@ -115,168 +116,170 @@ void ScreenshotTour::shootFirstScreen(MainWindow& window, const QString& directo
 
 void ScreenshotTour::start() {
     m_directory.mkpath(QStringLiteral("."));
-    QTimer::singleShot(m_seconds * 500, this, &ScreenshotTour::actHalfway);
-    QTimer::singleShot(m_seconds * 1000, this, &ScreenshotTour::photograph);
+    QTimer::singleShot(m_seconds * 500, this, &ScreenshotTour::runScenario);
+    QTimer::singleShot(m_seconds * 1000, this, &ScreenshotTour::captureAll);
 }
 
 /// One node dies and one becomes slow, so that there is something to see from the first. A script
 /// has its own troubles.
-void ScreenshotTour::hurtLab() {
+void ScreenshotTour::injectLabFaults() {
     LabModel& lab = m_bridge.lab();
     const auto nodes = static_cast<sim::HostId>(lab.frame().nodes.size());
     if (nodes < 3 || !lab.frame().script || !lab.frame().script->entries.empty()) {
         return;
     }
     lab.select({nodes / 2});
-    sim::CompareWith rival;
-    const RivalOptions options = CompareWords::presets().front().options;
+    sim::CompareWith comparison;
+    const OptionOverrides options = ComparisonFormatter::presets().front().options;
     for (auto it = options.cbegin(); it != options.cend(); ++it) {
-        rival.options[it.key().toStdString()] = it.value().toStdString();
+        comparison.options[it.key().toStdString()] = it.value().toStdString();
     }
     if (!lab.frame().live) {
-        lab.request(std::move(rival));
+        lab.request(std::move(comparison));
         lab.request(sim::StartBroadcast{nodes / 4 + 1});
     }
-    lab.requestIntervention(sim::Kill{nodes - 1});
-    lab.requestIntervention(sim::Slow{nodes / 2, sim::Latency::constant(std::chrono::seconds(3))});
+    lab.requestFault(sim::Kill{nodes - 1});
+    lab.requestFault(sim::Slow{nodes / 2, sim::Latency::constant(std::chrono::seconds(3))});
 }
 
-void ScreenshotTour::actHalfway() {
+void ScreenshotTour::runScenario() {
     if (m_bridge.status().lab() != LabKind::None) {
-        return hurtLab();
+        return injectLabFaults();
     }
-    QStringList others;
+    QStringList peers;
     for (const QString& name : m_bridge.nodes().nodeNames()) {
         const NodeRecord* record = m_bridge.nodes().record(name);
-        if (record->demo && !record->self) {
-            others << name;
+        if (record->demo && !record->isLocal) {
+            peers << name;
         }
     }
     m_bridge.submitLine(QStringLiteral("members"));
     m_bridge.submitLine(QStringLiteral("health"));
     // Somebody else's cluster is looked at and not spoken to.
-    if (others.isEmpty()) {
+    if (peers.isEmpty()) {
         return;
     }
-    m_victim = others.last();
-    m_bridge.runDemoNode(m_victim, /*running=*/false);
-    m_bridge.send({others.first(), QByteArrayLiteral("{\"cmd\":\"flush\",\"cache\":\"sessions\"}"),
+    m_killedNode = peers.last();
+    m_bridge.setDemoNodeRunning(m_killedNode, /*running=*/false);
+    m_bridge.send({peers.first(), QByteArrayLiteral("{\"cmd\":\"flush\",\"cache\":\"sessions\"}"),
                    /*reliable=*/true, /*text=*/true});
-    m_bridge.send({others.first(), QByteArrayLiteral("\x01\x02\x2a\xff\x10"), /*reliable=*/false,
+    m_bridge.send({peers.first(), QByteArrayLiteral("\x01\x02\x2a\xff\x10"), /*reliable=*/false,
                    /*text=*/false});
-    m_bridge.ping(others.first());
+    m_bridge.ping(peers.first());
     m_bridge.send({{}, QByteArrayLiteral("deploy v42"), /*reliable=*/false, /*text=*/true});
     m_bridge.submitLine(QStringLiteral("send nobody-here hello"));
 }
 
-void ScreenshotTour::photograph() {
+void ScreenshotTour::captureAll() {
     const NodeTableModel& nodes = m_bridge.nodes();
-    const int troubled = nodes.countOf(MemberState::Suspect) + nodes.countOf(MemberState::Dead);
-    if (!m_victim.isEmpty() && troubled == 0 && m_waited < kMostRetries) {
-        ++m_waited;
-        QTimer::singleShot(kRetryMilliseconds, this, &ScreenshotTour::photograph);
+    const int unhealthy =
+        nodes.countByState(MemberState::Suspect) + nodes.countByState(MemberState::Dead);
+    if (!m_killedNode.isEmpty() && unhealthy == 0 && m_retries < kMaxRetries) {
+        ++m_retries;
+        QTimer::singleShot(kRetryMilliseconds, this, &ScreenshotTour::captureAll);
         return;
     }
-    if (!m_victim.isEmpty()) {
-        m_window.selectNode(m_victim);
+    if (!m_killedNode.isEmpty()) {
+        m_window.selectNode(m_killedNode);
     }
     const ThemeChoice before = ThemeNotifier::instance().choice();
-    shootTheme(QStringLiteral("light"));
-    shootTheme(QStringLiteral("dark"));
+    captureTheme(QStringLiteral("light"));
+    captureTheme(QStringLiteral("dark"));
     ThemeNotifier::instance().apply(before);
     finish();
 }
 
-void ScreenshotTour::shootLab(const QString& theme) {
+void ScreenshotTour::captureLab(const QString& theme) {
     const std::array<const char*, LabPage::ViewCount> names = {"map", "space-time", "compare",
                                                                "dissemination"};
     for (int view = 0; view < LabPage::ViewCount; ++view) {
         m_window.showLabView(view);
-        settle(kLabViewMilliseconds);
-        shoot(QStringLiteral("lab-%1-%2")
-                  .arg(QLatin1String(names[static_cast<std::size_t>(view)]), theme));
+        processEventsFor(kLabViewMilliseconds);
+        capture(QStringLiteral("lab-%1-%2")
+                    .arg(QLatin1String(names[static_cast<std::size_t>(view)]), theme));
     }
     m_window.showLabView(LabPage::Map);
-    m_window.setProjector(true);
-    settle(kLabViewMilliseconds);
-    shoot(QStringLiteral("lab-projector-") + theme);
-    m_window.setProjector(false);
-    settle(kRetryMilliseconds);
+    m_window.setProjectorMode(true);
+    processEventsFor(kLabViewMilliseconds);
+    capture(QStringLiteral("lab-projector-") + theme);
+    m_window.setProjectorMode(false);
+    processEventsFor(kRetryMilliseconds);
     NewLabDialog dialog({}, &m_window);
     dialog.show();
-    settle();
+    processEventsFor();
     saveScreenshot(dialog, m_directory.filePath(QStringLiteral("lab-new-%1.png").arg(theme)));
 }
 
-void ScreenshotTour::shootTheme(const QString& theme) {
-    ThemeNotifier::instance().apply(themeChoiceOf(theme));
+void ScreenshotTour::captureTheme(const QString& theme) {
+    ThemeNotifier::instance().apply(parseThemeChoice(theme));
     // A pointer over the table would hold back the sorting, and only an active window shows a full
     // selection.
     QCursor::setPos(0, 0);
     m_window.activateWindow();
-    settle();
+    processEventsFor();
     if (m_bridge.status().lab() != LabKind::None) {
-        shootLab(theme);
+        captureLab(theme);
     }
-    m_window.showView(ViewRail::Nodes);
-    shoot(QStringLiteral("nodes-") + theme);
-    const bool reading = m_bridge.beliefs().reading();
-    if (reading || m_bridge.status().lab() != LabKind::None) {
-        m_window.showView(ViewRail::Beliefs);
-        shoot(QStringLiteral("beliefs-") + theme);
+    m_window.showView(SideBar::Nodes);
+    capture(QStringLiteral("nodes-") + theme);
+    const bool polling = m_bridge.memberViews().isPolling();
+    if (polling || m_bridge.status().lab() != LabKind::None) {
+        m_window.showView(SideBar::MemberViews);
+        capture(QStringLiteral("beliefs-") + theme);
     }
-    if (reading) {
-        m_window.showView(ViewRail::Links);
-        shoot(QStringLiteral("links-") + theme);
-        m_window.showView(ViewRail::Findings);
-        shoot(QStringLiteral("findings-") + theme);
+    if (polling) {
+        m_window.showView(SideBar::Connectivity);
+        capture(QStringLiteral("links-") + theme);
+        m_window.showView(SideBar::Findings);
+        capture(QStringLiteral("findings-") + theme);
     }
-    m_window.showView(ViewRail::Events);
-    shoot(QStringLiteral("events-") + theme);
-    m_window.showView(ViewRail::Messages);
-    shoot(QStringLiteral("messages-") + theme);
-    m_window.showView(ViewRail::Nodes);
-    m_window.setConsoleShown(true);
-    shoot(QStringLiteral("console-") + theme);
-    m_window.setConsoleShown(false);
+    m_window.showView(SideBar::Events);
+    capture(QStringLiteral("events-") + theme);
+    m_window.showView(SideBar::Messages);
+    capture(QStringLiteral("messages-") + theme);
+    m_window.showView(SideBar::Nodes);
+    m_window.setConsoleVisible(true);
+    capture(QStringLiteral("console-") + theme);
+    m_window.setConsoleVisible(false);
     // Pictures are shown to others: nobody's own profiles are in them.
     const QTemporaryDir empty;
     ProfileStore profiles(empty.path());
-    KeyVault vault(makeKeyring());
-    ConnectionDialog dialog(profiles, vault, &m_window);
+    KeyStore keyStore(makeKeyring());
+    ConnectionDialog dialog(profiles, keyStore, &m_window);
     dialog.show();
-    settle();
+    processEventsFor();
     saveScreenshot(dialog, m_directory.filePath(QStringLiteral("connection-%1.png").arg(theme)));
 }
 
-void ScreenshotTour::shoot(const QString& name) {
+void ScreenshotTour::capture(const QString& name) {
     m_window.tick();
-    settle();
+    processEventsFor();
     saveScreenshot(m_window, m_directory.filePath(name + QStringLiteral(".png")));
 }
 
 QString ScreenshotTour::summary(SessionBridge& bridge) {
     const NodeTableModel& nodes = bridge.nodes();
     const SessionStatus& status = bridge.status();
-    QString text = line(QStringLiteral("member"),
-                        status.nodeName() + QStringLiteral(" at ") + status.address());
-    text += line(QStringLiteral("dialect"), status.dialect());
-    text += line(QStringLiteral("encrypted"),
-                 status.encrypted() ? QStringLiteral("yes") : QStringLiteral("no"));
-    text += line(QStringLiteral("health score"), QString::number(status.healthScore()));
-    text += line(status.watches() ? QStringLiteral("bytes/s") : QStringLiteral("packets/s"),
-                 QStringLiteral("in %1, out %2")
-                     .arg(status.flow().in, 0, 'f', 1)
-                     .arg(status.flow().out, 0, 'f', 1));
-    text += line(QStringLiteral("dropped"), QString::number(status.dropped()));
-    text += line(QStringLiteral("rejected"), QString::number(status.rejected()));
+    QString text = formatField(QStringLiteral("member"),
+                               status.nodeName() + QStringLiteral(" at ") + status.address());
+    text += formatField(QStringLiteral("dialect"), status.app());
+    text += formatField(QStringLiteral("encrypted"),
+                        status.encrypted() ? QStringLiteral("yes") : QStringLiteral("no"));
+    text += formatField(QStringLiteral("health score"), QString::number(status.healthScore()));
+    text +=
+        formatField(status.isObserving() ? QStringLiteral("bytes/s") : QStringLiteral("packets/s"),
+                    QStringLiteral("in %1, out %2")
+                        .arg(status.trafficRate().in, 0, 'f', 1)
+                        .arg(status.trafficRate().out, 0, 'f', 1));
+    text += formatField(QStringLiteral("dropped"), QString::number(status.dropped()));
+    text += formatField(QStringLiteral("rejected"), QString::number(status.rejected()));
     QStringList states;
     for (const MemberState state : kMemberStates) {
         states << QStringLiteral("%1 %2")
-                      .arg(nodes.countOf(state))
+                      .arg(nodes.countByState(state))
                       .arg(QLatin1String(memberStateName(state)));
     }
-    text += line(QStringLiteral("states"), states.join(QStringLiteral(", ")));
+    text += formatField(QStringLiteral("states"), states.join(QStringLiteral(", ")));
     text += QStringLiteral("\nmembers\n") + membersText(nodes);
     text += QStringLiteral("\nevents (the last of %1)\n").arg(bridge.events().totalCount()) +
             tailText(bridge.events(), kEventLines);

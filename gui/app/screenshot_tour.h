@@ -19,25 +19,25 @@ public:
                    QObject* parent = nullptr);
     void start();
     /// In both themes, before there is a session.
-    static void shootFirstScreen(MainWindow& window, const QString& directory);
+    static void captureWelcomeScreen(MainWindow& window, const QString& directory);
     /// Members, counts, round trips, the last events and the counters as plain text.
     static QString summary(SessionBridge& bridge);
 
 private:
-    void actHalfway();
-    void photograph();
-    void hurtLab();
-    void shootLab(const QString& theme);
-    void shootTheme(const QString& theme);
-    void shoot(const QString& name);
+    void runScenario();
+    void captureAll();
+    void injectLabFaults();
+    void captureLab(const QString& theme);
+    void captureTheme(const QString& theme);
+    void capture(const QString& name);
     void finish();
 
     MainWindow& m_window;
     SessionBridge& m_bridge;
     QDir m_directory;
     int m_seconds;
-    QString m_victim;
-    int m_waited = 0;
+    QString m_killedNode;
+    int m_retries = 0;
 };
 
 }  // namespace swimscope::gui

@@ -21,194 +21,202 @@
 namespace swimscope::gui {
 namespace {
 
-enum class Reach { Nobody, One, Everybody };
+enum class Recipients { None, One, All };
 
 /// Read as the session will read it, quotes and tabs included; what it refuses sends nothing.
-std::optional<session::Command> commandOf(const QString& line) {
+std::optional<session::SessionCommand> parseSessionCommand(const QString& line) {
     auto parsed = session::parseConsoleLine(line.toStdString());
-    auto* command = parsed ? std::get_if<session::Command>(&*parsed) : nullptr;
+    auto* command = parsed ? std::get_if<session::SessionCommand>(&*parsed) : nullptr;
     return command == nullptr ? std::nullopt : std::optional(std::move(*command));
 }
 
 /// Whom a command would put bytes before.
-Reach reachOf(const std::optional<session::Command>& command) {
+Recipients classifyRecipients(const std::optional<session::SessionCommand>& command) {
     if (!command) {
-        return Reach::Nobody;
+        return Recipients::None;
     }
-    if (std::holds_alternative<session::Broadcast>(*command) ||
-        std::holds_alternative<session::UserEvent>(*command)) {
-        return Reach::Everybody;
+    if (std::holds_alternative<session::BroadcastCommand>(*command) ||
+        std::holds_alternative<session::UserEventCommand>(*command)) {
+        return Recipients::All;
     }
-    return std::holds_alternative<session::Send>(*command) ? Reach::One : Reach::Nobody;
+    return std::holds_alternative<session::SendCommand>(*command) ? Recipients::One
+                                                                  : Recipients::None;
 }
 
-dialect::Application applicationOf(const NodeRecord& record, bool serf) {
+dialect::Application detectNodeApplication(const NodeRecord& record, bool serf) {
     dialect::MemberRole role =
-        record.told ? *record.told->role() : dialect::describeMember(record.meta);
+        record.memberStatus ? *record.memberStatus->role() : dialect::describeMember(record.meta);
     if (record.demo || dialect::isSwimscope(record.meta)) {
         role.product = "Swimscope";
     }
-    const bool inRing = record.told && !record.told->ring()->empty();
+    const bool inRing = record.memberStatus && !record.memberStatus->ring()->empty();
     const char* stateName = serf ? "serf" : inRing ? "dskit" : "";
     return dialect::detectApplication(TextFormat::rawName(record.name), role, stateName);
 }
 
 }  // namespace
 
-SendFlow::SendFlow(SessionBridge& bridge, const WindowParts& parts, ConnectionFlow& connections,
-                   QWidget& window)
+SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts,
+                               ConnectionController& connections, QWidget& window)
     : QObject(&window),
       m_bridge(bridge),
       m_parts(parts),
       m_connections(connections),
       m_window(window) {
     const MessageComposer& composer = parts.pages->messages().composer();
-    connect(&composer, &MessageComposer::sendRequested, this, &SendFlow::send);
-    connect(&composer, &MessageComposer::unlockRequested, this, &SendFlow::unlock);
-    connect(parts.console, &ConsoleView::lineEntered, this, &SendFlow::submitLine);
+    connect(&composer, &MessageComposer::sendRequested, this, &SendController::send);
+    connect(&composer, &MessageComposer::unlockRequested, this, &SendController::unlock);
+    connect(parts.console, &ConsoleView::lineEntered, this, &SendController::submitLine);
     parts.console->setCompleter([&bridge](const QString& line) { return bridge.complete(line); });
-    connect(parts.strip, &SafetyStrip::sendingAllowedChanged, this, &SendFlow::onAllowed);
-    connect(&bridge.nodes(), &NodeTableModel::countsChanged, this, &SendFlow::offerNodes);
+    connect(parts.banner, &ConnectionBanner::sendingAllowedChanged, this,
+            &SendController::onSendingAllowedChanged);
+    connect(&bridge.nodes(), &NodeTableModel::countsChanged, this,
+            &SendController::updateRecipients);
     // The application of the peers is detected after the node list has arrived.
     connect(&bridge, &SessionBridge::updated, this, [this, last = std::pair(false, -1)]() mutable {
         const SessionStatus& status = m_bridge.status();
-        const std::pair now(status.rawLimit().everyoneIsEvent,
-                            static_cast<int>(status.contactState().kind));
+        const std::pair now(status.rawLimit().broadcastIsUserEvent,
+                            static_cast<int>(status.connectionState().kind));
         if (std::exchange(last, now) != now) {
-            offerNodes();
+            updateRecipients();
         }
     });
     connect(&bridge, &SessionBridge::started, this, [this] {
         // What is ours needs no care.
-        m_parts.strip->setSendingAllowed(m_bridge.status().demo() ||
-                                         m_bridge.status().lab() != LabKind::None);
+        m_parts.banner->setSendingAllowed(m_bridge.status().demo() ||
+                                          m_bridge.status().lab() != LabKind::None);
     });
 }
 
-void SendFlow::refresh() {
+void SendController::refresh() {
     const SessionStatus& status = m_bridge.status();
     const bool joined = status.phase() == SessionStatus::Phase::Joined;
-    const QString nobody = whyNobodyHears();
-    if (status.watches() && m_parts.strip->isSendingAllowed()) {
+    const QString noRecipients = noRecipientsReason();
+    if (status.isObserving() && m_parts.banner->isSendingAllowed()) {
         // Whoever joins again decides anew.
-        m_parts.strip->setSendingAllowed(false);
+        m_parts.banner->setSendingAllowed(false);
     }
     MessageComposer& composer = m_parts.pages->messages().composer();
     composer.setPayloadLimits(status.rawLimit(), status.envelopeLimit());
     composer.setAllowed(
-        joined && nobody.isEmpty() && m_parts.strip->isSendingAllowed(),
-        status.watches() ? tr("This session only reads: it sends no message. Join the cluster to "
-                              "send.")
-        : !joined        ? tr("There is no session to send with.")
-        : !nobody.isEmpty() ? nobody
-                            : tr("Sending is locked. Press Allow sending in the strip above."),
-        couldJoin()        ? tr("Join…")
-        : !joined          ? tr("Connect…")
-        : nobody.isEmpty() ? tr("Allow sending…")
-                           : QString());
+        joined && noRecipients.isEmpty() && m_parts.banner->isSendingAllowed(),
+        status.isObserving()
+            ? tr("This session only reads: it sends no message. Join the cluster to "
+                 "send.")
+        : !joined ? tr("There is no session to send with.")
+        : !noRecipients.isEmpty()
+            ? noRecipients
+            : tr("Sending is locked. Press Allow sending in the strip above."),
+        needsJoinToSend()        ? tr("Join…")
+        : !joined                ? tr("Connect…")
+        : noRecipients.isEmpty() ? tr("Allow sending…")
+                                 : QString());
 }
 
 /// Joining is what it takes to send: we only read, or were not let in.
-bool SendFlow::couldJoin() const {
+bool SendController::needsJoinToSend() const {
     const SessionStatus& status = m_bridge.status();
     return m_bridge.isRunning() &&
-           (status.watches() || status.contactState().kind == observe::ContactState::Kind::Refused);
+           (status.isObserving() ||
+            status.connectionState().kind == observe::ConnectionState::Kind::Refused);
 }
 
 /// Of a running member; empty when somebody would get what it sends.
-QString SendFlow::whyNobodyHears() const {
+QString SendController::noRecipientsReason() const {
     const SessionStatus& status = m_bridge.status();
     if (status.phase() != SessionStatus::Phase::Joined || status.lab() != LabKind::None) {
         return {};
     }
-    const observe::ContactState& state = status.contactState();
-    const QString outside =
-        state.kind == observe::ContactState::Kind::Joined ? QString() : engineText(state.text);
-    return !outside.isEmpty() || m_connections.asked().others > 0
-               ? outside
+    const observe::ConnectionState& state = status.connectionState();
+    const QString notJoinedReason =
+        state.kind == observe::ConnectionState::Kind::Joined ? QString() : engineText(state.text);
+    return !notJoinedReason.isEmpty() || m_connections.confirmationContext().livePeers > 0
+               ? notJoinedReason
                : tr("Nobody else is alive here who could get it.");
 }
 
-void SendFlow::offerNodes() {
-    QStringList others = m_bridge.nodes().nodeNames();
-    others.removeAll(m_bridge.status().nodeName());
+void SendController::updateRecipients() {
+    QStringList peers = m_bridge.nodes().nodeNames();
+    peers.removeAll(m_bridge.status().nodeName());
     // Whoever has said goodbye can be shown, and not written to.
-    others.removeIf([this](const QString& name) {
+    peers.removeIf([this](const QString& name) {
         const NodeRecord* record = m_bridge.nodes().record(name);
-        return record == nullptr || record->state() == MemberState::Left || record->forgottenSince;
+        return record == nullptr || record->state() == MemberState::Left || record->reapedAt;
     });
-    const bool serf = m_bridge.status().rawLimit().everyoneIsEvent;
+    const bool serf = m_bridge.status().rawLimit().broadcastIsUserEvent;
     MessageComposer::Applications applications;
-    for (const QString& name : std::as_const(others)) {
-        applications.insert(name, applicationOf(*m_bridge.nodes().record(name), serf));
+    for (const QString& name : std::as_const(peers)) {
+        applications.insert(name, detectNodeApplication(*m_bridge.nodes().record(name), serf));
     }
-    m_parts.pages->messages().composer().setNodes(others, applications);
+    m_parts.pages->messages().composer().setNodes(peers, applications);
     refresh();
 }
 
-void SendFlow::onAllowed(bool allowed) {
+void SendController::onSendingAllowedChanged(bool allowed) {
     if (allowed && !m_bridge.status().demo() &&
-        !mayAllowSending(m_connections.asked(), &m_window)) {
-        m_parts.strip->setSendingAllowed(false);
+        !confirmAllowSending(m_connections.confirmationContext(), &m_window)) {
+        m_parts.banner->setSendingAllowed(false);
     }
     refresh();
 }
 
-void SendFlow::unlock() {
-    if (couldJoin()) {
-        m_connections.chooseContact(ContactLevel::Join);
+void SendController::unlock() {
+    if (needsJoinToSend()) {
+        m_connections.setAccessMode(AccessMode::Join);
     } else if (m_bridge.status().phase() == SessionStatus::Phase::Joined) {
-        m_parts.strip->setSendingAllowed(true);
+        m_parts.banner->setSendingAllowed(true);
     } else {
-        m_connections.askAgain();
+        m_connections.editCurrentConnection();
     }
 }
 
-bool SendFlow::mayBroadcastNow() {
+bool SendController::confirmBroadcastIfNeeded() {
     const SessionStatus& status = m_bridge.status();
     if (status.demo() || status.lab() != LabKind::None || !m_bridge.isRunning()) {
         return true;
     }
-    AskedCluster cluster = m_connections.asked();
-    cluster.serf = status.rawLimit().everyoneIsEvent;
-    return mayBroadcast(cluster, &m_window);
+    ConfirmationContext cluster = m_connections.confirmationContext();
+    cluster.serf = status.rawLimit().broadcastIsUserEvent;
+    return confirmBroadcast(cluster, &m_window);
 }
 
-void SendFlow::send(const OutgoingMessage& message) {
-    if (!message.node.isEmpty() || mayBroadcastNow()) {
+void SendController::send(const OutgoingMessage& message) {
+    if (!message.node.isEmpty() || confirmBroadcastIfNeeded()) {
         m_bridge.send(message);
     }
 }
 
-void SendFlow::measureLinks(bool agreed) {
-    if (!agreed && !m_connections.mayMeasureLinks()) {
+void SendController::measureConnectivity(bool confirmed) {
+    if (!confirmed && !m_connections.confirmMeasurement()) {
         return;
     }
     // What was agreed to here is said to the session as on a terminal.
     m_bridge.submitLine(QStringLiteral("links --yes"));
 }
 
-void SendFlow::submitLine(const QString& line) {
-    const std::optional<session::Command> command = commandOf(line);
-    if (const auto* links = command ? std::get_if<session::MeasureLinks>(&*command) : nullptr) {
-        return measureLinks(links->agreed);
+void SendController::submitLine(const QString& line) {
+    const std::optional<session::SessionCommand> command = parseSessionCommand(line);
+    if (const auto* links =
+            command ? std::get_if<session::ConnectivityCommand>(&*command) : nullptr) {
+        return measureConnectivity(links->confirmed);
     }
-    const auto* contact = command ? std::get_if<session::SetContact>(&*command) : nullptr;
-    if (contact != nullptr && contact->level == ContactLevel::Join && m_bridge.isRunning() &&
-        !mayJoin(m_connections.asked(), &m_window)) {
+    const auto* setMode = command ? std::get_if<session::SetModeCommand>(&*command) : nullptr;
+    if (setMode != nullptr && setMode->mode == AccessMode::Join && m_bridge.isRunning() &&
+        !confirmJoin(m_connections.confirmationContext(), &m_window)) {
         return;
     }
-    const Reach reach = reachOf(command);
-    const QString whyNot = reach == Reach::Nobody || !m_bridge.isRunning() ? QString()
-                           : !m_parts.strip->isSendingAllowed()
-                               ? tr("Sending is locked. Press Allow sending in the strip above.")
-                               : whyNobodyHears();
-    if (!whyNot.isEmpty()) {
+    const Recipients recipients = classifyRecipients(command);
+    const QString blockedReason =
+        recipients == Recipients::None || !m_bridge.isRunning() ? QString()
+        : !m_parts.banner->isSendingAllowed()
+            ? tr("Sending is locked. Press Allow sending in the strip above.")
+            : noRecipientsReason();
+    if (!blockedReason.isEmpty()) {
         m_bridge.console().add(ConsoleModel::Input, line);
-        m_bridge.console().add(ConsoleModel::Failure, whyNot);
+        m_bridge.console().add(ConsoleModel::Failure, blockedReason);
         return;
     }
-    if (reach != Reach::Everybody || mayBroadcastNow()) {
+    if (recipients != Recipients::All || confirmBroadcastIfNeeded()) {
         m_bridge.submitLine(line);
     }
 }

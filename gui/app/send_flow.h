@@ -8,18 +8,18 @@ class QWidget;
 
 namespace swimscope::gui {
 
-class ConnectionFlow;
+class ConnectionController;
 class SessionBridge;
-class WindowParts;
+class WindowWidgets;
 
 /// What a person sends, from the composer or the console: nothing while the strip has it locked,
 /// and what everybody shall hear after a question.
-class SendFlow final : public QObject {
+class SendController final : public QObject {
     Q_OBJECT
 
 public:
-    SendFlow(SessionBridge& bridge, const WindowParts& parts, ConnectionFlow& connections,
-             QWidget& window);
+    SendController(SessionBridge& bridge, const WindowWidgets& parts,
+                   ConnectionController& connections, QWidget& window);
 
     /// As if it was typed into the console.
     void submitLine(const QString& line);
@@ -30,17 +30,17 @@ private:
     void send(const OutgoingMessage& message);
     /// Whoever is locked out is led to what unlocks: the strip, joining, or a session.
     void unlock();
-    bool couldJoin() const;
-    QString whyNobodyHears() const;
-    void onAllowed(bool allowed);
-    void offerNodes();
-    void measureLinks(bool agreed);
+    bool needsJoinToSend() const;
+    QString noRecipientsReason() const;
+    void onSendingAllowedChanged(bool allowed);
+    void updateRecipients();
+    void measureConnectivity(bool confirmed);
     /// A broadcast to a cluster of others is asked about first.
-    bool mayBroadcastNow();
+    bool confirmBroadcastIfNeeded();
 
     SessionBridge& m_bridge;
-    const WindowParts& m_parts;
-    ConnectionFlow& m_connections;
+    const WindowWidgets& m_parts;
+    ConnectionController& m_connections;
     QWidget& m_window;
 };
 

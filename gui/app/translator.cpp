@@ -23,18 +23,18 @@ QString Translator::systemLanguage() {
 void Translator::setLanguage(const QString& language) {
     m_language = language.isEmpty() ? QStringLiteral("system") : language;
     const QString code = m_language == QLatin1String("system") ? systemLanguage() : m_language;
-    QCoreApplication::removeTranslator(&m_own);
-    QCoreApplication::removeTranslator(&m_qt);
+    QCoreApplication::removeTranslator(&m_appTranslator);
+    QCoreApplication::removeTranslator(&m_qtTranslator);
     const QLocale locale(code == QLatin1String("en") ? QStringLiteral("en_US") : code);
     QLocale::setDefault(m_language == QLatin1String("system") ? QLocale::system() : locale);
     // Ours is there for English too: it holds the plural forms.
-    if (m_own.load(QStringLiteral(":/i18n/swimscope_%1.qm").arg(code))) {
-        QCoreApplication::installTranslator(&m_own);
+    if (m_appTranslator.load(QStringLiteral(":/i18n/swimscope_%1.qm").arg(code))) {
+        QCoreApplication::installTranslator(&m_appTranslator);
     }
     // The desktop's words for buttons and menus of text fields; without them those stay English.
     const QString path = QLibraryInfo::path(QLibraryInfo::TranslationsPath);
-    if (m_qt.load(QStringLiteral("qtbase_%1").arg(code), path)) {
-        QCoreApplication::installTranslator(&m_qt);
+    if (m_qtTranslator.load(QStringLiteral("qtbase_%1").arg(code), path)) {
+        QCoreApplication::installTranslator(&m_qtTranslator);
     }
 }
 

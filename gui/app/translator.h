@@ -31,8 +31,8 @@ public:
 
 private:
     QString m_language;
-    BareNameTranslator m_own;
-    QTranslator m_qt;
+    BareNameTranslator m_appTranslator;
+    QTranslator m_qtTranslator;
 };
 
 }  // namespace swimscope::gui

@@ -23,29 +23,31 @@ namespace swimscope::gui {
 namespace {
 
 /// In pixels at normal zoom; narrower windows drop the details dock and long labels.
-constexpr int kCompactBelow = 1100;
+constexpr int kCompactWidth = 1100;
 constexpr int kProjectorZoom = 150;
 
 }  // namespace
 
-WindowLayout::WindowLayout(const WindowParts& parts, const WindowMenus& menus, QMainWindow& window)
+WindowLayout::WindowLayout(const WindowWidgets& parts, const WindowMenus& menus,
+                           QMainWindow& window)
     : QObject(&window),
       m_parts(parts),
       m_menus(menus),
       m_window(window),
-      m_leaveProjector(new QShortcut(Qt::Key_Escape, &window)) {
-    m_leaveProjector->setObjectName(QStringLiteral("leaveProjector"));
-    m_leaveProjector->setEnabled(false);
-    connect(m_leaveProjector, &QShortcut::activated, this, [this] { setProjector(false); });
+      m_exitProjectorShortcut(new QShortcut(Qt::Key_Escape, &window)) {
+    m_exitProjectorShortcut->setObjectName(QStringLiteral("leaveProjector"));
+    m_exitProjectorShortcut->setEnabled(false);
+    connect(m_exitProjectorShortcut, &QShortcut::activated, this,
+            [this] { setProjectorMode(false); });
     connectMenus(menus);
     connectDocks();
     connect(&Zoom::instance(), &Zoom::changed, this, &WindowLayout::fitToWidth);
 }
 
 void WindowLayout::connectMenus(const WindowMenus& menus) {
-    connect(menus.details, &QAction::triggered, this, &WindowLayout::setDetailsShown);
-    connect(menus.console, &QAction::triggered, this, &WindowLayout::setConsoleShown);
-    connect(menus.projector, &QAction::triggered, this, &WindowLayout::setProjector);
+    connect(menus.details, &QAction::triggered, this, &WindowLayout::setDetailsVisible);
+    connect(menus.console, &QAction::triggered, this, &WindowLayout::setConsoleVisible);
+    connect(menus.projector, &QAction::triggered, this, &WindowLayout::setProjectorMode);
     connect(menus.resetLayout, &QAction::triggered, this, &WindowLayout::reset);
     connect(menus.fullScreen, &QAction::triggered, &m_window,
             [this](bool full) { full ? m_window.showFullScreen() : m_window.showNormal(); });
@@ -54,68 +56,69 @@ void WindowLayout::connectMenus(const WindowMenus& menus) {
 void WindowLayout::connectDocks() {
     connect(m_parts.detailsDock, &QDockWidget::visibilityChanged, this, [this] {
         m_menus.details->setChecked(m_parts.detailsDock->isVisible());
-        fitSummary();
+        updateSummary();
     });
     connect(m_parts.consoleDock, &QDockWidget::visibilityChanged, this, [this] {
         m_menus.console->setChecked(m_parts.consoleDock->isVisible());
         m_parts.pages->setConsoleOpen(m_parts.consoleDock->isVisible());
     });
     connect(m_parts.pages, &SessionPages::consoleRequested, this,
-            [this] { setConsoleShown(true); });
+            [this] { setConsoleVisible(true); });
     connect(&m_parts.pages->summary(), &SelectionSummary::detailsRequested, this,
-            [this] { setDetailsShown(true); });
+            [this] { setDetailsVisible(true); });
 }
 
-void WindowLayout::setOpen(bool open) {
-    m_open = open;
-    m_parts.middle->setCurrentIndex(open ? 1 : 0);
-    m_parts.stripBar->setVisible(open);
-    for (QWidget* bar : {m_parts.toolBar, m_parts.railBar}) {
-        bar->setVisible(open && !m_zoomBefore);
+void WindowLayout::setSessionVisible(bool visible) {
+    m_sessionVisible = visible;
+    m_parts.centralStack->setCurrentIndex(visible ? 1 : 0);
+    m_parts.bannerBar->setVisible(visible);
+    for (QWidget* bar : {m_parts.toolBar, m_parts.sideToolBar}) {
+        bar->setVisible(visible && !m_zoomBeforeProjector);
     }
-    arrange();
-    Q_EMIT opened();
+    updateDocks();
+    Q_EMIT sessionVisibilityChanged();
 }
 
-void WindowLayout::arrange() {
-    m_parts.detailsDock->setVisible(m_open && detailsFit());
-    fitSummary();
+void WindowLayout::updateDocks() {
+    m_parts.detailsDock->setVisible(m_sessionVisible && shouldShowDetails());
+    updateSummary();
 }
 
-bool WindowLayout::detailsFit() const {
+bool WindowLayout::shouldShowDetails() const {
     const int view = m_parts.pages->view();
-    return m_detailsWanted && !m_zoomBefore && m_window.width() >= scaled(kCompactBelow) &&
-           (view == ViewRail::Nodes || view == ViewRail::Events);
+    return m_detailsEnabled && !m_zoomBeforeProjector &&
+           m_window.width() >= scaled(kCompactWidth) &&
+           (view == SideBar::Nodes || view == SideBar::Events);
 }
 
 /// A line about the chosen node, where nothing else on the page says it.
-void WindowLayout::fitSummary() {
+void WindowLayout::updateSummary() {
     const int view = m_parts.pages->view();
     m_parts.pages->summary().setDetailsOpen(
-        m_zoomBefore || m_parts.detailsDock->isVisible() || view == ViewRail::Lab ||
-        (view >= ViewRail::Beliefs && view <= ViewRail::Findings));
+        m_zoomBeforeProjector || m_parts.detailsDock->isVisible() || view == SideBar::Lab ||
+        (view >= SideBar::MemberViews && view <= SideBar::Findings));
 }
 
 void WindowLayout::fitToWidth() {
-    const bool compact = m_window.width() < scaled(kCompactBelow);
-    if (m_parts.rail->isCompact() == compact) {
+    const bool compact = m_window.width() < scaled(kCompactWidth);
+    if (m_parts.sideBar->isCompact() == compact) {
         return;
     }
-    m_parts.rail->setCompact(compact);
+    m_parts.sideBar->setCompact(compact);
     m_parts.counts->setCompact(compact);
-    arrange();
+    updateDocks();
 }
 
-void WindowLayout::setConsoleShown(bool shown) {
-    m_parts.consoleDock->setVisible(shown);
-    if (shown) {
+void WindowLayout::setConsoleVisible(bool visible) {
+    m_parts.consoleDock->setVisible(visible);
+    if (visible) {
         m_parts.console->focusInput();
     }
 }
 
-void WindowLayout::setDetailsShown(bool shown) {
-    m_detailsWanted = shown;
-    m_parts.detailsDock->setVisible(shown);
+void WindowLayout::setDetailsVisible(bool visible) {
+    m_detailsEnabled = visible;
+    m_parts.detailsDock->setVisible(visible);
 }
 
 void WindowLayout::reset() {
@@ -123,31 +126,31 @@ void WindowLayout::reset() {
     m_parts.consoleDock->setFloating(false);
     m_window.addDockWidget(Qt::RightDockWidgetArea, m_parts.detailsDock);
     m_window.addDockWidget(Qt::BottomDockWidgetArea, m_parts.consoleDock);
-    setDetailsShown(m_open);
-    setConsoleShown(false);
+    setDetailsVisible(m_sessionVisible);
+    setConsoleVisible(false);
 }
 
 int WindowLayout::zoom() const {
-    return m_zoomBefore.value_or(Zoom::instance().percent());
+    return m_zoomBeforeProjector.value_or(Zoom::instance().percent());
 }
 
-void WindowLayout::setProjector(bool on) {
-    if (on == m_zoomBefore.has_value()) {
+void WindowLayout::setProjectorMode(bool on) {
+    if (on == m_zoomBeforeProjector.has_value()) {
         return;
     }
     const int before = zoom();
-    m_zoomBefore = on ? std::optional(before) : std::nullopt;
-    Zoom::instance().set(on ? kProjectorZoom : before);
-    ThemeNotifier::instance().setStrong(on);
+    m_zoomBeforeProjector = on ? std::optional(before) : std::nullopt;
+    Zoom::instance().setPercent(on ? kProjectorZoom : before);
+    ThemeNotifier::instance().setHighContrast(on);
     m_window.menuBar()->setVisible(!on);
     m_window.statusBar()->setVisible(!on);
-    m_parts.pages->setBare(on);
+    m_parts.pages->setFooterHidden(on);
     if (m_parts.lab != nullptr) {
-        m_parts.lab->setBare(on);
+        m_parts.lab->setPresentationMode(on);
     }
     m_menus.projector->setChecked(on);
-    m_leaveProjector->setEnabled(on);
-    setOpen(m_open);
+    m_exitProjectorShortcut->setEnabled(on);
+    setSessionVisible(m_sessionVisible);
     m_menus.fullScreen->setChecked(on);
     on ? m_window.showFullScreen() : m_window.showNormal();
 }

@@ -19,120 +19,123 @@ namespace swimscope::gui {
 namespace {
 
 /// Raised whenever docks or columns change so much that a remembered look would not fit.
-constexpr int kLookVersion = 1;
+constexpr int kLayoutVersion = 1;
 /// Raised whenever the node table gets other columns, or other widths of them.
 constexpr int kColumnsVersion = 4;
 
-const QStringList& themeWords() {
-    static const QStringList words{QStringLiteral("system"), QStringLiteral("light"),
+const QStringList& themeNames() {
+    static const QStringList names{QStringLiteral("system"), QStringLiteral("light"),
                                    QStringLiteral("dark")};
-    return words;
+    return names;
 }
 
-const QStringList& languageWords() {
-    static const QStringList words{QStringLiteral("system"), QStringLiteral("en"),
+const QStringList& languageCodes() {
+    static const QStringList names{QStringLiteral("system"), QStringLiteral("en"),
                                    QStringLiteral("zh_CN")};
-    return words;
+    return names;
 }
 
 }  // namespace
 
-WindowLook::WindowLook(const WindowMenus& menus, Translator& translator, QMainWindow& window)
+WindowAppearance::WindowAppearance(const WindowMenus& menus, Translator& translator,
+                                   QMainWindow& window)
     : QObject(&window), m_translator(translator), m_window(window) {
-    const QSize room = window.screen()->availableGeometry().size();
-    window.setMinimumSize(QSize(760, 480).boundedTo(room));
-    window.resize(QSize(1280, 800).boundedTo(room));
+    const QSize available = window.screen()->availableGeometry().size();
+    window.setMinimumSize(QSize(760, 480).boundedTo(available));
+    window.resize(QSize(1280, 800).boundedTo(available));
     connectZoom(menus);
     connectTheme(menus);
     connectLanguage(menus);
     connectMotion(menus);
 }
 
-void WindowLook::connectZoom(const WindowMenus& menus) {
+void WindowAppearance::connectZoom(const WindowMenus& menus) {
     Zoom& zoom = Zoom::instance();
     const auto by = [&zoom](int step) {
-        return [&zoom, step] { zoom.set(zoom.percent() + step * Zoom::kStep); };
+        return [&zoom, step] { zoom.setPercent(zoom.percent() + step * Zoom::kStep); };
     };
     connect(menus.zoomIn, &QAction::triggered, this, by(1));
     connect(menus.zoomOut, &QAction::triggered, this, by(-1));
-    connect(menus.zoomReset, &QAction::triggered, this, [&zoom] { zoom.set(100); });
+    connect(menus.zoomReset, &QAction::triggered, this, [&zoom] { zoom.setPercent(100); });
 }
 
 /// A choice is kept when it is made in the menu: one of the command line is for once.
-void WindowLook::connectTheme(const WindowMenus& menus) {
+void WindowAppearance::connectTheme(const WindowMenus& menus) {
     ThemeNotifier& notifier = ThemeNotifier::instance();
     for (int i = 0; i < menus.themes.size(); ++i) {
         connect(menus.themes[i], &QAction::triggered, this, [&notifier, i] {
-            notifier.apply(themeChoiceOf(themeWords()[i]));
-            QSettings().setValue(QStringLiteral("theme"), themeWords()[i]);
+            notifier.apply(parseThemeChoice(themeNames()[i]));
+            QSettings().setValue(QStringLiteral("theme"), themeNames()[i]);
         });
     }
     const auto show = [&menus, &notifier] {
-        const QString word = themeChoiceWord(notifier.choice());
-        menus.themes[static_cast<int>(themeWords().indexOf(word))]->setChecked(true);
+        const QString name = themeChoiceName(notifier.choice());
+        menus.themes[static_cast<int>(themeNames().indexOf(name))]->setChecked(true);
     };
     connect(&notifier, &ThemeNotifier::changed, this, show);
     show();
 }
 
-void WindowLook::connectLanguage(const WindowMenus& menus) {
+void WindowAppearance::connectLanguage(const WindowMenus& menus) {
     for (int i = 0; i < menus.languages.size(); ++i) {
         connect(menus.languages[i], &QAction::triggered, this, [this, i] {
-            m_translator.setLanguage(languageWords()[i]);
-            QSettings().setValue(QStringLiteral("language"), languageWords()[i]);
+            m_translator.setLanguage(languageCodes()[i]);
+            QSettings().setValue(QStringLiteral("language"), languageCodes()[i]);
         });
     }
-    const auto language = qMax(qsizetype(0), languageWords().indexOf(m_translator.language()));
+    const auto language = qMax(qsizetype(0), languageCodes().indexOf(m_translator.language()));
     menus.languages[static_cast<int>(language)]->setChecked(true);
 }
 
-void WindowLook::connectMotion(const WindowMenus& menus) {
-    Motion& motion = Motion::instance();
+void WindowAppearance::connectMotion(const WindowMenus& menus) {
+    MotionSettings& motion = MotionSettings::instance();
     for (int i = 0; i < menus.motions.size(); ++i) {
         connect(menus.motions[i], &QAction::triggered, this,
-                [&motion, i] { motion.choose(static_cast<Motion::Choice>(i)); });
+                [&motion, i] { motion.setPreference(static_cast<MotionSettings::Preference>(i)); });
     }
-    menus.motions[static_cast<int>(motion.choice())]->setChecked(true);
+    menus.motions[static_cast<int>(motion.preference())]->setChecked(true);
 }
 
-void WindowLook::place(const QByteArray& geometry) {
+void WindowAppearance::restoreGeometry(const QByteArray& geometry) {
     m_window.restoreGeometry(geometry);
     // It may have been on a larger screen.
-    const QRect room = m_window.screen()->availableGeometry();
-    m_window.resize(m_window.size().boundedTo(room.size()));
+    const QRect available = m_window.screen()->availableGeometry();
+    m_window.resize(m_window.size().boundedTo(available.size()));
     const auto within = [](int at, int first, int last) {
         return std::clamp(at, first, std::max(first, last));
     };
-    m_window.move(within(m_window.x(), room.left(), room.right() + 1 - m_window.width()),
-                  within(m_window.y(), room.top(), room.bottom() + 1 - m_window.height()));
+    m_window.move(
+        within(m_window.x(), available.left(), available.right() + 1 - m_window.width()),
+        within(m_window.y(), available.top(), available.bottom() + 1 - m_window.height()));
 }
 
-void WindowLook::restore(WindowLayout& layout, NodesView& nodes, ConsoleModel& console) {
+void WindowAppearance::restore(WindowLayout& layout, NodesPage& nodes, ConsoleModel& console) {
     const QSettings settings;
-    Zoom::instance().set(settings.value(QStringLiteral("zoom"), 100).toInt());
-    place(settings.value(QStringLiteral("window/geometry")).toByteArray());
+    Zoom::instance().setPercent(settings.value(QStringLiteral("zoom"), 100).toInt());
+    restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray());
     m_window.restoreState(settings.value(QStringLiteral("window/state")).toByteArray(),
-                          kLookVersion);
+                          kLayoutVersion);
     if (settings.value(QStringLiteral("nodes/version")).toInt() == kColumnsVersion) {
         nodes.table().setColumnStates(settings.value(QStringLiteral("nodes/columns")).toMap());
     }
     nodes.setFilterHistory(settings.value(QStringLiteral("nodes/filters")).toStringList());
-    layout.wantDetails(settings.value(QStringLiteral("window/details"), true).toBool());
+    layout.setDetailsEnabled(settings.value(QStringLiteral("window/details"), true).toBool());
     console.setHistory(settings.value(QStringLiteral("console/history")).toStringList());
 }
 
-void WindowLook::save(const WindowLayout& layout, NodesView& nodes,
-                      const ConsoleModel& console) const {
+void WindowAppearance::save(const WindowLayout& layout, NodesPage& nodes,
+                            const ConsoleModel& console) const {
     QSettings settings;
     settings.setValue(QStringLiteral("window/geometry"), m_window.saveGeometry());
-    settings.setValue(QStringLiteral("window/state"), m_window.saveState(kLookVersion));
+    settings.setValue(QStringLiteral("window/state"), m_window.saveState(kLayoutVersion));
     settings.setValue(QStringLiteral("nodes/version"), kColumnsVersion);
     settings.setValue(QStringLiteral("nodes/columns"), nodes.table().columnStates());
     settings.setValue(QStringLiteral("nodes/filters"), nodes.filterHistory());
-    settings.setValue(QStringLiteral("window/details"), layout.detailsWanted());
+    settings.setValue(QStringLiteral("window/details"), layout.isDetailsEnabled());
     settings.setValue(QStringLiteral("console/history"), console.history());
     settings.setValue(QStringLiteral("zoom"), layout.zoom());
-    settings.setValue(QStringLiteral("motion"), Motion::wordOf(Motion::instance().choice()));
+    settings.setValue(QStringLiteral("motion"),
+                      MotionSettings::preferenceName(MotionSettings::instance().preference()));
 }
 
 }  // namespace swimscope::gui

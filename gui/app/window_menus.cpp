@@ -55,8 +55,8 @@ QMenu* WindowMenus::addSubmenu(QMenu* menu, const char* name) {
     return submenu;
 }
 
-QAction* WindowMenus::add(QMenu* menu, const char* name, const QKeySequence& key,
-                          const QString& iconName) {
+QAction* WindowMenus::createAction(QMenu* menu, const char* name, const QKeySequence& key,
+                                   const QString& iconName) {
     auto* action = new QAction(&m_window);
     action->setObjectName(QLatin1String(name));
     action->setShortcut(key);
@@ -73,7 +73,7 @@ QList<QAction*> WindowMenus::addChoices(QMenu* menu, const QStringList& names) {
     auto* group = new QActionGroup(this);
     QList<QAction*> actions;
     for (const QString& name : names) {
-        QAction* action = add(menu, name.toLatin1().constData());
+        QAction* action = createAction(menu, name.toLatin1().constData());
         action->setCheckable(true);
         group->addAction(action);
         actions << action;
@@ -83,44 +83,46 @@ QList<QAction*> WindowMenus::addChoices(QMenu* menu, const QStringList& names) {
 
 void WindowMenus::makeFileMenu() {
     m_file = addMenu("fileMenu");
-    connectTo = add(m_file, "actionConnect", QKeySequence(QStringLiteral("Ctrl+K")),
-                    QStringLiteral("connect"));
+    connectTo = createAction(m_file, "actionConnect", QKeySequence(QStringLiteral("Ctrl+K")),
+                             QStringLiteral("connect"));
     recent = addSubmenu(m_file, "recentMenu");
-    startPage = add(m_file, "actionStartPage");
+    startPage = createAction(m_file, "actionStartPage");
     m_file->addSeparator();
-    openDemo = add(m_file, "actionDemo", {}, QStringLiteral("nodes"));
-    openLab =
-        add(m_file, "actionOpenLab", QKeySequence(QStringLiteral("Ctrl+L")), QStringLiteral("lab"));
+    openDemo = createAction(m_file, "actionDemo", {}, QStringLiteral("nodes"));
+    openLab = createAction(m_file, "actionOpenLab", QKeySequence(QStringLiteral("Ctrl+L")),
+                           QStringLiteral("lab"));
     lessons = addSubmenu(m_file, "lessonsMenu");
     lessons->setIcon(icon(QStringLiteral("lab")));
-    copyLesson = add(lessons, "actionCopyLesson", {}, QStringLiteral("copy"));
-    ownLessons = add(lessons, "actionOwnLessons");
-    openRun = add(m_file, "actionOpenRun", QKeySequence(QStringLiteral("Ctrl+O")));
-    saveRun = add(m_file, "actionSaveRun", QKeySequence(QStringLiteral("Ctrl+S")));
-    exportPicture = add(m_file, "actionExportPicture", QKeySequence(QStringLiteral("Ctrl+Shift+E")),
-                        QStringLiteral("export"));
-    exportRows = add(m_file, "actionExportRows", QKeySequence(QStringLiteral("Ctrl+E")));
-    exportCounters = add(m_file, "actionExportCounters");
-    disconnect = add(m_file, "actionDisconnect", QKeySequence(QStringLiteral("Ctrl+Shift+K")),
+    copyLesson = createAction(lessons, "actionCopyLesson", {}, QStringLiteral("copy"));
+    userLessons = createAction(lessons, "actionOwnLessons");
+    openRun = createAction(m_file, "actionOpenRun", QKeySequence(QStringLiteral("Ctrl+O")));
+    saveRun = createAction(m_file, "actionSaveRun", QKeySequence(QStringLiteral("Ctrl+S")));
+    exportImage =
+        createAction(m_file, "actionExportPicture", QKeySequence(QStringLiteral("Ctrl+Shift+E")),
+                     QStringLiteral("export"));
+    exportRows = createAction(m_file, "actionExportRows", QKeySequence(QStringLiteral("Ctrl+E")));
+    exportCounters = createAction(m_file, "actionExportCounters");
+    disconnect =
+        createAction(m_file, "actionDisconnect", QKeySequence(QStringLiteral("Ctrl+Shift+K")),
                      QStringLiteral("disconnect"));
     m_file->addSeparator();
-    quit = add(m_file, "actionQuit", QKeySequence(QStringLiteral("Ctrl+Q")));
+    quit = createAction(m_file, "actionQuit", QKeySequence(QStringLiteral("Ctrl+Q")));
     quit->setMenuRole(QAction::QuitRole);
 }
 
 void WindowMenus::makeEditMenu() {
     m_edit = addMenu("editMenu");
     // Their keys are the lab's own: a text field has an undo of its own.
-    undo = add(m_edit, "actionUndo");
-    redo = add(m_edit, "actionRedo");
+    undo = createAction(m_edit, "actionUndo");
+    redo = createAction(m_edit, "actionRedo");
     m_edit->addSeparator();
-    find =
-        add(m_edit, "actionFind", QKeySequence(QStringLiteral("Ctrl+F")), QStringLiteral("search"));
+    find = createAction(m_edit, "actionFind", QKeySequence(QStringLiteral("Ctrl+F")),
+                        QStringLiteral("search"));
     m_edit->addSeparator();
-    copyRows = add(m_edit, "actionCopyRows", {}, QStringLiteral("copy"));
-    copyJson = add(m_edit, "actionCopyJson", QKeySequence(QStringLiteral("Ctrl+Shift+C")));
+    copyRows = createAction(m_edit, "actionCopyRows", {}, QStringLiteral("copy"));
+    copyJson = createAction(m_edit, "actionCopyJson", QKeySequence(QStringLiteral("Ctrl+Shift+C")));
     m_edit->addSeparator();
-    clearConsole = add(m_edit, "actionClearConsole");
+    clearConsole = createAction(m_edit, "actionClearConsole");
 }
 
 void WindowMenus::makeViewMenu() {
@@ -131,14 +133,14 @@ void WindowMenus::makeViewMenu() {
                             QStringLiteral("lab")};
     for (int i = 0; i < names.size(); ++i) {
         const QString name = QStringLiteral("actionView%1").arg(i);
-        views << add(m_view, name.toLatin1().constData(),
-                     QKeySequence(QStringLiteral("Ctrl+%1").arg(i + 1)), names[i]);
+        views << createAction(m_view, name.toLatin1().constData(),
+                              QKeySequence(QStringLiteral("Ctrl+%1").arg(i + 1)), names[i]);
     }
     m_view->addSeparator();
-    details =
-        add(m_view, "actionDetails", QKeySequence(QStringLiteral("F9")), QStringLiteral("details"));
-    console = add(m_view, "actionConsole", QKeySequence(QStringLiteral("Ctrl+`")),
-                  QStringLiteral("console"));
+    details = createAction(m_view, "actionDetails", QKeySequence(QStringLiteral("F9")),
+                           QStringLiteral("details"));
+    console = createAction(m_view, "actionConsole", QKeySequence(QStringLiteral("Ctrl+`")),
+                           QStringLiteral("console"));
     details->setCheckable(true);
     console->setCheckable(true);
     m_view->addSeparator();
@@ -155,46 +157,48 @@ void WindowMenus::makeViewMenu() {
                          {QStringLiteral("actionMotionSystem"), QStringLiteral("actionMotionFull"),
                           QStringLiteral("actionMotionReduced")});
     m_view->addSeparator();
-    zoomIn = add(m_view, "actionZoomIn", QKeySequence(QStringLiteral("Ctrl++")));
+    zoomIn = createAction(m_view, "actionZoomIn", QKeySequence(QStringLiteral("Ctrl++")));
     // The plus needs Shift on many keyboards; the key is meant.
     zoomIn->setShortcuts({zoomIn->shortcut(), QKeySequence(QStringLiteral("Ctrl+="))});
-    zoomOut = add(m_view, "actionZoomOut", QKeySequence(QStringLiteral("Ctrl+-")));
-    zoomReset = add(m_view, "actionZoomReset", QKeySequence(QStringLiteral("Ctrl+0")));
+    zoomOut = createAction(m_view, "actionZoomOut", QKeySequence(QStringLiteral("Ctrl+-")));
+    zoomReset = createAction(m_view, "actionZoomReset", QKeySequence(QStringLiteral("Ctrl+0")));
     m_view->addSeparator();
-    resetLayout = add(m_view, "actionResetLayout");
-    fullScreen = add(m_view, "actionFullScreen", QKeySequence(QStringLiteral("F11")));
+    resetLayout = createAction(m_view, "actionResetLayout");
+    fullScreen = createAction(m_view, "actionFullScreen", QKeySequence(QStringLiteral("F11")));
     fullScreen->setCheckable(true);
-    projector = add(m_view, "actionProjector", QKeySequence(QStringLiteral("Shift+F11")));
+    projector = createAction(m_view, "actionProjector", QKeySequence(QStringLiteral("Shift+F11")));
     projector->setCheckable(true);
 }
 
 void WindowMenus::makeClusterMenu() {
     m_cluster = addMenu("clusterMenu");
-    m_contact = addSubmenu(m_cluster, "contactMenu");
-    contacts = addChoices(m_contact,
-                          {QStringLiteral("actionContactPeek"), QStringLiteral("actionContactTap"),
-                           QStringLiteral("actionContactJoin")});
+    m_accessMode = addSubmenu(m_cluster, "contactMenu");
+    accessModes = addChoices(
+        m_accessMode, {QStringLiteral("actionContactPeek"), QStringLiteral("actionContactTap"),
+                       QStringLiteral("actionContactJoin")});
     m_cluster->addSeparator();
-    nextNode = add(m_cluster, "actionNextNode", QKeySequence(QStringLiteral("Ctrl+Down")));
-    previousNode = add(m_cluster, "actionPreviousNode", QKeySequence(QStringLiteral("Ctrl+Up")));
+    nextNode = createAction(m_cluster, "actionNextNode", QKeySequence(QStringLiteral("Ctrl+Down")));
+    previousNode =
+        createAction(m_cluster, "actionPreviousNode", QKeySequence(QStringLiteral("Ctrl+Up")));
     m_cluster->addSeparator();
-    ping = add(m_cluster, "actionPing", {}, QStringLiteral("send"));
-    message = add(m_cluster, "actionMessage", {}, QStringLiteral("messages"));
+    ping = createAction(m_cluster, "actionPing", {}, QStringLiteral("send"));
+    message = createAction(m_cluster, "actionMessage", {}, QStringLiteral("messages"));
     m_cluster->addSeparator();
-    kill = add(m_cluster, "actionKill", {}, QStringLiteral("kill"));
-    restart = add(m_cluster, "actionRestart", {}, QStringLiteral("restart"));
+    kill = createAction(m_cluster, "actionKill", {}, QStringLiteral("kill"));
+    restart = createAction(m_cluster, "actionRestart", {}, QStringLiteral("restart"));
     m_cluster->addSeparator();
-    copyAddress = add(m_cluster, "actionCopyAddress", {}, QStringLiteral("copy"));
+    copyAddress = createAction(m_cluster, "actionCopyAddress", {}, QStringLiteral("copy"));
     m_cluster->addSeparator();
-    alerts = add(m_cluster, "actionAlerts");
+    alerts = createAction(m_cluster, "actionAlerts");
     alerts->setCheckable(true);
 }
 
 void WindowMenus::makeHelpMenu() {
     m_help = addMenu("helpMenu");
-    help = add(m_help, "actionHelp", QKeySequence(QStringLiteral("F1")), QStringLiteral("help"));
-    shortcuts = add(m_help, "actionShortcuts", QKeySequence(QStringLiteral("Ctrl+?")));
-    about = add(m_help, "actionAbout");
+    help = createAction(m_help, "actionHelp", QKeySequence(QStringLiteral("F1")),
+                        QStringLiteral("help"));
+    shortcuts = createAction(m_help, "actionShortcuts", QKeySequence(QStringLiteral("Ctrl+?")));
+    about = createAction(m_help, "actionAbout");
     about->setMenuRole(QAction::AboutRole);
 }
 
@@ -209,10 +213,10 @@ void WindowMenus::retranslate() {
     openLab->setText(tr("New &lab…"));
     lessons->setTitle(tr("Lesso&ns"));
     copyLesson->setText(tr("&Copy this lesson to edit it…"));
-    ownLessons->setText(tr("&Folder of your own lessons"));
+    userLessons->setText(tr("&Folder of your own lessons"));
     openRun->setText(tr("&Open a lab run or script…"));
     saveRun->setText(tr("&Save the lab run…"));
-    exportPicture->setText(tr("&Export this view as a picture…"));
+    exportImage->setText(tr("&Export this view as a picture…"));
     exportRows->setText(tr("Export this view’s ro&ws…"));
     exportCounters->setText(tr("Export the lab’s coun&ters…"));
     disconnect->setText(tr("D&isconnect"));
@@ -254,10 +258,10 @@ void WindowMenus::retranslate() {
     fullScreen->setText(tr("F&ull screen"));
     projector->setText(tr("&Projector mode"));
     m_cluster->setTitle(tr("&Cluster"));
-    m_contact->setTitle(tr("&Contact"));
-    contacts[0]->setText(tr("&Peek: read only"));
-    contacts[1]->setText(tr("&Tap: read and ping"));
-    contacts[2]->setText(tr("&Join: be a member"));
+    m_accessMode->setTitle(tr("&Contact"));
+    accessModes[0]->setText(tr("&Peek: read only"));
+    accessModes[1]->setText(tr("&Tap: read and ping"));
+    accessModes[2]->setText(tr("&Join: be a member"));
     nextNode->setText(tr("Ne&xt node"));
     previousNode->setText(tr("&Previous node"));
     ping->setText(tr("P&ing the selected node"));
@@ -272,7 +276,7 @@ void WindowMenus::retranslate() {
     about->setText(tr("&About Swimscope"));
 }
 
-QList<QAction*> WindowMenus::withShortcuts() const {
+QList<QAction*> WindowMenus::actionsWithShortcuts() const {
     QList<QAction*> result;
     for (QAction* action : m_all) {
         if (!action->shortcut().isEmpty()) {

@@ -23,7 +23,7 @@ public:
     bool eventFilter(QObject* watched, QEvent* event) override;
     QMenu* helpMenu() const { return m_help; }
     /// All actions that have a shortcut, in menu order.
-    QList<QAction*> withShortcuts() const;
+    QList<QAction*> actionsWithShortcuts() const;
 
     QAction* connectTo;
     /// Of the clusters one can go back to; filled by the window.
@@ -34,10 +34,10 @@ public:
     /// Filled by the window, lessons first.
     QMenu* lessons;
     QAction* copyLesson;
-    QAction* ownLessons;
+    QAction* userLessons;
     QAction* openRun;
     QAction* saveRun;
-    QAction* exportPicture;
+    QAction* exportImage;
     QAction* exportRows;
     QAction* exportCounters;
     QAction* disconnect;
@@ -53,7 +53,7 @@ public:
     QAction* console;
     QList<QAction*> themes;
     QList<QAction*> languages;
-    /// By Motion::Choice.
+    /// By MotionSettings::Preference.
     QList<QAction*> motions;
     QAction* zoomIn;
     QAction* zoomOut;
@@ -64,7 +64,7 @@ public:
     QAction* nextNode;
     QAction* previousNode;
     /// By Contact: what may be sent.
-    QList<QAction*> contacts;
+    QList<QAction*> accessModes;
     QAction* ping;
     QAction* message;
     QAction* kill;
@@ -77,8 +77,8 @@ public:
     QAction* about;
 
 private:
-    QAction* add(QMenu* menu, const char* name, const QKeySequence& key = {},
-                 const QString& iconName = {});
+    QAction* createAction(QMenu* menu, const char* name, const QKeySequence& key = {},
+                          const QString& iconName = {});
     QList<QAction*> addChoices(QMenu* menu, const QStringList& names);
     QMenu* addMenu(const char* name);
     QMenu* addSubmenu(QMenu* menu, const char* name);
@@ -96,7 +96,7 @@ private:
     QMenu* m_motion;
     QMenu* m_language;
     QMenu* m_cluster;
-    QMenu* m_contact;
+    QMenu* m_accessMode;
     QMenu* m_help;
     QList<QAction*> m_all;
 };

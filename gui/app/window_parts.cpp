@@ -46,7 +46,7 @@ QToolBar* makeBar(QMainWindow& window, Qt::ToolBarArea area, const QString& obje
     return bar;
 }
 
-QToolButton* makeTool(QWidget* parent, QAction* action, Qt::ToolButtonStyle style) {
+QToolButton* makeToolButton(QWidget* parent, QAction* action, Qt::ToolButtonStyle style) {
     auto* button = new QToolButton(parent);
     button->setObjectName(action->objectName() + QStringLiteral("Button"));
     button->setProperty("kind", QStringLiteral("tool"));
@@ -72,31 +72,31 @@ QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QStrin
 
 }  // namespace
 
-WindowParts::WindowParts(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
-                         ConnectionFlow& connections) {
+WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
+                             ConnectionController& connections) {
     makeToolRow(window, bridge, menus, connections);
     makeBars(window, bridge);
-    makeMiddle(window, bridge);
+    makeCentralWidget(window, bridge);
     makeDocks(window, bridge);
     retranslate();
 }
 
-void WindowParts::makeToolRow(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
-                              ConnectionFlow& connections) {
+void WindowWidgets::makeToolRow(QMainWindow& window, SessionBridge& bridge,
+                                const WindowMenus& menus, ConnectionController& connections) {
     toolBar = makeBar(window, Qt::TopToolBarArea, QStringLiteral("mainToolBar"));
     auto* row = new QFrame(toolBar);
     row->setObjectName(QStringLiteral("toolRow"));
-    fixHeight(*row, kToolBarHeight);
+    setScaledHeight(*row, kToolBarHeight);
     row->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     cluster = makeButton(row, QStringLiteral("clusterButton"));
     cluster->setFont(typeFont(TypeRole::Heading));
     cluster->setIconSize({18, 10});
     counts = new StateCounts(bridge.nodes(), row);
-    QToolButton* connectTo = makeTool(row, menus.connectTo, Qt::ToolButtonTextBesideIcon);
+    QToolButton* connectTo = makeToolButton(row, menus.connectTo, Qt::ToolButtonTextBesideIcon);
     auto* saved = new QMenu(connectTo);
     saved->setObjectName(QStringLiteral("savedMenu"));
     saved->setToolTipsVisible(true);
-    offerSaved(*saved, connections);
+    setupSavedMenu(*saved, connections);
     connectTo->setMenu(saved);
     connectTo->setPopupMode(QToolButton::MenuButtonPopup);
     auto* layout = new QHBoxLayout(row);
@@ -104,31 +104,31 @@ void WindowParts::makeToolRow(QMainWindow& window, SessionBridge& bridge, const 
     layout->setSpacing(6);
     layout->addWidget(cluster);
     layout->addWidget(connectTo);
-    layout->addWidget(makeTool(row, menus.disconnect, Qt::ToolButtonTextBesideIcon));
+    layout->addWidget(makeToolButton(row, menus.disconnect, Qt::ToolButtonTextBesideIcon));
     layout->addStretch(1);
     layout->addWidget(counts);
-    layout->addWidget(makeTool(row, menus.find, Qt::ToolButtonIconOnly));
-    layout->addWidget(makeTool(row, menus.details, Qt::ToolButtonIconOnly));
+    layout->addWidget(makeToolButton(row, menus.find, Qt::ToolButtonIconOnly));
+    layout->addWidget(makeToolButton(row, menus.details, Qt::ToolButtonIconOnly));
     toolBar->addWidget(row);
 }
 
-void WindowParts::makeBars(QMainWindow& window, SessionBridge& bridge) {
+void WindowWidgets::makeBars(QMainWindow& window, SessionBridge& bridge) {
     window.addToolBarBreak(Qt::TopToolBarArea);
-    stripBar = makeBar(window, Qt::TopToolBarArea, QStringLiteral("stripBar"));
-    strip = new SafetyStrip(bridge.status(), stripBar);
-    strip->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    auto* contact = new QWidget(stripBar);
-    contact->setObjectName(QStringLiteral("contactBars"));
-    contact->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    headline = new HeadlineBar(bridge.findings(), contact);
-    auto* column = makeColumn(contact);
-    column->addWidget(strip);
+    bannerBar = makeBar(window, Qt::TopToolBarArea, QStringLiteral("stripBar"));
+    banner = new ConnectionBanner(bridge.status(), bannerBar);
+    banner->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    auto* container = new QWidget(bannerBar);
+    container->setObjectName(QStringLiteral("contactBars"));
+    container->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    headline = new HeadlineBar(bridge.findings(), container);
+    auto* column = makeColumn(container);
+    column->addWidget(banner);
     column->addWidget(headline);
-    stripBar->addWidget(contact);
-    railBar = makeBar(window, Qt::LeftToolBarArea, QStringLiteral("railBar"));
-    rail = new ViewRail(railBar);
-    rail->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
-    railBar->addWidget(rail);
+    bannerBar->addWidget(container);
+    sideToolBar = makeBar(window, Qt::LeftToolBarArea, QStringLiteral("railBar"));
+    sideBar = new SideBar(sideToolBar);
+    sideBar->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
+    sideToolBar->addWidget(sideBar);
     status = new StatusLine(bridge.status(), bridge.nodes(), &window);
     QStatusBar& statusBar = *window.statusBar();
     statusBar.setObjectName(QStringLiteral("statusBar"));
@@ -137,27 +137,29 @@ void WindowParts::makeBars(QMainWindow& window, SessionBridge& bridge) {
     statusBar.addWidget(status, 1);
 }
 
-void WindowParts::makeMiddle(QMainWindow& window, SessionBridge& bridge) {
-    middle = new QStackedWidget(&window);
-    middle->setObjectName(QStringLiteral("middle"));
-    welcome = new WelcomeView(middle);
-    pages = new SessionPages({bridge.nodes(), bridge.beliefs(), bridge.links(), bridge.findings(),
-                              bridge.events(), bridge.messages(), bridge.status()},
-                             middle);
+void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge) {
+    centralStack = new QStackedWidget(&window);
+    centralStack->setObjectName(QStringLiteral("middle"));
+    welcome = new WelcomePage(centralStack);
+    pages =
+        new SessionPages({bridge.nodes(), bridge.memberViews(), bridge.connectivity(),
+                          bridge.findings(), bridge.events(), bridge.messages(), bridge.status()},
+                         centralStack);
     const auto makeLab = [this, &bridge] {
         lab = new LabPage(bridge.lab(), &pages->views());
         pages->addView(lab);
-        orderTabs(*middle);
+        setTabOrderFromLayout(*centralStack);
     };
-    QObject::connect(&bridge, &SessionBridge::labBegins, pages, makeLab, Qt::SingleShotConnection);
+    QObject::connect(&bridge, &SessionBridge::labStarting, pages, makeLab,
+                     Qt::SingleShotConnection);
     // An open console leaves it less than it needs.
-    middle->addWidget(makeScroll(middle, QStringLiteral("welcomeScroll"), welcome));
-    middle->addWidget(pages);
-    orderTabs(*middle);
-    window.setCentralWidget(middle);
+    centralStack->addWidget(makeScrollArea(centralStack, QStringLiteral("welcomeScroll"), welcome));
+    centralStack->addWidget(pages);
+    setTabOrderFromLayout(*centralStack);
+    window.setCentralWidget(centralStack);
 }
 
-void WindowParts::makeDocks(QMainWindow& window, SessionBridge& bridge) {
+void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
     window.setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
     window.setDockOptions(QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks);
     detailsDock = makeDock(window, Qt::RightDockWidgetArea, QStringLiteral("detailsDock"));
@@ -165,18 +167,18 @@ void WindowParts::makeDocks(QMainWindow& window, SessionBridge& bridge) {
     details = new NodeDetailsView(bridge.nodes(), detailsDock);
     details->setMinimumWidth(300);
     detailsDock->setWidget(details);
-    new DockTitle(detailsDock);
+    new DockTitleBar(detailsDock);
     consoleDock = makeDock(window, Qt::BottomDockWidgetArea, QStringLiteral("consoleDock"));
     console = new ConsoleView(bridge.console(), consoleDock);
     console->setMinimumHeight(120);
     consoleDock->setWidget(console);
-    new DockTitle(consoleDock);
+    new DockTitleBar(consoleDock);
     consoleDock->hide();
     window.resizeDocks({detailsDock}, {332}, Qt::Horizontal);
     window.resizeDocks({consoleDock}, {220}, Qt::Vertical);
 }
 
-void WindowParts::retranslate() {
+void WindowWidgets::retranslate() {
     const auto name = [](QWidget& dock, const QString& title) {
         dock.setWindowTitle(title);
         dock.setAccessibleName(title);
@@ -184,8 +186,8 @@ void WindowParts::retranslate() {
     name(*detailsDock, tr("Node details"));
     name(*consoleDock, tr("Console"));
     toolBar->setAccessibleName(tr("Tool bar"));
-    stripBar->setAccessibleName(tr("Contact with the cluster"));
-    railBar->setAccessibleName(tr("Views"));
+    bannerBar->setAccessibleName(tr("Contact with the cluster"));
+    sideToolBar->setAccessibleName(tr("Views"));
 }
 
 }  // namespace swimscope::gui

@@ -10,28 +10,28 @@ class QToolBar;
 
 namespace swimscope::gui {
 
-class ConnectionFlow;
+class ConnectionController;
 class ConsoleView;
 class HeadlineBar;
 class LabPage;
 class NodeDetailsView;
-class SafetyStrip;
+class ConnectionBanner;
 class SessionBridge;
 class SessionPages;
 class StateCounts;
 class StatusLine;
-class ViewRail;
-class WelcomeView;
+class SideBar;
+class WelcomePage;
 class WindowMenus;
 
 /// The widgets of the window, where each stands and what it is called. Knows no behaviour: when a
 /// part is seen, and what follows from a press on it, is for others to say.
-class WindowParts final {
-    Q_DECLARE_TR_FUNCTIONS(WindowParts)
+class WindowWidgets final {
+    Q_DECLARE_TR_FUNCTIONS(WindowWidgets)
 
 public:
-    WindowParts(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
-                ConnectionFlow& connections);
+    WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
+                  ConnectionController& connections);
     void retranslate();
 
     /// At the top: ways to a session, what the cluster is called, how many members are how.
@@ -39,17 +39,17 @@ public:
     QPushButton* cluster;
     StateCounts* counts;
     /// Below it, while there is a session: what may be sent, and how the cluster is.
-    QToolBar* stripBar;
-    SafetyStrip* strip;
+    QToolBar* bannerBar;
+    ConnectionBanner* banner;
     HeadlineBar* headline;
     /// At the left.
-    QToolBar* railBar;
-    ViewRail* rail;
+    QToolBar* sideToolBar;
+    SideBar* sideBar;
     /// In the middle: the start page, or the pages of a session.
-    QStackedWidget* middle;
-    WelcomeView* welcome;
+    QStackedWidget* centralStack;
+    WelcomePage* welcome;
     SessionPages* pages;
-    /// Half of all widgets, so it is made when the first lab begins (SessionBridge::labBegins).
+    /// Half of all widgets, so it is made when the first lab begins (SessionBridge::labStarting).
     LabPage* lab = nullptr;
     /// At the right and below, or wherever a person puts them.
     QDockWidget* detailsDock;
@@ -60,9 +60,9 @@ public:
 
 private:
     void makeToolRow(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
-                     ConnectionFlow& connections);
+                     ConnectionController& connections);
     void makeBars(QMainWindow& window, SessionBridge& bridge);
-    void makeMiddle(QMainWindow& window, SessionBridge& bridge);
+    void makeCentralWidget(QMainWindow& window, SessionBridge& bridge);
     void makeDocks(QMainWindow& window, SessionBridge& bridge);
 };
 

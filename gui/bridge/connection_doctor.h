@@ -22,27 +22,27 @@ public:
     ~ConnectionDoctor() override;
 
     /// An error is one sentence, and nothing has begun then.
-    QString examine(const ConnectionSettings& settings);
+    QString check(const ConnectionSettings& settings);
     /// Nothing is said any more about what is under way.
     void cancel();
-    bool busy() const { return m_session != nullptr; }
+    bool isBusy() const { return m_session != nullptr; }
 
 Q_SIGNALS:
     /// `done` of `all` seeds have been examined.
-    void progress(int done, int all);
+    void progress(int done, int total);
     /// One for each seed, in their order.
-    void finished(const diagnosis::ContactFindings& findings);
+    void finished(const diagnosis::EndpointDiagnoses& findings);
 
 private:
     void drain();
 
     QTimer m_timer;
     std::unique_ptr<session::Session> m_session;
-    observe::Batch m_batch;
+    observe::EventBatch m_batch;
     /// The place of each seed under way by the command that asks.
-    std::map<swim::CommandId, std::size_t> m_places;
-    diagnosis::ContactFindings m_findings;
-    int m_open = 0;
+    std::map<swim::CommandId, std::size_t> m_seedIndexes;
+    diagnosis::EndpointDiagnoses m_diagnoses;
+    int m_pendingCount = 0;
 };
 
 }  // namespace swimscope::gui

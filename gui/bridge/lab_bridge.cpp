@@ -19,44 +19,44 @@ constexpr int kFrameMilliseconds = 16;
 LabBridge::LabBridge(LabModel& model, QObject* parent) : QObject(parent), m_model(model) {
     m_timer.setTimerType(Qt::PreciseTimer);
     m_timer.setInterval(kFrameMilliseconds);
-    connect(&m_timer, &QTimer::timeout, this, &LabBridge::look);
-    connect(&model, &LabModel::requested, this, &LabBridge::control);
+    connect(&m_timer, &QTimer::timeout, this, &LabBridge::updateFrame);
+    connect(&model, &LabModel::requested, this, &LabBridge::submit);
 }
 
 void LabBridge::attach(session::Lab& lab) {
     m_model.clear();
-    m_open.clear();
+    m_pendingCommands.clear();
     m_lab = &lab;
     m_timer.start();
-    look();
+    updateFrame();
 }
 
 void LabBridge::detach() {
     m_timer.stop();
     m_lab = nullptr;
-    m_open.clear();
-    m_model.end();
+    m_pendingCommands.clear();
+    m_model.markEnded();
 }
 
-void LabBridge::forget() {
+void LabBridge::reset() {
     detach();
     m_model.clear();
 }
 
-void LabBridge::hear(const swim::Outcome& outcome) {
-    if (m_open.count(outcome.id) == 0) {
+void LabBridge::handleResult(const swim::CommandResult& result) {
+    if (m_pendingCommands.count(result.id) == 0) {
         return;
     }
-    if (!outcome.ok) {
-        m_model.refuse(engineText(outcome.text.sentence()));
+    if (!result.ok) {
+        m_model.reportError(engineText(result.text.phrase()));
     }
-    if (outcome.final) {
-        m_open.erase(outcome.id);
+    if (result.final) {
+        m_pendingCommands.erase(result.id);
     }
 }
 
 void LabBridge::save() {
-    control(sim::SaveRun{[self = QPointer<LabBridge>(this)](const std::string& text) {
+    submit(sim::SaveRun{[self = QPointer<LabBridge>(this)](const std::string& text) {
         // On the engine thread, which ends before this does.
         QMetaObject::invokeMethod(
             self.data(),
@@ -65,14 +65,14 @@ void LabBridge::save() {
     }});
 }
 
-void LabBridge::control(sim::LabCommand command) {
+void LabBridge::submit(sim::LabCommand command) {
     if (m_lab != nullptr) {
-        m_open.insert(m_lab->control(std::move(command)));
+        m_pendingCommands.insert(m_lab->control(std::move(command)));
     }
 }
 
-void LabBridge::look() {
-    m_model.show(m_lab->frame());
+void LabBridge::updateFrame() {
+    m_model.setFrame(m_lab->frame());
 }
 
 }  // namespace swimscope::gui

@@ -20,9 +20,9 @@ public:
     /// The lab is over; its last picture stays.
     void detach();
     /// Nor does that.
-    void forget();
+    void reset();
     /// Outcomes of requests are among those of the session.
-    void hear(const swim::Outcome& outcome);
+    void handleResult(const swim::CommandResult& result);
     /// Asks for the run as text; `saved` answers on this thread.
     void save();
 
@@ -30,13 +30,13 @@ Q_SIGNALS:
     void saved(const QByteArray& text);
 
 private:
-    void control(sim::LabCommand command);
-    void look();
+    void submit(sim::LabCommand command);
+    void updateFrame();
 
     LabModel& m_model;
     session::Lab* m_lab = nullptr;
     QTimer m_timer;
-    std::set<swim::CommandId> m_open;
+    std::set<swim::CommandId> m_pendingCommands;
 };
 
 }  // namespace swimscope::gui

@@ -11,10 +11,10 @@ namespace swimscope::gui {
 namespace {
 
 /// Of one person's folder, and of one file there: far beyond what anybody writes.
-constexpr int kMostOwnLessons = 200;
-constexpr qint64 kMostLessonBytes = 1 << 20;
+constexpr int kMaxUserLessons = 200;
+constexpr qint64 kMaxLessonBytes = 1 << 20;
 
-QFileInfoList scriptsIn(const QString& folder) {
+QFileInfoList listScripts(const QString& folder) {
     if (folder.isEmpty()) {
         return {};
     }
@@ -26,7 +26,7 @@ Lesson readLesson(const QFileInfo& info) {
     Lesson lesson;
     QFile file(info.filePath());
     if (file.open(QIODevice::ReadOnly)) {
-        lesson.script = file.read(std::min<qint64>(file.size(), kMostLessonBytes));
+        lesson.script = file.read(std::min<qint64>(file.size(), kMaxLessonBytes));
     }
     if (const auto script = sim::readScript(lesson.script.toStdString())) {
         lesson.title = script->title;
@@ -39,17 +39,17 @@ Lesson readLesson(const QFileInfo& info) {
 
 }  // namespace
 
-LessonLibrary::LessonLibrary(const QString& ownFolder, QObject* parent)
-    : QObject(parent), m_ownFolder(ownFolder) {
-    const auto again = [this] {
-        read();
-        watch();
+LessonLibrary::LessonLibrary(const QString& userFolder, QObject* parent)
+    : QObject(parent), m_userFolder(userFolder) {
+    const auto onChanged = [this] {
+        reload();
+        watchFiles();
         Q_EMIT changed();
     };
-    connect(&m_watcher, &QFileSystemWatcher::directoryChanged, this, again);
-    connect(&m_watcher, &QFileSystemWatcher::fileChanged, this, again);
-    read();
-    watch();
+    connect(&m_watcher, &QFileSystemWatcher::directoryChanged, this, onChanged);
+    connect(&m_watcher, &QFileSystemWatcher::fileChanged, this, onChanged);
+    reload();
+    watchFiles();
 }
 
 QString LessonLibrary::defaultFolder() {
@@ -57,30 +57,30 @@ QString LessonLibrary::defaultFolder() {
            QStringLiteral("/lessons");
 }
 
-bool LessonLibrary::makeOwnFolder() {
-    const bool there = !m_ownFolder.isEmpty() && QDir().mkpath(m_ownFolder);
-    watch();
-    return there;
+bool LessonLibrary::createUserFolder() {
+    const bool exists = !m_userFolder.isEmpty() && QDir().mkpath(m_userFolder);
+    watchFiles();
+    return exists;
 }
 
-void LessonLibrary::read() {
+void LessonLibrary::reload() {
     m_lessons.clear();
-    for (const QFileInfo& file : scriptsIn(QStringLiteral(":/swimscope/demos"))) {
+    for (const QFileInfo& file : listScripts(QStringLiteral(":/swimscope/demos"))) {
         m_lessons.push_back(readLesson(file));
     }
-    for (const QFileInfo& file : scriptsIn(m_ownFolder).mid(0, kMostOwnLessons)) {
+    for (const QFileInfo& file : listScripts(m_userFolder).mid(0, kMaxUserLessons)) {
         m_lessons.push_back(readLesson(file));
-        m_lessons.back().own = true;
+        m_lessons.back().isUserLesson = true;
     }
 }
 
 /// Editors often replace a file instead of writing into it, which ends the watching of it.
-void LessonLibrary::watch() {
+void LessonLibrary::watchFiles() {
     QStringList paths;
-    if (QFileInfo(m_ownFolder).isDir()) {
-        paths << m_ownFolder;
+    if (QFileInfo(m_userFolder).isDir()) {
+        paths << m_userFolder;
     }
-    for (const QFileInfo& file : scriptsIn(m_ownFolder).mid(0, kMostOwnLessons)) {
+    for (const QFileInfo& file : listScripts(m_userFolder).mid(0, kMaxUserLessons)) {
         paths << file.filePath();
     }
     for (const QString& path : std::as_const(paths)) {

@@ -12,11 +12,11 @@ namespace swimscope::gui {
 
 struct Lesson {
     /// By language; the file's name where the script has no title or cannot be read.
-    sim::Texts title;
+    sim::Translations title;
     /// As a person wrote it; a script with mistakes is there too, and says so when it is opened.
     QByteArray script;
     /// Of a person's own folder.
-    bool own = false;
+    bool isUserLesson = false;
 };
 
 /// The lessons that come with the program, in teaching order, and those that a person keeps in a
@@ -26,13 +26,13 @@ class LessonLibrary final : public QObject {
 
 public:
     /// The folder need not exist yet; an empty name stands for none.
-    explicit LessonLibrary(const QString& ownFolder, QObject* parent = nullptr);
+    explicit LessonLibrary(const QString& userFolder, QObject* parent = nullptr);
 
     const std::vector<Lesson>& lessons() const { return m_lessons; }
-    const QString& ownFolder() const { return m_ownFolder; }
+    const QString& userFolder() const { return m_userFolder; }
     /// Makes the folder where it is missing, so that something can be put there; false when the
     /// system refuses.
-    bool makeOwnFolder();
+    bool createUserFolder();
     /// `lessons` below the folder of this program's settings.
     static QString defaultFolder();
 
@@ -41,10 +41,10 @@ Q_SIGNALS:
     void changed();
 
 private:
-    void read();
-    void watch();
+    void reload();
+    void watchFiles();
 
-    QString m_ownFolder;
+    QString m_userFolder;
     std::vector<Lesson> m_lessons;
     QFileSystemWatcher m_watcher;
 };

@@ -14,7 +14,7 @@ namespace {
 
 constexpr int kMetaChars = 80;
 /// A longer name pushes nothing aside in other lines.
-constexpr qsizetype kWidest = 64;
+constexpr qsizetype kMaxColumnWidth = 64;
 
 struct Listing {
     Q_DECLARE_TR_FUNCTIONS(MemberListing)
@@ -22,22 +22,22 @@ struct Listing {
 
 using Row = std::array<QString, 5>;
 
-Row rowOf(const swim::Member& member) {
+Row makeListingRow(const swim::Member& member) {
     const auto tags = dialect::readTags(member.identity->meta());
     return {TextFormat::nodeName(member.name()),
             TextFormat::text(member.identity->address().toString()),
-            TextFormat::stateWord(member.state), QString::number(member.incarnation),
+            TextFormat::stateLabel(member.state), QString::number(member.incarnation),
             tags.empty() ? TextFormat::metadata(member.identity->meta(), kMetaChars)
                          : TextFormat::tags(tags)};
 }
 
 }  // namespace
 
-QString memberListing(const std::vector<swim::Member>& members) {
+QString formatMemberList(const std::vector<swim::Member>& members) {
     std::vector<Row> rows;
     rows.reserve(members.size() + 1);
     for (const swim::Member& member : members) {
-        rows.push_back(rowOf(member));
+        rows.push_back(makeListingRow(member));
     }
     std::sort(rows.begin(), rows.end());
     rows.insert(rows.begin(), {Listing::tr("NAME"), Listing::tr("ADDRESS"), Listing::tr("STATE"),
@@ -45,7 +45,7 @@ QString memberListing(const std::vector<swim::Member>& members) {
     std::array<qsizetype, 5> widths{};
     for (const Row& row : rows) {
         for (std::size_t i = 0; i < row.size(); ++i) {
-            widths[i] = std::max(widths[i], std::min(row[i].size(), kWidest));
+            widths[i] = std::max(widths[i], std::min(row[i].size(), kMaxColumnWidth));
         }
     }
     QStringList lines;

@@ -9,6 +9,6 @@ namespace swimscope::gui {
 
 /// The members command's answer: a line each, sorted by name, columns aligned for a fixed-width
 /// font.
-QString memberListing(const std::vector<swim::Member>& members);
+QString formatMemberList(const std::vector<swim::Member>& members);
 
 }  // namespace swimscope::gui

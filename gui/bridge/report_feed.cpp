@@ -7,29 +7,29 @@
 
 namespace swimscope::gui {
 
-void ReportFeed::fill(session::Session& session) {
+void EventFeed::fill(session::Session& session) {
     if (!session.take(m_batch)) {
         return;
     }
-    observe::tellOneByOne(m_batch.reports);
-    m_ended =
-        m_ended ||
-        std::any_of(
-            m_batch.reports.begin(), m_batch.reports.end(), [](const observe::Report& report) {
-                return report.observer == 0 && std::holds_alternative<observe::Ended>(report.event);
-            });
+    observe::expandBulkJoins(m_batch.records);
+    m_ended = m_ended ||
+              std::any_of(m_batch.records.begin(), m_batch.records.end(),
+                          [](const observe::EventRecord& record) {
+                              return record.observer == 0 &&
+                                     std::holds_alternative<observe::SessionEnded>(record.event);
+                          });
     if (isEmpty()) {
         m_next = 0;
-        std::swap(m_reports, m_batch.reports);
+        std::swap(m_records, m_batch.records);
     } else {
-        m_reports.insert(m_reports.end(), std::make_move_iterator(m_batch.reports.begin()),
-                         std::make_move_iterator(m_batch.reports.end()));
+        m_records.insert(m_records.end(), std::make_move_iterator(m_batch.records.begin()),
+                         std::make_move_iterator(m_batch.records.end()));
     }
 }
 
-std::vector<observe::Report> ReportFeed::slice() {
-    const auto first = m_reports.begin() + static_cast<std::ptrdiff_t>(m_next);
-    const std::size_t count = std::min(kSlice, m_reports.size() - m_next);
+std::vector<observe::EventRecord> EventFeed::takeSlice() {
+    const auto first = m_records.begin() + static_cast<std::ptrdiff_t>(m_next);
+    const std::size_t count = std::min(kSliceSize, m_records.size() - m_next);
     m_next += count;
     return {std::make_move_iterator(first),
             std::make_move_iterator(first + static_cast<std::ptrdiff_t>(count))};

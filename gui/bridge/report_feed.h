@@ -11,24 +11,24 @@ namespace swimscope::gui {
 /// What a session has reported, on its way to the models: a slice for each turn of the event loop,
 /// so that a flood leaves keys, painting and signals their turns. What waits behind it stays in the
 /// session's mailbox, which is bounded and says when it lost something.
-class ReportFeed {
+class EventFeed {
 public:
     /// Some hundredths of a second's work for the models. Of smaller ones painting what is shown of
     /// each would take most of the time.
-    static constexpr std::size_t kSlice = 2000;
+    static constexpr std::size_t kSliceSize = 2000;
 
     /// Adds what the session has reported since the last call.
     void fill(session::Session& session);
-    bool isEmpty() const { return m_next == m_reports.size(); }
+    bool isEmpty() const { return m_next == m_records.size(); }
     /// The session has said its last word, which may still wait here.
     bool hasEnded() const { return m_ended; }
     /// The next of them, in order.
-    std::vector<observe::Report> slice();
-    void clear() { *this = ReportFeed(); }
+    std::vector<observe::EventRecord> takeSlice();
+    void clear() { *this = EventFeed(); }
 
 private:
-    observe::Batch m_batch;
-    std::vector<observe::Report> m_reports;
+    observe::EventBatch m_batch;
+    std::vector<observe::EventRecord> m_records;
     std::size_t m_next = 0;
     bool m_ended = false;
 };

@@ -23,7 +23,7 @@ constexpr int kDrainMilliseconds = 50;
 constexpr int kLeaveMilliseconds = 7000;
 
 /// A typed name may be one that the screen had to write with escapes.
-void readNode(session::Command& command) {
+void unescapeNodeName(session::SessionCommand& command) {
     std::visit(
         [](auto& which) {
             if constexpr (requires { which.node; }) {
@@ -34,32 +34,32 @@ void readNode(session::Command& command) {
 }
 
 /// Everything that can be said before a session is started; empty when it can be tried.
-QString trouble(const ConnectionSettings& settings) {
+QString validateSettings(const ConnectionSettings& settings) {
     if (settings.lab) {
         const auto mapped = toLabSettings(*settings.lab);
         const base::Status usable =
-            mapped ? session::usableLab(*mapped) : base::Status(base::Error{mapped.error()});
-        return usable ? QString() : engineText(usable.error().sentence());
+            mapped ? session::validateLab(*mapped) : base::Status(base::Error{mapped.error()});
+        return usable ? QString() : engineText(usable.error().phrase());
     }
     const auto mapped = toLiveSettings(settings);
     if (!mapped) {
-        return engineText(mapped.error().sentence());
+        return engineText(mapped.error().phrase());
     }
     const auto checked = session::checkSettings(*mapped);
-    return checked ? QString() : engineText(checked.error().sentence());
+    return checked ? QString() : engineText(checked.error().phrase());
 }
 
 /// Nothing to wake: the timer looks by itself, and a busy engine then costs no more than a calm
 /// one.
-void wakeNobody() {}
+void noWakeUp() {}
 
-base::Result<std::unique_ptr<session::Session>> begin(const ConnectionSettings& settings) {
+base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSettings& settings) {
     if (settings.lab) {
         auto mapped = toLabSettings(*settings.lab);
         if (!mapped) {
             return base::Error{mapped.error()};
         }
-        auto lab = session::startLab(*std::move(mapped), wakeNobody);
+        auto lab = session::startLab(*std::move(mapped), noWakeUp);
         if (!lab) {
             return base::Error{lab.error()};
         }
@@ -69,28 +69,28 @@ base::Result<std::unique_ptr<session::Session>> begin(const ConnectionSettings& 
     if (!mapped) {
         return base::Error{mapped.error()};
     }
-    return session::startLive(*std::move(mapped), wakeNobody);
+    return session::startLive(*std::move(mapped), noWakeUp);
 }
 
-const char* contentTypeOf(bool text) {
+const char* contentType(bool text) {
     return text ? "text/plain" : "application/octet-stream";
 }
 
 }  // namespace
 
-SessionBridge::SessionBridge(QObject* parent) : SessionBridge(begin, parent) {}
+SessionBridge::SessionBridge(QObject* parent) : SessionBridge(createSession, parent) {}
 
-SessionBridge::SessionBridge(Begin begin, QObject* parent)
-    : QObject(parent), m_begin(std::move(begin)) {
+SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
+    : QObject(parent), m_factory(std::move(factory)) {
     connect(&m_timer, &QTimer::timeout, this, &SessionBridge::drain);
-    m_leaveLimit.setSingleShot(true);
-    m_leaveLimit.setInterval(kLeaveMilliseconds);
-    connect(&m_leaveLimit, &QTimer::timeout, this, &SessionBridge::retire);
-    m_beliefs.setTasks(m_tasks.tasks());
+    m_leaveTimer.setSingleShot(true);
+    m_leaveTimer.setInterval(kLeaveMilliseconds);
+    connect(&m_leaveTimer, &QTimer::timeout, this, &SessionBridge::shutdownAsync);
+    m_memberViews.setTaskExecutor(m_tasks.tasks());
     connect(&m_lab, &LabModel::frameChanged, this, [this] {
-        m_beliefs.applyLab(m_lab.shared());
+        m_memberViews.applyLab(m_lab.sharedFrame());
         if (!m_lab.frame().nodes.empty()) {
-            m_nodes.standAt(m_lab.frame().now);
+            m_nodes.setLabTime(m_lab.frame().now);
         }
     });
     const auto nameOf = [this](observe::ObserverId host) { return m_lab.nodeName(host); };
@@ -99,15 +99,15 @@ SessionBridge::SessionBridge(Begin begin, QObject* parent)
 }
 
 SessionBridge::~SessionBridge() {
-    end();
+    shutdown();
 }
 
-void SessionBridge::end() {
+void SessionBridge::shutdown() {
     m_timer.stop();
     m_feed.clear();
     m_session.reset();
-    if (m_retirement.joinable()) {
-        m_retirement.join();
+    if (m_shutdownThread.joinable()) {
+        m_shutdownThread.join();
     }
 }
 
@@ -137,38 +137,38 @@ bool SessionBridge::isRunning() const {
 
 QString SessionBridge::start(const ConnectionSettings& settings) {
     // Nobody shall lose a running session to a slip of the pen.
-    if (QString wrong = trouble(settings); !wrong.isEmpty()) {
-        return wrong;
+    if (QString error = validateSettings(settings); !error.isEmpty()) {
+        return error;
     }
     stop();
-    if (m_unsettled) {
-        m_next = settings;
-        settle();
+    if (m_active) {
+        m_pendingSettings = settings;
+        finishIfDrained();
         return {};
     }
-    return open(settings);
+    return startSession(settings);
 }
 
-QString SessionBridge::open(const ConnectionSettings& settings) {
-    auto session = m_begin(settings);
+QString SessionBridge::startSession(const ConnectionSettings& settings) {
+    auto session = m_factory(settings);
     if (!session) {
-        return engineText(session.error().sentence());
+        return engineText(session.error().phrase());
     }
-    m_labBridge.forget();
+    m_labBridge.reset();
     m_nodes.clear();
     m_events.clear();
     m_messages.clear();
-    m_beliefs.clear();
+    m_memberViews.clear();
     m_findings.clear();
-    m_links.clear();
-    m_typed.clear();
+    m_connectivity.clear();
+    m_consoleCommands.clear();
     m_feed.clear();
-    m_unsettled = true;
-    m_leaveAsked = false;
-    m_status.starting(settings.name, settings.demoNodes > 0, settings.contact, settings.labKind());
+    m_active = true;
+    m_leaveRequested = false;
+    m_status.setStarting(settings.name, settings.demoNodes > 0, settings.mode, settings.labKind());
     m_session = *std::move(session);
     if (settings.lab) {
-        Q_EMIT labBegins();
+        Q_EMIT labStarting();
         m_labBridge.attach(static_cast<session::Lab&>(*m_session));
     }
     m_timer.start(kDrainMilliseconds);
@@ -177,68 +177,69 @@ QString SessionBridge::open(const ConnectionSettings& settings) {
 }
 
 void SessionBridge::stop() {
-    m_next.reset();
+    m_pendingSettings.reset();
     if (!isRunning()) {
         return;
     }
-    fill();
+    fillFeed();
     if (m_feed.hasEnded()) {
         // By itself.
-        retire();
+        shutdownAsync();
         return;
     }
     const bool member =
-        m_status.contactState().level == ContactLevel::Join && m_status.lab() == LabKind::None;
-    if (!m_leaveAsked && member) {
-        submit(session::Leave{});
+        m_status.connectionState().mode == AccessMode::Join && m_status.lab() == LabKind::None;
+    if (!m_leaveRequested && member) {
+        submit(session::LeaveCommand{});
     }
     m_leaving = true;
-    m_status.leaving();
+    m_status.setLeaving();
     if (!member) {
         // Nobody has to be told, so nothing is waited for.
-        retire();
+        shutdownAsync();
         return;
     }
-    m_leaveLimit.start();
+    m_leaveTimer.start();
 }
 
 void SessionBridge::send(const OutgoingMessage& message) {
-    base::Bytes payload = base::toBytes(viewOf(message.payload));
-    if (!message.event.isEmpty()) {
-        submit(
-            session::UserEvent{message.event.toStdString(), std::move(payload), message.coalesce});
+    base::Bytes payload = base::toBytes(toBytesView(message.payload));
+    if (!message.eventName.isEmpty()) {
+        submit(session::UserEventCommand{message.eventName.toStdString(), std::move(payload),
+                                         message.coalesce});
     } else if (message.node.isEmpty()) {
-        submit(
-            session::Broadcast{std::move(payload), contentTypeOf(message.text), message.envelope});
+        submit(session::BroadcastCommand{std::move(payload), contentType(message.isText),
+                                         message.envelope});
     } else {
-        submit(session::Send{TextFormat::rawName(message.node), std::move(payload),
-                             contentTypeOf(message.text), message.reliable, message.envelope});
+        submit(session::SendCommand{TextFormat::rawName(message.node), std::move(payload),
+                                    contentType(message.isText), message.reliable,
+                                    message.envelope});
     }
 }
 
 void SessionBridge::ping(const QString& node) {
-    submit(session::Ping{TextFormat::rawName(node)});
+    submit(session::PingCommand{TextFormat::rawName(node)});
 }
 
-void SessionBridge::sweepNow() {
+void SessionBridge::pollNow() {
     // A sweep without seeds is the session's own: from its seeds, and on in its interval.
-    submit(session::Command{watch::Command{watch::Sweep{}}});
+    submit(session::SessionCommand{watch::PollerCommand{watch::PollCluster{}}});
 }
 
-void SessionBridge::setContact(ContactLevel level) {
-    submit(session::SetContact{level});
+void SessionBridge::setAccessMode(AccessMode mode) {
+    submit(session::SetModeCommand{mode});
 }
 
 void SessionBridge::acknowledge(const QStringList& nodes, bool acknowledged) {
     for (const QString& node : nodes) {
-        submit(session::Acknowledge{TextFormat::rawName(node), acknowledged});
+        submit(session::AcknowledgeCommand{TextFormat::rawName(node), acknowledged});
     }
 }
 
-void SessionBridge::runDemoNode(const QString& node, bool running) {
+void SessionBridge::setDemoNodeRunning(const QString& node, bool running) {
     const std::string name = TextFormat::rawName(node);
-    submit(running ? session::Command(session::DemoRestart{name})
-                   : session::Command(session::DemoKill{name}));
+    submit(running ? session::SessionCommand(session::RestartNodeCommand{name})
+                   : session::SessionCommand(session::KillNodeCommand{name}));
 }
 
 void SessionBridge::submitLine(const QString& line) {
@@ -250,15 +251,15 @@ void SessionBridge::submitLine(const QString& line) {
     if (!parsed) {
         // The sentence about a wrong word shows the word.
         m_console.add(ConsoleModel::Failure,
-                      ConsoleModel::holdsSecret(line)
+                      ConsoleModel::containsSecret(line)
                           ? tr("Not understood; help shows how keys are changed")
-                          : engineText(parsed.error().sentence()));
-    } else if (std::holds_alternative<session::Help>(*parsed)) {
-        m_console.add(ConsoleModel::Answer, TextFormat::text(session::helpText()));
-    } else if (std::holds_alternative<session::Quit>(*parsed)) {
+                          : engineText(parsed.error().phrase()));
+    } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
+        m_console.add(ConsoleModel::Output, TextFormat::text(session::helpText()));
+    } else if (std::holds_alternative<session::QuitRequest>(*parsed)) {
         Q_EMIT quitRequested();
     } else {
-        run(std::get<session::Command>(*parsed));
+        runConsoleCommand(std::get<session::SessionCommand>(*parsed));
     }
 }
 
@@ -271,38 +272,38 @@ ConsoleCompletion SessionBridge::complete(const QString& line) const {
     const session::Completion found = session::completeConsoleLine(typed, names);
     ConsoleCompletion completion;
     completion.from = QString::fromStdString(typed.substr(0, found.from)).size();
-    for (const std::string& word : found.words) {
-        completion.words.append(QString::fromStdString(word));
+    for (const std::string& word : found.candidates) {
+        completion.candidates.append(QString::fromStdString(word));
     }
     return completion;
 }
 
-void SessionBridge::run(session::Command command) {
+void SessionBridge::runConsoleCommand(session::SessionCommand command) {
     if (!isRunning()) {
         m_console.add(ConsoleModel::Failure, tr("There is no session; connect first"));
         return;
     }
-    readNode(command);
-    m_typed.insert(submit(std::move(command)));
+    unescapeNodeName(command);
+    m_consoleCommands.insert(submit(std::move(command)));
 }
 
-swim::CommandId SessionBridge::submit(session::Command command) {
+swim::CommandId SessionBridge::submit(session::SessionCommand command) {
     if (!isRunning()) {
         return 0;
     }
-    m_leaveAsked = m_leaveAsked || std::holds_alternative<session::Leave>(command);
-    const session::Command copy = command;
+    m_leaveRequested = m_leaveRequested || std::holds_alternative<session::LeaveCommand>(command);
+    const session::SessionCommand copy = command;
     const swim::CommandId id = m_session->submit(std::move(command));
-    if (std::holds_alternative<session::MeasureLinks>(copy)) {
-        m_links.asked(id);
-    } else if (const auto* send = std::get_if<session::Send>(&copy)) {
-        m_messages.sent(id, TextFormat::nodeName(send->node), send->reliable,
-                        byteArrayOf(send->payload), send->envelope);
-    } else if (const auto* broadcast = std::get_if<session::Broadcast>(&copy)) {
-        m_messages.sent(id, {}, /*reliable=*/false, byteArrayOf(broadcast->payload),
-                        broadcast->envelope);
-    } else if (const auto* event = std::get_if<session::UserEvent>(&copy)) {
-        m_messages.sentEvent(id, TextFormat::text(event->name), byteArrayOf(event->payload));
+    if (std::holds_alternative<session::ConnectivityCommand>(copy)) {
+        m_connectivity.beginMeasurement(id);
+    } else if (const auto* send = std::get_if<session::SendCommand>(&copy)) {
+        m_messages.addSentMessage(id, TextFormat::nodeName(send->node), send->reliable,
+                                  toByteArray(send->payload), send->envelope);
+    } else if (const auto* broadcast = std::get_if<session::BroadcastCommand>(&copy)) {
+        m_messages.addSentMessage(id, {}, /*reliable=*/false, toByteArray(broadcast->payload),
+                                  broadcast->envelope);
+    } else if (const auto* event = std::get_if<session::UserEventCommand>(&copy)) {
+        m_messages.addSentEvent(id, TextFormat::text(event->name), toByteArray(event->payload));
     }
     return id;
 }
@@ -310,79 +311,79 @@ swim::CommandId SessionBridge::submit(session::Command command) {
 void SessionBridge::drain() {
     // What comes while we leave is awaited: the end is among it.
     if (m_feed.isEmpty() || m_leaving) {
-        fill();
+        fillFeed();
     }
     if (!m_feed.isEmpty()) {
-        show(m_feed.slice());
+        applyEvents(m_feed.takeSlice());
     }
     if (m_feed.hasEnded() && m_session) {
-        retire();
+        shutdownAsync();
     }
     if (m_timer.isActive()) {
         m_timer.start(m_feed.isEmpty() ? kDrainMilliseconds : 0);
     }
-    settle();
+    finishIfDrained();
 }
 
-void SessionBridge::fill() {
+void SessionBridge::fillFeed() {
     if (m_session) {
         m_feed.fill(*m_session);
     }
 }
 
-void SessionBridge::show(const std::vector<observe::Report>& reports) {
-    m_nodes.apply(reports);
-    m_events.apply(reports);
-    m_messages.apply(reports);
-    m_beliefs.apply(reports);
-    m_findings.apply(reports);
-    m_links.apply(reports);
-    m_status.apply(reports);
-    for (const observe::Report& report : reports) {
-        hear(report);
+void SessionBridge::applyEvents(const std::vector<observe::EventRecord>& records) {
+    m_nodes.apply(records);
+    m_events.apply(records);
+    m_messages.apply(records);
+    m_memberViews.apply(records);
+    m_findings.apply(records);
+    m_connectivity.apply(records);
+    m_status.apply(records);
+    for (const observe::EventRecord& record : records) {
+        handleEvent(record);
     }
     Q_EMIT updated();
 }
 
-void SessionBridge::hear(const observe::Report& report) {
-    if (report.observer != 0) {
+void SessionBridge::handleEvent(const observe::EventRecord& record) {
+    if (record.observer != 0) {
         return;
     }
-    if (const auto* event = std::get_if<swim::Event>(&report.event)) {
-        if (const auto* outcome = std::get_if<swim::Outcome>(event)) {
-            m_labBridge.hear(*outcome);
-            answer(*outcome);
+    if (const auto* event = std::get_if<swim::Event>(&record.event)) {
+        if (const auto* result = std::get_if<swim::CommandResult>(event)) {
+            m_labBridge.handleResult(*result);
+            printResult(*result);
         }
-    } else if (const auto* roster = std::get_if<observe::Roster>(&report.event)) {
-        if (m_typed.count(roster->id) > 0) {
-            m_console.add(ConsoleModel::Answer, memberListing(roster->members));
+    } else if (const auto* listing = std::get_if<observe::MemberListing>(&record.event)) {
+        if (m_consoleCommands.count(listing->id) > 0) {
+            m_console.add(ConsoleModel::Output, formatMemberList(listing->members));
         }
     }
 }
 
-void SessionBridge::answer(const swim::Outcome& outcome) {
-    if (m_typed.count(outcome.id) == 0) {
+void SessionBridge::printResult(const swim::CommandResult& result) {
+    if (m_consoleCommands.count(result.id) == 0) {
         return;
     }
-    if (!outcome.text.empty()) {
-        m_console.add(outcome.ok ? ConsoleModel::Answer : ConsoleModel::Failure,
-                      engineText(outcome.text.sentence()));
+    if (!result.text.empty()) {
+        m_console.add(result.ok ? ConsoleModel::Output : ConsoleModel::Failure,
+                      engineText(result.text.phrase()));
     }
-    if (outcome.final) {
-        m_typed.erase(outcome.id);
+    if (result.final) {
+        m_consoleCommands.erase(result.id);
     }
 }
 
-void SessionBridge::retire() {
-    m_leaveLimit.stop();
+void SessionBridge::shutdownAsync() {
+    m_leaveTimer.stop();
     m_labBridge.detach();
     m_leaving = false;
-    fill();
+    fillFeed();
     const auto notify = [this] {
-        QMetaObject::invokeMethod(this, &SessionBridge::retired, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, &SessionBridge::onShutdownFinished, Qt::QueuedConnection);
     };
     try {
-        m_retirement = std::thread([notify, ending = std::move(m_session)]() mutable {
+        m_shutdownThread = std::thread([notify, ending = std::move(m_session)]() mutable {
             ending.reset();
             notify();
         });
@@ -393,36 +394,36 @@ void SessionBridge::retire() {
     }
 }
 
-void SessionBridge::retired() {
-    if (m_retirement.joinable()) {
-        m_retirement.join();
+void SessionBridge::onShutdownFinished() {
+    if (m_shutdownThread.joinable()) {
+        m_shutdownThread.join();
     }
-    Q_EMIT gone();
-    settle();
+    Q_EMIT sessionDestroyed();
+    finishIfDrained();
 }
 
-void SessionBridge::settle() {
-    if (!m_unsettled || !isGone() || (!m_feed.isEmpty() && !m_next)) {
+void SessionBridge::finishIfDrained() {
+    if (!m_active || !isIdle() || (!m_feed.isEmpty() && !m_pendingSettings)) {
         return;
     }
-    m_unsettled = false;
+    m_active = false;
     m_timer.stop();
-    m_messages.settleOpen();
-    m_links.stopped();
+    m_messages.abandonPending();
+    m_connectivity.abortMeasurement();
     // A session that ended by itself has already said why.
     if (m_status.phase() != SessionStatus::Phase::Ended) {
-        m_status.ended({});
+        m_status.setEnded({});
     }
-    m_findings.end();
+    m_findings.markEnded();
     Q_EMIT stopped();
     // A slot may have started something already.
-    if (!m_next || !isGone()) {
+    if (!m_pendingSettings || !isIdle()) {
         return;
     }
-    const ConnectionSettings next = *std::exchange(m_next, std::nullopt);
-    const QString error = open(next);
+    const ConnectionSettings next = *std::exchange(m_pendingSettings, std::nullopt);
+    const QString error = startSession(next);
     if (!error.isEmpty()) {
-        m_status.ended(error);
+        m_status.setEnded(error);
     }
 }
 

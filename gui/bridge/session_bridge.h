@@ -38,11 +38,11 @@ class SessionBridge final : public QObject {
 
 public:
     /// Makes a session that runs, or says in one sentence why there is none.
-    using Begin =
+    using SessionFactory =
         std::function<base::Result<std::unique_ptr<session::Session>>(const ConnectionSettings&)>;
 
     explicit SessionBridge(QObject* parent = nullptr);
-    explicit SessionBridge(Begin begin, QObject* parent = nullptr);
+    explicit SessionBridge(SessionFactory factory, QObject* parent = nullptr);
     ~SessionBridge() override;
 
     NodeTableModel& nodes();
@@ -50,15 +50,15 @@ public:
     MessageLogModel& messages();
     ConsoleModel& console();
     SessionStatus& status();
-    BeliefsModel& beliefs() { return m_beliefs; }
+    MemberViewsModel& memberViews() { return m_memberViews; }
     FindingsModel& findings() { return m_findings; }
-    LinksModel& links() { return m_links; }
+    ConnectivityModel& connectivity() { return m_connectivity; }
     LabModel& lab() { return m_lab; }
     LabBridge& labBridge() { return m_labBridge; }
 
     bool isRunning() const;
     /// There is no session, and none that is still ending.
-    bool isGone() const { return !m_session && !m_retirement.joinable(); }
+    bool isIdle() const { return !m_session && !m_shutdownThread.joinable(); }
     /// Ends a running session, once the new settings are found usable: it may hold the same port,
     /// so the new one then starts when the old one is gone, and a failure to start shows in the
     /// status. An error is one sentence; empty when the session runs or waits to.
@@ -67,18 +67,18 @@ public:
     /// shown to the last.
     void stop();
     /// Leaves at once, without showing anything any more; returns when that is done.
-    void end();
+    void shutdown();
 
     void send(const OutgoingMessage& message);
     void ping(const QString& node);
     /// Watching sessions: peeks at everybody once.
-    void sweepNow();
+    void pollNow();
     /// Raises or lowers what may be sent while the session runs; a member asks its seeds once more.
-    void setContact(ContactLevel level);
+    void setAccessMode(AccessMode mode);
     /// Sets or clears the acknowledgment of dead nodes.
     void acknowledge(const QStringList& nodes, bool acknowledged);
     /// Brings a node of the demo up again, or kills it without a leave.
-    void runDemoNode(const QString& node, bool running);
+    void setDemoNodeRunning(const QString& node, bool running);
     /// One console line; its answers appear in the console model.
     void submitLine(const QString& line);
     ConsoleCompletion complete(const QString& line) const;
@@ -86,9 +86,9 @@ public:
 Q_SIGNALS:
     void started();
     /// The session that starts is a lab, and the lab's model is about to hear of it.
-    void labBegins();
+    void labStarting();
     /// The session has left and ended. What it said last may still be on its way to the models.
-    void gone();
+    void sessionDestroyed();
     void stopped();
     /// After a slice of the reports has been given to all models.
     void updated();
@@ -96,49 +96,49 @@ Q_SIGNALS:
     void quitRequested();
 
 private:
-    QString open(const ConnectionSettings& settings);
+    QString startSession(const ConnectionSettings& settings);
     /// One turn: takes what has been reported, and shows a slice of it.
     void drain();
-    void fill();
-    void show(const std::vector<observe::Report>& reports);
-    void hear(const observe::Report& report);
-    void answer(const swim::Outcome& outcome);
-    void run(session::Command command);
-    swim::CommandId submit(session::Command command);
+    void fillFeed();
+    void applyEvents(const std::vector<observe::EventRecord>& records);
+    void handleEvent(const observe::EventRecord& record);
+    void printResult(const swim::CommandResult& result);
+    void runConsoleCommand(session::SessionCommand command);
+    swim::CommandId submit(session::SessionCommand command);
     /// Ends the session on a thread of its own: a polite leave may take seconds.
-    void retire();
-    void retired();
+    void shutdownAsync();
+    void onShutdownFinished();
     /// Once the session is gone and all it said is shown, or nobody waits for that any more.
-    void settle();
+    void finishIfDrained();
 
     NodeTableModel m_nodes;
     EventLogModel m_events;
     MessageLogModel m_messages;
     ConsoleModel m_console;
     SessionStatus m_status;
-    BeliefsModel m_beliefs;
+    MemberViewsModel m_memberViews;
     FindingsModel m_findings;
-    LinksModel m_links;
+    ConnectivityModel m_connectivity;
     LabModel m_lab;
     LabBridge m_labBridge{m_lab};
     /// Behind the models: it ends before they do.
     TaskRunner m_tasks;
     QTimer m_timer;
     /// Ends a leave that never ends.
-    QTimer m_leaveLimit;
-    const Begin m_begin;
+    QTimer m_leaveTimer;
+    const SessionFactory m_factory;
     std::unique_ptr<session::Session> m_session;
-    ReportFeed m_feed;
+    EventFeed m_feed;
     /// Commands typed into the console that have not had their final outcome.
-    std::set<swim::CommandId> m_typed;
+    std::set<swim::CommandId> m_consoleCommands;
     /// Since a session began, until `stopped`.
-    bool m_unsettled = false;
+    bool m_active = false;
     /// We have asked the session to leave, and it has not ended yet.
     bool m_leaving = false;
     /// Somebody typed it, or we asked: asking twice would be answered with a refusal.
-    bool m_leaveAsked = false;
-    std::thread m_retirement;
-    std::optional<ConnectionSettings> m_next;
+    bool m_leaveRequested = false;
+    std::thread m_shutdownThread;
+    std::optional<ConnectionSettings> m_pendingSettings;
 };
 
 }  // namespace swimscope::gui

@@ -13,13 +13,13 @@ namespace swimscope::gui {
 namespace {
 
 /// A killed member is suspect for a few seconds only, even in a small LAN cluster.
-constexpr base::Duration kWatchInterval = std::chrono::seconds(1);
+constexpr base::Duration kPollInterval = std::chrono::seconds(1);
 
 struct Mapping {
     Q_DECLARE_TR_FUNCTIONS(Mapping)
 };
 
-std::optional<swim::Timing> timingOf(const QString& word) {
+std::optional<swim::Timing> parseTiming(const QString& word) {
     if (word == QLatin1String("lan")) {
         return swim::Timing::Lan;
     }
@@ -32,7 +32,7 @@ std::optional<swim::Timing> timingOf(const QString& word) {
     return std::nullopt;
 }
 
-sim::Link linkOf(const LabRequest& request) {
+sim::Link makeLink(const LabRequest& request) {
     const std::chrono::milliseconds latency(std::max(0, request.latencyMs));
     sim::Link link;
     link.latency = sim::Latency::uniform(latency * 2 / 3, latency * 4 / 3);
@@ -42,29 +42,29 @@ sim::Link linkOf(const LabRequest& request) {
     return link;
 }
 
-base::Error unknownTiming(const QString& word) {
+base::Error unknownTimingError(const QString& word) {
     return {base::verbatim(
         Mapping::tr("“%1” is no timing; there are lan, wan and local").arg(word).toStdString())};
 }
 
-std::string plain(const QString& text) {
+std::string toTrimmedString(const QString& text) {
     return text.trimmed().toStdString();
 }
 
-std::vector<std::string> seedsOf(const ConnectionSettings& settings) {
+std::vector<std::string> collectSeeds(const ConnectionSettings& settings) {
     std::vector<std::string> seeds;
     for (const QString& seed : settings.seeds) {
         if (!seed.trimmed().isEmpty()) {
-            seeds.push_back(plain(seed));
+            seeds.push_back(toTrimmedString(seed));
         }
     }
     return seeds;
 }
 
-std::vector<base::Bytes> keysOf(const ConnectionSettings& settings) {
+std::vector<base::Bytes> collectKeys(const ConnectionSettings& settings) {
     std::vector<base::Bytes> keys;
     for (const QByteArray& key : settings.keys) {
-        keys.push_back(base::toBytes(viewOf(key)));
+        keys.push_back(base::toBytes(toBytesView(key)));
     }
     return keys;
 }
@@ -72,28 +72,28 @@ std::vector<base::Bytes> keysOf(const ConnectionSettings& settings) {
 }  // namespace
 
 base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& settings) {
-    const auto timing = timingOf(settings.timing);
+    const auto timing = parseTiming(settings.timing);
     if (!timing) {
-        return unknownTiming(settings.timing);
+        return unknownTimingError(settings.timing);
     }
     session::LiveSettings mapped;
-    mapped.contact = settings.contact;
-    mapped.name = plain(settings.name);
-    mapped.bind = plain(settings.bind);
-    mapped.advertise = plain(settings.advertise);
+    mapped.mode = settings.mode;
+    mapped.name = toTrimmedString(settings.name);
+    mapped.bind = toTrimmedString(settings.bind);
+    mapped.advertise = toTrimmedString(settings.advertise);
     mapped.label = settings.label.toStdString();
     mapped.timing = *timing;
-    mapped.dialect = settings.dialect.toStdString();
+    mapped.app = settings.app.toStdString();
     if (!settings.meta.isEmpty()) {
-        mapped.meta = base::toBytes(viewOf(settings.meta.toUtf8()));
+        mapped.meta = base::toBytes(toBytesView(settings.meta.toUtf8()));
     }
     mapped.demoNodes = static_cast<std::size_t>(std::max(0, settings.demoNodes));
-    mapped.seeds = seedsOf(settings);
-    mapped.merges = settings.merges;
-    mapped.keys = keysOf(settings);
-    mapped.every = kWatchInterval;
-    mapped.recordFile = settings.recordFile.toStdString();
-    mapped.unheardFolder = settings.unheardFolder.toStdString();
+    mapped.seeds = collectSeeds(settings);
+    mapped.allowMerge = settings.allowMerge;
+    mapped.keys = collectKeys(settings);
+    mapped.pollInterval = kPollInterval;
+    mapped.stateFile = settings.stateFile.toStdString();
+    mapped.unackedLeaveDir = settings.pendingLeaveDir.toStdString();
     mapped.allowServerTags = settings.allowServerTags;
     for (auto tag = settings.tags.begin(); tag != settings.tags.end(); ++tag) {
         mapped.tags.emplace(tag.key().toStdString(), tag.value().toStdString());
@@ -103,8 +103,8 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
 
 bool actsAsServer(const ConnectionSettings& settings) {
     const auto mapped = toLiveSettings(settings);
-    return mapped && mapped->contact == ContactLevel::Join &&
-           session::serverTags(*mapped, mapped->tags).has_value();
+    return mapped && mapped->mode == AccessMode::Join &&
+           session::checkServerTags(*mapped, mapped->tags).has_value();
 }
 
 QString joinWarning(const ConnectionSettings& settings) {
@@ -114,9 +114,9 @@ QString joinWarning(const ConnectionSettings& settings) {
 }
 
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request) {
-    const auto timing = timingOf(request.timing);
+    const auto timing = parseTiming(request.timing);
     if (!timing) {
-        return unknownTiming(request.timing);
+        return unknownTimingError(request.timing);
     }
     session::LabSettings mapped;
     if (request.nodes > 0) {
@@ -129,7 +129,7 @@ base::Result<session::LabSettings> toLabSettings(const LabRequest& request) {
     for (auto option = request.options.begin(); option != request.options.end(); ++option) {
         mapped.options.emplace(option.key().toStdString(), option.value().toStdString());
     }
-    mapped.link = linkOf(request);
+    mapped.link = makeLink(request);
     mapped.script = request.script.toStdString();
     mapped.savedRun = request.savedRun.toStdString();
     mapped.running = request.running;
@@ -138,7 +138,7 @@ base::Result<session::LabSettings> toLabSettings(const LabRequest& request) {
         mapped.bind = request.bind.toStdString();
         mapped.label = request.label.toStdString();
     }
-    mapped.dialect = request.dialect.toStdString();
+    mapped.app = request.app.toStdString();
     return mapped;
 }
 

@@ -5,38 +5,38 @@
 
 namespace swimscope::gui {
 
-TaskRunner::TaskRunner(QObject* parent) : QObject(parent), m_thread([this] { work(); }) {}
+TaskRunner::TaskRunner(QObject* parent) : QObject(parent), m_thread([this] { workerLoop(); }) {}
 
 TaskRunner::~TaskRunner() {
     {
-        const std::lock_guard<std::mutex> hold(m_lock);
-        m_ends = true;
+        const std::lock_guard<std::mutex> lock(m_mutex);
+        m_stopping = true;
     }
-    m_more.notify_one();
+    m_wakeUp.notify_one();
     m_thread.join();
 }
 
 void TaskRunner::run(std::function<void()> job, std::function<void()> done) {
     {
-        const std::lock_guard<std::mutex> hold(m_lock);
+        const std::lock_guard<std::mutex> lock(m_mutex);
         m_tasks.push_back({std::move(job), std::move(done)});
     }
-    m_more.notify_one();
+    m_wakeUp.notify_one();
 }
 
-Tasks TaskRunner::tasks() {
+TaskExecutor TaskRunner::tasks() {
     return [this](std::function<void()> job, std::function<void()> done) {
         run(std::move(job), std::move(done));
     };
 }
 
-void TaskRunner::work() {
+void TaskRunner::workerLoop() {
     for (;;) {
         Task task;
         {
-            std::unique_lock<std::mutex> hold(m_lock);
-            m_more.wait(hold, [this] { return m_ends || !m_tasks.empty(); });
-            if (m_ends) {
+            std::unique_lock<std::mutex> lock(m_mutex);
+            m_wakeUp.wait(lock, [this] { return m_stopping || !m_tasks.empty(); });
+            if (m_stopping) {
                 return;
             }
             task = std::move(m_tasks.front());

@@ -23,19 +23,19 @@ public:
 
     void run(std::function<void()> job, std::function<void()> done);
     /// For a model; this must outlive it or the model ask no more.
-    Tasks tasks();
+    TaskExecutor tasks();
 
 private:
     struct Task {
         std::function<void()> job;
         std::function<void()> done;
     };
-    void work();
+    void workerLoop();
 
-    std::mutex m_lock;
-    std::condition_variable m_more;
+    std::mutex m_mutex;
+    std::condition_variable m_wakeUp;
     std::deque<Task> m_tasks;
-    bool m_ends = false;
+    bool m_stopping = false;
     std::thread m_thread;
 };
 

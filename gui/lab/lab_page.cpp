@@ -29,12 +29,12 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kHeadHeight = 40;
+constexpr int kPageHeaderHeight = 40;
 constexpr int kSideWidth = 320;
 /// A page that is narrower has no room for a side.
-constexpr int kRoomForSide = 930;
+constexpr int kMinWidthForSide = 930;
 /// One that is lower has none for a lesson below the views.
-constexpr int kRoomForLesson = 560;
+constexpr int kMinHeightForLesson = 560;
 
 }  // namespace
 
@@ -42,25 +42,25 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     setObjectName(QStringLiteral("labPage"));
     m_stack = new QStackedWidget(this);
     m_stack->setObjectName(QStringLiteral("labStack"));
-    m_problem = makeLabel(this, QStringLiteral("labProblem"), TypeRole::Small, "error");
-    m_problem->setWordWrap(true);
-    m_problem->setContentsMargins(12, 4, 12, 4);
-    m_problem->hide();
-    m_over = makeLabel(this, QStringLiteral("labOver"), TypeRole::Small, "secondary");
-    m_over->setWordWrap(true);
-    m_over->setContentsMargins(12, 4, 12, 4);
-    m_over->hide();
+    m_errorLabel = makeLabel(this, QStringLiteral("labProblem"), TypeRole::Small, "error");
+    m_errorLabel->setWordWrap(true);
+    m_errorLabel->setContentsMargins(12, 4, 12, 4);
+    m_errorLabel->hide();
+    m_endedLabel = makeLabel(this, QStringLiteral("labOver"), TypeRole::Small, "secondary");
+    m_endedLabel->setWordWrap(true);
+    m_endedLabel->setContentsMargins(12, 4, 12, 4);
+    m_endedLabel->hide();
     makeViews();
     m_lesson = new LessonCard(model, this);
     m_middle = new QVBoxLayout;
     m_middle->setContentsMargins(0, 0, 0, 0);
     m_middle->setSpacing(0);
-    m_middle->addWidget(makeHead());
-    m_middle->addWidget(m_over);
-    m_middle->addWidget(m_problem);
+    m_middle->addWidget(makeHeader());
+    m_middle->addWidget(m_endedLabel);
+    m_middle->addWidget(m_errorLabel);
     m_middle->addWidget(m_stack, 1);
     m_middle->addWidget(m_lesson);
-    makeSide();
+    makeSidePanel();
     auto* upper = new QHBoxLayout;
     upper->setSpacing(0);
     upper->addLayout(m_middle, 1);
@@ -70,21 +70,21 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     column->addWidget(new TimeBar(model, this));
     connect(&model, &LabModel::nodesChanged, this, &LabPage::fillViewpoints);
     connect(&model, &LabModel::frameChanged, this, &LabPage::onFrame);
-    connect(&model, &LabModel::refused, this, &LabPage::onRefused);
+    connect(&model, &LabModel::requestFailed, this, &LabPage::showError);
     // Whatever is tried next, the last refusal is of the past.
-    connect(&model, &LabModel::requested, this, [this] { onRefused({}); });
-    followLanguage(*this, [this] {
-        onRefused({});
+    connect(&model, &LabModel::requested, this, [this] { showError({}); });
+    onLanguageChange(*this, [this] {
+        showError({});
         retranslate();
     });
     setView(Map);
 }
 
-void LabPage::makeSide() {
+void LabPage::makeSidePanel() {
     m_side = makePanel(this, QStringLiteral("labSide"), "side");
     m_side->setFixedWidth(scaled(kSideWidth));
-    m_lessonSide = makeScroll(m_side, QStringLiteral("labLessonSide"));
-    scrollByKeys(*m_lessonSide);
+    m_lessonSide = makeScrollArea(m_side, QStringLiteral("labLessonSide"));
+    enableKeyboardScrolling(*m_lessonSide);
     m_node = new NodePanel(m_model, m_side);
     auto* message = new MessagePanel(m_model, m_side);
     auto* column = new QVBoxLayout(m_side);
@@ -97,33 +97,34 @@ void LabPage::makeSide() {
     connect(message, &MessagePanel::opened, this, [this](bool open) {
         m_messageOpen = open;
         m_sideButton->setChecked(open || m_sideButton->isChecked());
-        fit();
+        updateLayout();
     });
     connect(&m_model, &LabModel::selectionChanged, this, &LabPage::onSelection);
     // A lesson that goes on is what people look for.
-    connect(m_lesson, &LessonCard::told, this, [this] {
+    connect(m_lesson, &LessonCard::stepChanged, this, [this] {
         m_nodeOverLesson = false;
-        fit();
+        updateLayout();
     });
-    connect(&m_lesson->cues(), &LessonCues::viewWanted, this, [this](sim::ShowView::View view) {
-        // Beliefs stand on a page of their own.
-        if (view != sim::ShowView::View::Beliefs) {
-            setView(static_cast<View>(view));
-        }
-    });
+    connect(&m_lesson->cues(), &LessonCues::viewRequested, this,
+            [this](sim::ShowViewCue::View view) {
+                // Beliefs stand on a page of their own.
+                if (view != sim::ShowViewCue::View::MemberViews) {
+                    setView(static_cast<View>(view));
+                }
+            });
 }
 
 void LabPage::onSelection() {
     m_nodeOverLesson = m_model.current() != sim::kNoHost;
-    fit();
+    updateLayout();
 }
 
-void LabPage::fit() {
+void LabPage::updateLayout() {
     const bool hasSide = view() != SpaceTime;
-    const bool roomy = width() >= scaled(kRoomForSide);
-    moveLesson(hasSide && m_lesson->tells() && height() < scaled(kRoomForLesson));
-    m_sideButton->setVisible(hasSide && !roomy && !m_lessonAtSide);
-    m_side->setVisible(hasSide && (roomy || m_lessonAtSide || m_sideButton->isChecked()));
+    const bool isWide = width() >= scaled(kMinWidthForSide);
+    moveLesson(hasSide && m_lesson->hasLesson() && height() < scaled(kMinHeightForLesson));
+    m_sideButton->setVisible(hasSide && !isWide && !m_lessonAtSide);
+    m_side->setVisible(hasSide && (isWide || m_lessonAtSide || m_sideButton->isChecked()));
     const bool lesson = m_lessonAtSide && !m_nodeOverLesson;
     m_lessonSide->setVisible(lesson && !m_messageOpen);
     m_node->setVisible(!lesson && !m_messageOpen);
@@ -134,7 +135,7 @@ void LabPage::moveLesson(bool toSide) {
         return;
     }
     m_lessonAtSide = toSide;
-    keepingFonts([this, toSide] {
+    runPreservingFonts([this, toSide] {
         m_lesson->setNarrow(toSide);
         if (toSide) {
             m_middle->removeWidget(m_lesson);
@@ -142,17 +143,17 @@ void LabPage::moveLesson(bool toSide) {
         } else {
             m_middle->addWidget(m_lessonSide->takeWidget());
         }
-        m_lesson->setVisible(m_lesson->tells());
+        m_lesson->setVisible(m_lesson->hasLesson());
     });
 }
 
-void LabPage::setBare(bool bare) {
-    m_map->setBare(bare);
+void LabPage::setPresentationMode(bool enabled) {
+    m_map->setPresentationMode(enabled);
 }
 
 void LabPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    fit();
+    updateLayout();
 }
 
 void LabPage::makeViews() {
@@ -178,9 +179,9 @@ QWidget* LabPage::makeView(View view) {
     return new QWidget(m_stack);
 }
 
-QWidget* LabPage::makeHead() {
+QWidget* LabPage::makeHeader() {
     QFrame* head = makePanel(this, QStringLiteral("labHead"), "chrome");
-    fixHeight(*head, kHeadHeight);
+    setScaledHeight(*head, kPageHeaderHeight);
     m_tabs = makeSegments(head, QStringLiteral("labTab"), ViewCount);
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(12, 4, 12, 4);
@@ -190,11 +191,11 @@ QWidget* LabPage::makeHead() {
         connect(m_tabs[view], &QToolButton::clicked, this,
                 [this, view] { setView(static_cast<View>(view)); });
     }
-    m_seenBy = makeLabel(head, QStringLiteral("labSeenBy"), TypeRole::Body, "secondary");
-    m_viewpoint = makeNodeChoice(head, QStringLiteral("labViewpoint"));
-    m_seenBy->setBuddy(m_viewpoint);
+    m_viewpointLabel = makeLabel(head, QStringLiteral("labSeenBy"), TypeRole::Body, "secondary");
+    m_viewpoint = makeNodeComboBox(head, QStringLiteral("labViewpoint"));
+    m_viewpointLabel->setBuddy(m_viewpoint);
     row->addSpacing(10);
-    row->addWidget(m_seenBy);
+    row->addWidget(m_viewpointLabel);
     row->addSpacing(6);
     row->addWidget(m_viewpoint);
     row->addStretch(1);
@@ -202,7 +203,7 @@ QWidget* LabPage::makeHead() {
     m_sideButton = makeIconButton(head, QStringLiteral("labSideButton"), QStringLiteral("details"));
     m_sideButton->setCheckable(true);
     row->addWidget(m_sideButton);
-    connect(m_sideButton, &QToolButton::toggled, this, &LabPage::fit);
+    connect(m_sideButton, &QToolButton::toggled, this, &LabPage::updateLayout);
     connect(m_viewpoint, &QComboBox::activated, this, &LabPage::chooseViewpoint);
     return head;
 }
@@ -210,19 +211,19 @@ QWidget* LabPage::makeHead() {
 void LabPage::setView(View view) {
     m_tabs[view]->setChecked(true);
     m_stack->setCurrentIndex(view);
-    fit();
+    updateLayout();
 }
 
 LabPage::View LabPage::view() const {
     return static_cast<View>(m_stack->currentIndex());
 }
 
-QWidget& LabPage::current() const {
+QWidget& LabPage::currentView() const {
     return *m_stack->currentWidget();
 }
 
 void LabPage::fillViewpoints() {
-    const QSignalBlocker quiet(m_viewpoint);
+    const QSignalBlocker blocker(m_viewpoint);
     m_viewpoint->clear();
     m_viewpoint->addItem(tr("everybody"), sim::kNoHost);
     for (const sim::LabNode& node : m_model.frame().nodes) {
@@ -236,31 +237,31 @@ void LabPage::chooseViewpoint(int row) {
 }
 
 void LabPage::onFrame() {
-    m_over->setVisible(m_model.over());
-    m_viewpoint->setEnabled(!m_model.over());
+    m_endedLabel->setVisible(m_model.hasEnded());
+    m_viewpoint->setEnabled(!m_model.hasEnded());
     const auto row = static_cast<int>(m_model.frame().viewpoint);
     if (m_viewpoint->currentIndex() != row && row < m_viewpoint->count()) {
-        const QSignalBlocker quiet(m_viewpoint);
+        const QSignalBlocker blocker(m_viewpoint);
         m_viewpoint->setCurrentIndex(row);
     }
 }
 
-void LabPage::onRefused(const QString& sentence) {
-    m_problem->setText(sentence);
-    m_problem->setAccessibleName(sentence);
-    m_problem->setVisible(!sentence.isEmpty());
+void LabPage::showError(const QString& message) {
+    m_errorLabel->setText(message);
+    m_errorLabel->setAccessibleName(message);
+    m_errorLabel->setVisible(!message.isEmpty());
 }
 
 void LabPage::retranslate() {
     setAccessibleName(tr("Lab"));
-    const std::array words = {tr("Map"), tr("Space-time"), tr("Compare"), tr("Dissemination")};
+    const std::array titles = {tr("Map"), tr("Space-time"), tr("Compare"), tr("Dissemination")};
     for (int view = 0; view < ViewCount; ++view) {
-        m_tabs[view]->setText(words[static_cast<std::size_t>(view)]);
-        m_tabs[view]->setAccessibleName(words[static_cast<std::size_t>(view)]);
+        m_tabs[view]->setText(titles[static_cast<std::size_t>(view)]);
+        m_tabs[view]->setAccessibleName(titles[static_cast<std::size_t>(view)]);
     }
-    m_seenBy->setText(tr("Seen by"));
-    m_over->setText(tr("The lab has ended; this is the last picture of it."));
-    m_over->setAccessibleName(m_over->text());
+    m_viewpointLabel->setText(tr("Seen by"));
+    m_endedLabel->setText(tr("The lab has ended; this is the last picture of it."));
+    m_endedLabel->setAccessibleName(m_endedLabel->text());
     m_viewpoint->setAccessibleName(tr("Whose beliefs are shown"));
     m_sideButton->setAccessibleName(tr("What is selected, and why"));
     m_sideButton->setToolTip(tr("What is selected, and why"));

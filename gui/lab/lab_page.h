@@ -30,37 +30,37 @@ public:
     void setView(View view);
     View view() const;
     /// The view that is shown.
-    QWidget& current() const;
+    QWidget& currentView() const;
     LessonCard& lesson() const { return *m_lesson; }
     /// Without the tools that an audience needs not: for a projector.
-    void setBare(bool bare);
+    void setPresentationMode(bool enabled);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QWidget* makeHead();
+    QWidget* makeHeader();
     void makeViews();
     QWidget* makeView(View view);
-    void makeSide();
+    void makeSidePanel();
     /// Where there is no width the side comes and goes with a button; where there is no height for
     /// the lesson below the views it stands at the side, and what is selected comes over it.
-    void fit();
+    void updateLayout();
     void moveLesson(bool toSide);
     void onSelection();
     void fillViewpoints();
     void chooseViewpoint(int row);
     void onFrame();
-    void onRefused(const QString& sentence);
+    void showError(const QString& message);
     void retranslate();
 
     LabModel& m_model;
     QList<QToolButton*> m_tabs;
-    QLabel* m_seenBy;
+    QLabel* m_viewpointLabel;
     QComboBox* m_viewpoint;
-    QLabel* m_problem;
+    QLabel* m_errorLabel;
     /// That there is no lab behind the picture any more.
-    QLabel* m_over;
+    QLabel* m_endedLabel;
     QStackedWidget* m_stack;
     /// Beside the views: what is selected and why.
     QWidget* m_side;

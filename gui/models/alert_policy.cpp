@@ -11,17 +11,17 @@ using diagnosis::CauseCode;
 using diagnosis::Severity;
 
 /// Of the members, how many suspects are worth a call, and how many at least.
-constexpr std::size_t kSuspectsInAll = 10;
-constexpr std::size_t kFewestSuspects = 3;
+constexpr std::size_t kSuspectRatioDivisor = 10;
+constexpr std::size_t kMinSuspects = 3;
 
 /// Whether somebody wants to be called for it: members that are gone or cut off, at any severity
 /// above a note, and whatever is critical.
-bool weighs(const diagnosis::Finding& finding) {
+bool isAlertWorthy(const diagnosis::Finding& finding) {
     switch (finding.cause) {
         case CauseCode::Dead:
-        case CauseCode::Split:
-        case CauseCode::CutOff:
-        case CauseCode::WeAreCutOff:
+        case CauseCode::Partition:
+        case CauseCode::Isolated:
+        case CauseCode::ConnectionLost:
         case CauseCode::Hung:
         case CauseCode::CrashLoop:
             return finding.severity != Severity::Info;
@@ -32,85 +32,87 @@ bool weighs(const diagnosis::Finding& finding) {
 
 }  // namespace
 
-std::vector<AlertPolicy::Concern> AlertPolicy::concernsOf(const diagnosis::ClusterStatus& status) {
+std::vector<AlertPolicy::Condition> AlertPolicy::collectConditions(
+    const diagnosis::ClusterStatus& status) {
     // Who sees nothing knows nothing new of the members.
-    if (status.blindSince) {
-        return {{QStringLiteral("blind"), Severity::Critical, raisedText(status.headline.text),
-                 status.blindSince}};
+    if (status.connectionLostSince) {
+        return {{QStringLiteral("blind"), Severity::Critical, capitalizedText(status.headline.text),
+                 status.connectionLostSince}};
     }
-    std::vector<Concern> concerns;
+    std::vector<Condition> conditions;
     for (const diagnosis::Finding& finding : status.findings) {
-        if (weighs(finding) && !status.isAcknowledged(finding)) {
-            concerns.push_back(
-                {findingKey(finding), finding.severity, raisedText(finding.text), finding.since});
+        if (isAlertWorthy(finding) && !status.isAcknowledged(finding)) {
+            conditions.push_back({findingKey(finding), finding.severity,
+                                  capitalizedText(finding.text), finding.since});
         }
     }
     const std::size_t suspects = status.counts.suspect;
-    if (concerns.empty() && suspects >= kFewestSuspects &&
-        suspects * kSuspectsInAll >= status.counts.all()) {
-        concerns.push_back(
+    if (conditions.empty() && suspects >= kMinSuspects &&
+        suspects * kSuspectRatioDivisor >= status.counts.all()) {
+        conditions.push_back(
             {QStringLiteral("suspects"),
              Severity::Warning,
              tr("%n member(s) are suspected to be dead", nullptr, static_cast<int>(suspects)),
              {}});
     }
-    return concerns;
+    return conditions;
 }
 
-void AlertPolicy::remember(const std::vector<Concern>& concerns, qint64 now, bool attentive) {
-    for (const Concern& concern : concerns) {
-        const Known fresh{concern.since, now, now, /*told=*/false};
-        Known& known = m_known.try_emplace(concern.key, fresh).first->second;
-        if (known.since != concern.since) {
-            known = fresh;
+void AlertPolicy::track(const std::vector<Condition>& conditions, qint64 now, bool windowActive) {
+    for (const Condition& condition : conditions) {
+        const Occurrence fresh{condition.since, now, now, /*told=*/false};
+        Occurrence& occurrence = m_occurrences.try_emplace(condition.key, fresh).first->second;
+        if (occurrence.since != condition.since) {
+            occurrence = fresh;
         }
-        if (!known.told && now - known.last > kGatherMilliseconds) {
-            known.first = now;
+        if (!occurrence.notified && now - occurrence.last > kBatchDelayMs) {
+            occurrence.first = now;
         }
-        known.last = now;
-        known.told = known.told || attentive;
+        occurrence.last = now;
+        occurrence.notified = occurrence.notified || windowActive;
     }
 }
 
-std::optional<Alert> AlertPolicy::look(const diagnosis::ClusterStatus& status, qint64 now,
-                                       bool attentive) {
-    std::vector<Concern> concerns = concernsOf(status);
-    std::erase_if(concerns, [this](const Concern& one) { return isMuted(one.key); });
-    remember(concerns, now, attentive);
-    if (status.blindSince) {
+std::optional<Alert> AlertPolicy::evaluate(const diagnosis::ClusterStatus& status, qint64 now,
+                                           bool windowActive) {
+    std::vector<Condition> conditions = collectConditions(status);
+    std::erase_if(conditions,
+                  [this](const Condition& condition) { return isMuted(condition.key); });
+    track(conditions, now, windowActive);
+    if (status.connectionLostSince) {
         // Nothing ends while nobody sees it.
-        for (auto& [key, known] : m_known) {
-            known.last = now;
+        for (auto& [key, occurrence] : m_occurrences) {
+            occurrence.last = now;
         }
     }
-    std::erase_if(m_known,
-                  [now](const auto& entry) { return now - entry.second.last > kSameMilliseconds; });
-    bool ripe = false;
+    std::erase_if(m_occurrences,
+                  [now](const auto& entry) { return now - entry.second.last > kDedupWindowMs; });
+    bool isDue = false;
     Alert alert{Severity::Info, {}, {}};
-    for (const Concern& concern : concerns) {
-        const Known& known = m_known[concern.key];
-        if (!known.told) {
-            ripe = ripe || now - known.first >= kGatherMilliseconds;
-            alert.severity = std::max(alert.severity, concern.severity);
-            alert.about = alert.lines.isEmpty() ? concern.key : alert.about;
-            alert.lines << concern.text;
+    for (const Condition& condition : conditions) {
+        const Occurrence& occurrence = m_occurrences[condition.key];
+        if (!occurrence.notified) {
+            isDue = isDue || now - occurrence.first >= kBatchDelayMs;
+            alert.severity = std::max(alert.severity, condition.severity);
+            alert.key = alert.lines.isEmpty() ? condition.key : alert.key;
+            alert.lines << condition.text;
         }
     }
-    if (!ripe || (m_lastAlert && now - *m_lastAlert < kPauseMilliseconds)) {
+    if (!isDue || (m_lastAlert && now - *m_lastAlert < kMinIntervalMs)) {
         return std::nullopt;
     }
-    for (const Concern& concern : concerns) {
-        m_known[concern.key].told = true;
+    for (const Condition& condition : conditions) {
+        m_occurrences[condition.key].notified = true;
     }
     m_lastAlert = now;
-    if (const int more = static_cast<int>(alert.lines.size()) - kMostLines; more > 0) {
-        alert.lines = alert.lines.mid(0, kMostLines - 1) << tr("and %n more", nullptr, more + 1);
+    if (const int more = static_cast<int>(alert.lines.size()) - kMaxLines; more > 0) {
+        alert.lines = alert.lines.mid(0, kMaxLines - 1) << tr("and %n more", nullptr, more + 1);
     }
     return alert;
 }
 
-void AlertPolicy::forget() {
-    m_known.clear();
+void AlertPolicy::reset() {
+    m_occurrences.clear();
     m_lastAlert.reset();
 }
 

@@ -14,10 +14,10 @@ namespace swimscope::gui {
 /// Something to tell a person who does not look at the window.
 struct Alert {
     diagnosis::Severity severity = diagnosis::Severity::Warning;
-    /// A sentence for each thing that began, the gravest first; at most kMostLines.
+    /// A sentence for each thing that began, the gravest first; at most kMaxLines.
     QStringList lines;
     /// What the first line tells: a findingKey(), or the key of something that is no finding.
-    QString about;
+    QString key;
 };
 
 /// What is told on the desktop, and when: things of weight that begin while nobody looks at the
@@ -29,18 +29,19 @@ class AlertPolicy {
     Q_DECLARE_TR_FUNCTIONS(AlertPolicy)
 
 public:
-    static constexpr int kMostLines = 4;
+    static constexpr int kMaxLines = 4;
     /// Others that belong to it may follow, and what is over by then needs nobody.
-    static constexpr qint64 kGatherMilliseconds = 3000;
+    static constexpr qint64 kBatchDelayMs = 3000;
     /// Between two alerts.
-    static constexpr qint64 kPauseMilliseconds = 10000;
+    static constexpr qint64 kMinIntervalMs = 10000;
     /// What comes back sooner than this, and began when it did before, is the same thing still.
-    static constexpr qint64 kSameMilliseconds = 5 * 60 * 1000;
+    static constexpr qint64 kDedupWindowMs = 5 * 60 * 1000;
 
     /// To be asked with every conclusion and about once a second.
-    std::optional<Alert> look(const diagnosis::ClusterStatus& status, qint64 now, bool attentive);
+    std::optional<Alert> evaluate(const diagnosis::ClusterStatus& status, qint64 now,
+                                  bool windowActive);
     /// Another cluster: nothing was told about it yet.
-    void forget();
+    void reset();
 
     /// By findingKey(); for good, until it is taken back.
     void mute(const QString& key, bool muted);
@@ -49,24 +50,24 @@ public:
     void setMuted(const QSet<QString>& keys) { m_muted = keys; }
 
 private:
-    struct Concern {
+    struct Condition {
         QString key;
         diagnosis::Severity severity = diagnosis::Severity::Warning;
         QString text;
         /// Another beginning is another outage; nothing where it is not known.
         std::optional<base::Instant> since;
     };
-    struct Known {
+    struct Occurrence {
         std::optional<base::Instant> since;
         qint64 first = 0;
         qint64 last = 0;
-        bool told = false;
+        bool notified = false;
     };
 
-    static std::vector<Concern> concernsOf(const diagnosis::ClusterStatus& status);
-    void remember(const std::vector<Concern>& concerns, qint64 now, bool attentive);
+    static std::vector<Condition> collectConditions(const diagnosis::ClusterStatus& status);
+    void track(const std::vector<Condition>& conditions, qint64 now, bool windowActive);
 
-    std::map<QString, Known> m_known;
+    std::map<QString, Occurrence> m_occurrences;
     QSet<QString> m_muted;
     std::optional<qint64> m_lastAlert;
 };

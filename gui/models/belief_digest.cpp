@@ -12,162 +12,165 @@ namespace {
 
 /// What matters for who differs from whom: whoever holds a member for dead and whoever has
 /// forgotten it agree that it is gone.
-enum class Side : std::size_t { Alive, Suspect, Gone };
+enum class Liveness : std::size_t { Alive, Suspect, Down };
 /// How many there are on each.
-using SideCounts = std::array<std::uint32_t, 3>;
+using LivenessCounts = std::array<std::uint32_t, 3>;
 
-Side sideOf(const watch::Row* row) {
-    if (row == nullptr || row->belief == watch::Belief::Dead ||
-        row->belief == watch::Belief::Left) {
-        return Side::Gone;
+Liveness toLiveness(const watch::ViewRow* row) {
+    if (row == nullptr || row->state == watch::ReportedState::Dead ||
+        row->state == watch::ReportedState::Left) {
+        return Liveness::Down;
     }
-    return row->belief == watch::Belief::Suspect ? Side::Suspect : Side::Alive;
+    return row->state == watch::ReportedState::Suspect ? Liveness::Suspect : Liveness::Alive;
 }
 
-SideCounts sidesOf(const diagnosis::OpinionTable& opinions, std::size_t member) {
-    const diagnosis::Tally tally = opinions.tally(member);
-    SideCounts sides{tally.alive, tally.suspect, tally.dead + tally.left + tally.absent};
-    const auto own = opinions.findObserver(opinions.members()[member]);
-    if (own && opinions.isPresent(*own)) {
-        ++sides[static_cast<std::size_t>(sideOf(opinions.row(member, *own)))];
+LivenessCounts countLiveness(const diagnosis::ViewMatrix& matrix, std::size_t member) {
+    const diagnosis::Tally tally = matrix.tally(member);
+    LivenessCounts counts{tally.alive, tally.suspect, tally.dead + tally.left + tally.absent};
+    const auto selfIndex = matrix.findObserver(matrix.members()[member]);
+    if (selfIndex && matrix.isResponding(*selfIndex)) {
+        ++counts[static_cast<std::size_t>(toLiveness(matrix.row(member, *selfIndex)))];
     }
-    return sides;
+    return counts;
 }
 
 /// A member that observers differ about.
-struct Contested {
+struct DisputedNode {
     std::size_t member;
-    Side most;
+    Liveness majority;
 };
 
-std::vector<Contested> findContested(BeliefDigest& digest) {
-    const diagnosis::OpinionTable& opinions = digest.status->opinions;
-    std::vector<Contested> contested;
-    for (std::size_t member = 0; member < opinions.members().size(); ++member) {
-        const SideCounts sides = sidesOf(opinions, member);
-        const auto most = std::max_element(sides.begin(), sides.end());
-        const std::uint32_t others =
-            std::accumulate(sides.begin(), sides.end(), std::uint32_t{0}) - *most;
-        if (others > 0 || opinions.metadataDiffers(member)) {
-            contested.push_back({member, static_cast<Side>(most - sides.begin())});
-            digest.disagreeingCells += others;
+std::vector<DisputedNode> findDisputedNodes(MemberViewsSnapshot& snapshot) {
+    const diagnosis::ViewMatrix& matrix = snapshot.status->matrix;
+    std::vector<DisputedNode> disputed;
+    for (std::size_t member = 0; member < matrix.members().size(); ++member) {
+        const LivenessCounts counts = countLiveness(matrix, member);
+        const auto majority = std::max_element(counts.begin(), counts.end());
+        const std::uint32_t minority =
+            std::accumulate(counts.begin(), counts.end(), std::uint32_t{0}) - *majority;
+        if (minority > 0 || matrix.metadataDiffers(member)) {
+            disputed.push_back({member, static_cast<Liveness>(majority - counts.begin())});
+            snapshot.disagreeingCells += minority;
         }
     }
-    return contested;
+    return disputed;
 }
 
 /// By observer: the number of members that it holds differently from most.
-std::vector<std::size_t> countDissent(const diagnosis::OpinionTable& opinions,
-                                      const std::vector<Contested>& contested) {
-    std::vector<std::size_t> dissent(opinions.observers().size(), 0);
-    for (std::size_t observer = 0; observer < dissent.size(); ++observer) {
-        const bool partial = opinions.view(observer)->partial;
-        for (const Contested& one : contested) {
-            const watch::Row* row = opinions.row(one.member, observer);
-            dissent[observer] += (row != nullptr || !partial) && sideOf(row) != one.most ? 1 : 0;
+std::vector<std::size_t> countDisagreements(const diagnosis::ViewMatrix& matrix,
+                                            const std::vector<DisputedNode>& disputed) {
+    std::vector<std::size_t> disagreements(matrix.observers().size(), 0);
+    for (std::size_t observer = 0; observer < disagreements.size(); ++observer) {
+        const bool partial = matrix.view(observer)->partial;
+        for (const DisputedNode& node : disputed) {
+            const watch::ViewRow* row = matrix.row(node.member, observer);
+            disagreements[observer] +=
+                (row != nullptr || !partial) && toLiveness(row) != node.majority ? 1 : 0;
         }
     }
-    return dissent;
+    return disagreements;
 }
 
 /// The number of its island by observer; who belongs to none stands behind them.
-std::vector<std::size_t> islandsOf(const diagnosis::ClusterStatus& status) {
-    std::vector<std::size_t> islandOf(status.opinions.observers().size(), status.islands.size());
-    for (std::size_t island = 0; island < status.islands.size(); ++island) {
-        for (const std::string& name : status.islands[island]) {
-            if (const auto observer = status.opinions.findObserver(name)) {
-                islandOf[*observer] = island;
+std::vector<std::size_t> mapObserversToGroups(const diagnosis::ClusterStatus& status) {
+    std::vector<std::size_t> groupIndices(status.matrix.observers().size(),
+                                          status.partitions.size());
+    for (std::size_t group = 0; group < status.partitions.size(); ++group) {
+        for (const std::string& name : status.partitions[group]) {
+            if (const auto observer = status.matrix.findObserver(name)) {
+                groupIndices[*observer] = group;
             }
         }
     }
-    return islandOf;
+    return groupIndices;
 }
 
-void arrangeColumns(BeliefDigest& digest, const std::vector<Contested>& contested,
-                    const std::vector<std::size_t>& islandOf) {
-    const diagnosis::OpinionTable& opinions = digest.status->opinions;
-    const std::vector<std::size_t> dissent = countDissent(opinions, contested);
-    digest.columns.resize(dissent.size());
-    std::iota(digest.columns.begin(), digest.columns.end(), std::size_t{0});
-    const auto place = [&](std::size_t observer) {
-        return std::tuple(!opinions.isPresent(observer), islandOf[observer],
-                          contested.size() - dissent[observer]);
+void arrangeColumns(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>& disputed,
+                    const std::vector<std::size_t>& groupIndices) {
+    const diagnosis::ViewMatrix& matrix = snapshot.status->matrix;
+    const std::vector<std::size_t> disagreements = countDisagreements(matrix, disputed);
+    snapshot.columns.resize(disagreements.size());
+    std::iota(snapshot.columns.begin(), snapshot.columns.end(), std::size_t{0});
+    const auto sortKey = [&](std::size_t observer) {
+        return std::tuple(!matrix.isResponding(observer), groupIndices[observer],
+                          disputed.size() - disagreements[observer]);
     };
-    std::stable_sort(digest.columns.begin(), digest.columns.end(),
-                     [&place](std::size_t a, std::size_t b) { return place(a) < place(b); });
-    for (const std::size_t column : digest.columns) {
-        digest.columnRows.push_back(opinions.findMember(opinions.observers()[column]));
+    std::stable_sort(snapshot.columns.begin(), snapshot.columns.end(),
+                     [&sortKey](std::size_t a, std::size_t b) { return sortKey(a) < sortKey(b); });
+    for (const std::size_t column : snapshot.columns) {
+        snapshot.columnRows.push_back(matrix.findMember(matrix.observers()[column]));
     }
 }
 
 /// Contested members in the order of their own columns, so that islands lie on the diagonal.
-void arrangeRows(BeliefDigest& digest, const std::vector<Contested>& contested) {
-    std::vector<bool> differs(digest.status->opinions.members().size(), false);
-    for (const Contested& one : contested) {
-        differs[one.member] = true;
+void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>& disputed) {
+    std::vector<bool> differs(snapshot.status->matrix.members().size(), false);
+    for (const DisputedNode& node : disputed) {
+        differs[node.member] = true;
     }
-    std::vector<bool> waits = differs;
-    const auto take = [&](std::size_t member) {
-        if (waits[member]) {
-            waits[member] = false;
-            digest.rows.push_back(member);
+    std::vector<bool> pending = differs;
+    const auto appendRow = [&](std::size_t member) {
+        if (pending[member]) {
+            pending[member] = false;
+            snapshot.rows.push_back(member);
         }
     };
-    for (const std::optional<std::size_t>& row : digest.columnRows) {
+    for (const std::optional<std::size_t>& row : snapshot.columnRows) {
         if (row) {
-            take(*row);
+            appendRow(*row);
         }
     }
-    for (const Contested& one : contested) {
-        take(one.member);
+    for (const DisputedNode& node : disputed) {
+        appendRow(node.member);
     }
-    digest.disagreeing = static_cast<int>(digest.rows.size());
+    snapshot.disagreeingRows = static_cast<int>(snapshot.rows.size());
     for (std::size_t member = 0; member < differs.size(); ++member) {
         if (!differs[member]) {
-            digest.rows.push_back(member);
+            snapshot.rows.push_back(member);
         }
     }
 }
 
-void boundIslands(BeliefDigest& digest, const std::vector<std::size_t>& islandOf) {
-    digest.islands.resize(digest.status->islands.size());
-    std::vector<std::size_t> islandOfRow(digest.status->opinions.members().size(),
-                                         digest.islands.size());
-    for (std::size_t i = 0; i < digest.columns.size(); ++i) {
-        const std::size_t number = islandOf[digest.columns[i]];
-        if (number == digest.islands.size()) {
+void computePartitionBlocks(MemberViewsSnapshot& snapshot,
+                            const std::vector<std::size_t>& groupIndices) {
+    snapshot.groups.resize(snapshot.status->partitions.size());
+    std::vector<std::size_t> rowGroups(snapshot.status->matrix.members().size(),
+                                       snapshot.groups.size());
+    for (std::size_t i = 0; i < snapshot.columns.size(); ++i) {
+        const std::size_t number = groupIndices[snapshot.columns[i]];
+        if (number == snapshot.groups.size()) {
             continue;
         }
-        BeliefIsland& island = digest.islands[number];
-        island.firstColumn = island.columns == 0 ? static_cast<int>(i) : island.firstColumn;
-        ++island.columns;
-        if (digest.columnRows[i]) {
-            islandOfRow[*digest.columnRows[i]] = number;
+        PartitionBlock& group = snapshot.groups[number];
+        group.firstColumn = group.columns == 0 ? static_cast<int>(i) : group.firstColumn;
+        ++group.columns;
+        if (snapshot.columnRows[i]) {
+            rowGroups[*snapshot.columnRows[i]] = number;
         }
     }
-    for (int at = 0; at < digest.disagreeing; ++at) {
-        const std::size_t number = islandOfRow[digest.rows[static_cast<std::size_t>(at)]];
-        if (number < digest.islands.size()) {
-            BeliefIsland& island = digest.islands[number];
-            island.firstRow = island.rows == 0 ? at : island.firstRow;
-            ++island.rows;
+    for (int at = 0; at < snapshot.disagreeingRows; ++at) {
+        const std::size_t number = rowGroups[snapshot.rows[static_cast<std::size_t>(at)]];
+        if (number < snapshot.groups.size()) {
+            PartitionBlock& group = snapshot.groups[number];
+            group.firstRow = group.rows == 0 ? at : group.firstRow;
+            ++group.rows;
         }
     }
 }
 
 }  // namespace
 
-std::shared_ptr<BeliefDigest> arrangeBeliefs(diagnosis::ClusterStatusRef status,
-                                             const WallClock& clock) {
-    auto digest = std::make_shared<BeliefDigest>();
-    digest->status = std::move(status);
-    digest->clock = clock;
-    const std::vector<Contested> contested = findContested(*digest);
-    const std::vector<std::size_t> islandOf = islandsOf(*digest->status);
-    arrangeColumns(*digest, contested, islandOf);
-    arrangeRows(*digest, contested);
-    boundIslands(*digest, islandOf);
-    return digest;
+std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(diagnosis::ClusterStatusRef status,
+                                                              const WallClock& clock) {
+    auto snapshot = std::make_shared<MemberViewsSnapshot>();
+    snapshot->status = std::move(status);
+    snapshot->clock = clock;
+    const std::vector<DisputedNode> disputed = findDisputedNodes(*snapshot);
+    const std::vector<std::size_t> groupIndices = mapObserversToGroups(*snapshot->status);
+    arrangeColumns(*snapshot, disputed, groupIndices);
+    arrangeRows(*snapshot, disputed);
+    computePartitionBlocks(*snapshot, groupIndices);
+    return snapshot;
 }
 
 }  // namespace swimscope::gui

@@ -10,84 +10,87 @@ namespace swimscope::gui {
 
 namespace {
 
-bool isGone(watch::Belief belief) {
-    return belief == watch::Belief::Suspect || belief == watch::Belief::Dead;
+bool isSuspectOrDead(watch::ReportedState state) {
+    return state == watch::ReportedState::Suspect || state == watch::ReportedState::Dead;
 }
 
 }  // namespace
 
-QString BeliefText::word(watch::Belief belief) {
-    return TextFormat::stateWord(memberState(belief));
+QString MemberViewsText::stateLabel(watch::ReportedState state) {
+    return TextFormat::stateLabel(toMemberState(state));
 }
 
-QString BeliefText::belief(const diagnosis::Opinion& cell) {
-    return cell.listed ? tr("%1 at incarnation %2").arg(word(cell.belief)).arg(cell.incarnation)
-                       : tr("does not list it");
+QString MemberViewsText::describeCell(const diagnosis::ViewCell& cell) {
+    return cell.listed
+               ? tr("%1 at incarnation %2").arg(stateLabel(cell.state)).arg(cell.incarnation)
+               : tr("does not list it");
 }
 
-QString BeliefText::meaning(const BeliefFacts& facts) {
-    if (!facts.cell.listed) {
+QString MemberViewsText::explainCell(const ViewCellDetails& details) {
+    if (!details.cell.listed) {
         return tr("%1 does not list %2: it never heard of it, or has forgotten it.")
-            .arg(facts.observer, facts.node);
+            .arg(details.observer, details.node);
     }
-    if (isGone(facts.cell.belief) && facts.own && facts.own->belief == watch::Belief::Alive) {
-        if (facts.own->incarnation > facts.cell.incarnation) {
+    if (isSuspectOrDead(details.cell.state) && details.selfReported &&
+        details.selfReported->state == watch::ReportedState::Alive) {
+        if (details.selfReported->incarnation > details.cell.incarnation) {
             return tr("Higher incarnations win. When the two meet, %1 at %2 beats %3 at %4 and "
                       "comes back.")
-                .arg(facts.node)
-                .arg(facts.own->incarnation)
-                .arg(word(facts.cell.belief))
-                .arg(facts.cell.incarnation);
+                .arg(details.node)
+                .arg(details.selfReported->incarnation)
+                .arg(stateLabel(details.cell.state))
+                .arg(details.cell.incarnation);
         }
         return tr("%1 says that it is alive. Once it hears the accusation, it refutes it with a "
                   "higher incarnation.")
-            .arg(facts.node);
+            .arg(details.node);
     }
-    if (facts.cell.otherMeta) {
+    if (details.cell.hasMinorityMeta) {
         return tr("Same incarnation, other metadata than most observers hold.");
     }
-    if (facts.cell.changed) {
+    if (details.cell.changed) {
         return tr("This has changed since the answer before.");
     }
-    if (facts.agreeing == facts.observers) {
+    if (details.agreeing == details.observers) {
         return tr("All observers agree.");
     }
-    const MemberState shown = memberState(diagnosis::Judgement{facts.judgement.verdict});
-    return memberState(facts.cell.belief) == shown
+    const MemberState verdictState = toMemberState(diagnosis::NodeVerdict{details.verdict.verdict});
+    return toMemberState(details.cell.state) == verdictState
                ? tr("Most observers hold the same.")
-               : tr("Most observers hold it %1.").arg(TextFormat::stateWord(shown));
+               : tr("Most observers hold it %1.").arg(TextFormat::stateLabel(verdictState));
 }
 
-QString BeliefText::firstNotice(const BeliefFacts& facts) {
-    if (facts.firstNotice.isEmpty()) {
+QString MemberViewsText::describeFirstReport(const ViewCellDetails& details) {
+    if (details.firstReporter.isEmpty()) {
         return {};
     }
-    const QString time = TextFormat::timeOfDay(facts.firstNoticeAt);
-    return facts.firstNoticeTold ? tr("%1, by its own word, %2").arg(facts.firstNotice, time)
-                                 : tr("%1, by its table, %2").arg(facts.firstNotice, time);
+    const QString time = TextFormat::timeOfDay(details.firstReportAt);
+    return details.firstReportViaGossip
+               ? tr("%1, by its own word, %2").arg(details.firstReporter, time)
+               : tr("%1, by its table, %2").arg(details.firstReporter, time);
 }
 
-QString BeliefText::sweep(const diagnosis::Attendance& attendance,
-                          const watch::SweepProgress& progress) {
+QString MemberViewsText::pollSummary(const diagnosis::ResponseCount& responses,
+                                     const watch::PollProgress& progress) {
     const QString answered = tr("%1 of %2 answer")
-                                 .arg(TextFormat::number(static_cast<qint64>(attendance.answering)),
-                                      TextFormat::number(static_cast<qint64>(attendance.here)));
+                                 .arg(TextFormat::number(static_cast<qint64>(responses.responding)),
+                                      TextFormat::number(static_cast<qint64>(responses.expected)));
     if (!progress.done) {
         return tr("%1, sweeping").arg(answered);
     }
-    const double seconds = std::chrono::duration<double>(progress.took).count();
+    const double seconds = std::chrono::duration<double>(progress.elapsed).count();
     return tr("%1, swept in %2 s").arg(answered, QLocale().toString(seconds, 'f', 1));
 }
 
-QString BeliefText::lab(const BeliefsModel& model) {
-    if (model.isPart()) {
+QString MemberViewsText::labSummary(const MemberViewsModel& model) {
+    if (model.isTruncated()) {
         return tr("of %1 nodes only those that somebody doubts")
-            .arg(QLocale().toString(model.labNodes()));
+            .arg(QLocale().toString(model.labNodeCount()));
     }
     return tr("live, %n observer(s)", nullptr, model.columnCount());
 }
 
-QString BeliefText::shortAge(qint64 milliseconds) {
+QString MemberViewsText::formatShortAge(qint64 milliseconds) {
     const qint64 age = std::max<qint64>(milliseconds, 0);
     if (age < 10000) {
         return QLocale().toString(static_cast<double>(age) / 1000, 'f', 1);

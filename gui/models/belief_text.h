@@ -8,24 +8,24 @@
 namespace swimscope::gui {
 
 /// Beliefs in words, translated.
-class BeliefText {
-    Q_DECLARE_TR_FUNCTIONS(BeliefText)
+class MemberViewsText {
+    Q_DECLARE_TR_FUNCTIONS(MemberViewsText)
 
 public:
-    static QString word(watch::Belief belief);
+    static QString stateLabel(watch::ReportedState state);
     /// "dead at incarnation 2", "does not list it".
-    static QString belief(const diagnosis::Opinion& cell);
+    static QString describeCell(const diagnosis::ViewCell& cell);
     /// What the belief means and what becomes of it; empty when there is nothing to say.
-    static QString meaning(const BeliefFacts& facts);
+    static QString explainCell(const ViewCellDetails& details);
     /// "web-1 first, by its own word, 14:06:20"; empty when nobody saw it happen.
-    static QString firstNotice(const BeliefFacts& facts);
+    static QString describeFirstReport(const ViewCellDetails& details);
     /// "22 of 22 answer, swept in 1.9 s".
-    static QString sweep(const diagnosis::Attendance& attendance,
-                         const watch::SweepProgress& progress);
+    static QString pollSummary(const diagnosis::ResponseCount& responses,
+                               const watch::PollProgress& progress);
     /// "seen live in the lab, 20 observers", and how much of it is shown.
-    static QString lab(const BeliefsModel& model);
+    static QString labSummary(const MemberViewsModel& model);
     /// An age that fits over a narrow column: "1.8", "45", "12m", "3h".
-    static QString shortAge(qint64 milliseconds);
+    static QString formatShortAge(qint64 milliseconds);
 };
 
 }  // namespace swimscope::gui

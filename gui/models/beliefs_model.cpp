@@ -14,246 +14,256 @@ namespace swimscope::gui {
 namespace {
 
 /// Between two refreshes, at least; a refresh that took long is followed by a longer rest.
-constexpr int kRestMilliseconds = 100;
-constexpr int kRestPerWork = 9;
+constexpr int kMinRefreshIntervalMs = 100;
+constexpr int kIdleToWorkRatio = 9;
 /// The same for a lab, which has something new many times a second.
-constexpr int kLabRestMilliseconds = 250;
+constexpr int kLabRefreshIntervalMs = 250;
 
-bool showsTheSame(const sim::LabFrame& a, const sim::LabFrame& b) {
-    const auto same = [&](const sim::LabNode& one, const sim::LabNode& other) {
-        return LabBeliefs::observes(a, one) == LabBeliefs::observes(b, other) &&
-               one.incarnation == other.incarnation && one.common == other.common;
+bool hasSameViews(const sim::LabFrame& a, const sim::LabFrame& b) {
+    const auto same = [&](const sim::LabNode& item, const sim::LabNode& other) {
+        return LabMemberViews::isObserver(a, item) == LabMemberViews::isObserver(b, other) &&
+               item.incarnation == other.incarnation && item.verdict == other.verdict;
     };
-    return a.beliefs == b.beliefs && a.guests == b.guests && a.identities == b.identities &&
-           a.branch == b.branch &&
+    return a.reportedStates == b.reportedStates && a.externalNodes == b.externalNodes &&
+           a.identities == b.identities && a.branch == b.branch &&
            std::equal(a.nodes.begin(), a.nodes.end(), b.nodes.begin(), b.nodes.end(), same);
 }
 
 /// A cell of the matrix.
-struct Belief {
-    const diagnosis::MemberStatus& about;
-    const watch::View& view;
+struct ExportCell {
+    const diagnosis::MemberStatus& member;
+    const watch::MemberView& view;
     const std::string& observer;
-    diagnosis::Opinion opinion;
+    diagnosis::ViewCell cell;
 };
 
-std::vector<PlainField<Belief>> beliefFields(const WallClock& clock) {
+std::vector<ExportField<ExportCell>> cellExportFields(const WallClock& clock) {
     /// Of what only a listed member has.
     const auto listed = [](auto read) {
-        return [read](const Belief& b) {
-            return b.opinion.listed ? QVariant(read(b.opinion)) : QVariant();
+        return [read](const ExportCell& b) {
+            return b.cell.listed ? QVariant(read(b.cell)) : QVariant();
         };
     };
-    using diagnosis::Opinion;
+    using diagnosis::ViewCell;
     return {
-        {"node", [](const Belief& b) { return TextFormat::nodeName(b.about.name()); }},
+        {"node", [](const ExportCell& b) { return TextFormat::nodeName(b.member.name()); }},
         {"verdict",
-         [](const Belief& b) { return memberStateName(memberState(b.about.judgement())); }},
-        {"agree", [](const Belief& b) { return b.about.agree(); }},
-        {"of", [](const Belief& b) { return b.about.of(); }},
-        {"observer", [](const Belief& b) { return TextFormat::nodeName(b.observer); }},
-        {"listed", [](const Belief& b) { return b.opinion.listed; }},
-        {"state", listed([](const Opinion& o) { return watch::beliefName(o.belief); })},
-        {"incarnation", listed([](const Opinion& o) { return o.incarnation; })},
-        {"since", listed([clock](const Opinion& o) { return plainTime(clock.at(o.since)); })},
-        {"sinceBefore", listed([](const Opinion& o) { return o.sinceBefore; })},
-        {"otherMeta", listed([](const Opinion& o) { return o.otherMeta; })},
-        {"at", [clock](const Belief& b) { return plainTime(clock.at(b.view.answeredAt)); }},
+         [](const ExportCell& b) {
+             return memberStateName(toMemberState(b.member.nodeVerdict()));
+         }},
+        {"agree", [](const ExportCell& b) { return b.member.agreeing(); }},
+        {"of", [](const ExportCell& b) { return b.member.voters(); }},
+        {"observer", [](const ExportCell& b) { return TextFormat::nodeName(b.observer); }},
+        {"listed", [](const ExportCell& b) { return b.cell.listed; }},
+        {"state", listed([](const ViewCell& o) { return watch::reportedStateName(o.state); })},
+        {"incarnation", listed([](const ViewCell& o) { return o.incarnation; })},
+        {"since",
+         listed([clock](const ViewCell& o) { return exportTime(clock.toWallTime(o.since)); })},
+        {"sinceBefore", listed([](const ViewCell& o) { return o.sinceIsUpperBound; })},
+        {"otherMeta", listed([](const ViewCell& o) { return o.hasMinorityMeta; })},
+        {"at",
+         [clock](const ExportCell& b) { return exportTime(clock.toWallTime(b.view.receivedAt)); }},
         {"partial",
-         [](const Belief& b) {
-             return b.view.partial ? plainText(englishText(b.view.why.sentence())) : QVariant();
+         [](const ExportCell& b) {
+             return b.view.partial ? exportText(englishText(b.view.reason.phrase())) : QVariant();
          }},
     };
 }
 
 }  // namespace
 
-BeliefsModel::BeliefsModel(QObject* parent)
+MemberViewsModel::MemberViewsModel(QObject* parent)
     : QObject(parent),
-      m_digest(std::make_shared<const BeliefDigest>()),
-      m_labBeliefs(std::make_shared<LabBeliefs>()) {
+      m_snapshot(std::make_shared<const MemberViewsSnapshot>()),
+      m_labViews(std::make_shared<LabMemberViews>()) {
     m_timer.setSingleShot(true);
-    m_timer.setInterval(kRestMilliseconds);
-    connect(&m_timer, &QTimer::timeout, this, &BeliefsModel::refresh);
+    m_timer.setInterval(kMinRefreshIntervalMs);
+    connect(&m_timer, &QTimer::timeout, this, &MemberViewsModel::refresh);
 }
 
-BeliefsModel::~BeliefsModel() = default;
+MemberViewsModel::~MemberViewsModel() = default;
 
-void BeliefsModel::apply(const std::vector<observe::Report>& reports) {
-    bool sweepMoved = false;
-    bool reads = m_reading;
-    for (const observe::Report& report : reports) {
-        if (const auto* concluded = std::get_if<observe::Concluded>(&report.event)) {
-            wait([status = concluded->status,
-                  clock = WallClock::of(report)] { return arrangeBeliefs(status, clock); },
-                 kRestMilliseconds);
-        } else if (const auto* accused = std::get_if<diagnosis::Accused>(&report.event)) {
-            m_accused[accused->node] = accused->accusations;
-        } else if (const auto* event = std::get_if<watch::Event>(&report.event)) {
-            reads = true;
-            if (const auto* progress = std::get_if<watch::SweepProgress>(event)) {
-                m_sweep = *progress;
-                m_swept = m_swept || progress->done;
-                sweepMoved = true;
+void MemberViewsModel::apply(const std::vector<observe::EventRecord>& reports) {
+    bool progressChanged = false;
+    bool polling = m_polling;
+    for (const observe::EventRecord& report : reports) {
+        if (const auto* update = std::get_if<observe::StatusUpdated>(&report.event)) {
+            scheduleBuild(
+                [status = update->status, clock = WallClock::fromEvent(report)] {
+                    return buildMemberViewsSnapshot(status, clock);
+                },
+                kMinRefreshIntervalMs);
+        } else if (const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&report.event)) {
+            m_suspicions[suspected->node] = suspected->suspicions;
+        } else if (const auto* event = std::get_if<watch::PollerEvent>(&report.event)) {
+            polling = true;
+            if (const auto* progress = std::get_if<watch::PollProgress>(event)) {
+                m_pollProgress = *progress;
+                m_pollCompleted = m_pollCompleted || progress->done;
+                progressChanged = true;
             }
         }
     }
-    if (reads != m_reading) {
-        m_reading = reads;
-        Q_EMIT readingChanged();
+    if (polling != m_polling) {
+        m_polling = polling;
+        Q_EMIT pollingChanged();
     }
-    if (sweepMoved) {
-        Q_EMIT sweepChanged();
+    if (progressChanged) {
+        Q_EMIT pollProgressChanged();
     }
 }
 
-void BeliefsModel::applyLab(const std::shared_ptr<const sim::LabFrame>& frame) {
-    if (frame->nodes.empty() || (m_labSeen != nullptr && showsTheSame(*frame, *m_labSeen))) {
+void MemberViewsModel::applyLab(const std::shared_ptr<const sim::LabFrame>& frame) {
+    if (frame->nodes.empty() ||
+        (m_lastLabFrame != nullptr && hasSameViews(*frame, *m_lastLabFrame))) {
         return;
     }
-    m_labSeen = frame;
-    wait([lab = m_labBeliefs,
-          frame] { return lab->digest(*frame, std::chrono::system_clock::now()); },
-         kLabRestMilliseconds);
+    m_lastLabFrame = frame;
+    scheduleBuild([lab = m_labViews,
+                   frame] { return lab->buildSnapshot(*frame, std::chrono::system_clock::now()); },
+                  kLabRefreshIntervalMs);
 }
 
-void BeliefsModel::wait(std::function<Digest()> make, int rest) {
-    m_next = {std::move(make), rest};
-    if (!m_timer.isActive() && !m_digesting) {
-        m_timer.start(std::max(rest, m_timer.interval()));
+void MemberViewsModel::scheduleBuild(std::function<SnapshotPtr()> build, int delayMs) {
+    m_pending = {std::move(build), delayMs};
+    if (!m_timer.isActive() && !m_building) {
+        m_timer.start(std::max(delayMs, m_timer.interval()));
     }
 }
 
-void BeliefsModel::clear() {
+void MemberViewsModel::clear() {
     // What was digested for the last session is let go where it was made: it may be large.
-    m_tasks(
-        [lab = std::exchange(m_labBeliefs, std::make_shared<LabBeliefs>()),
-         next = std::exchange(m_next, {}),
-         digest = std::exchange(m_digest, std::make_shared<const BeliefDigest>())]() mutable {
+    m_runTask(
+        [lab = std::exchange(m_labViews, std::make_shared<LabMemberViews>()),
+         next = std::exchange(m_pending, {}),
+         snapshot =
+             std::exchange(m_snapshot, std::make_shared<const MemberViewsSnapshot>())]() mutable {
             lab.reset();
             next = {};
-            digest.reset();
+            snapshot.reset();
         },
         [] {});
     ++m_session;
-    m_labSeen = nullptr;
-    m_accused.clear();
+    m_lastLabFrame = nullptr;
+    m_suspicions.clear();
     m_timer.stop();
-    m_timer.setInterval(kRestMilliseconds);
-    m_digesting = false;
-    m_sweep = {};
-    m_swept = false;
-    m_reading = false;
+    m_timer.setInterval(kMinRefreshIntervalMs);
+    m_building = false;
+    m_pollProgress = {};
+    m_pollCompleted = false;
+    m_polling = false;
     Q_EMIT changed();
-    Q_EMIT sweepChanged();
-    Q_EMIT readingChanged();
+    Q_EMIT pollProgressChanged();
+    Q_EMIT pollingChanged();
 }
 
-void BeliefsModel::refresh() {
+void MemberViewsModel::refresh() {
     m_timer.stop();
-    if (!m_next.make || m_digesting) {
+    if (!m_pending.build || m_building) {
         return;
     }
-    m_digesting = true;
+    m_building = true;
     struct Work {
-        Next next;
-        Digest digest;
+        PendingBuild next;
+        SnapshotPtr snapshot;
     };
     auto work = std::make_shared<Work>();
-    work->next = std::exchange(m_next, {});
-    m_tasks(
+    work->next = std::exchange(m_pending, {});
+    m_runTask(
         [work] {
-            QElapsedTimer took;
-            took.start();
-            work->digest = work->next.make();
-            work->next.make = nullptr;
-            work->next.rest =
-                std::max(work->next.rest, kRestPerWork * static_cast<int>(took.elapsed()));
+            QElapsedTimer timer;
+            timer.start();
+            work->snapshot = work->next.build();
+            work->next.build = nullptr;
+            work->next.delayMs =
+                std::max(work->next.delayMs, kIdleToWorkRatio * static_cast<int>(timer.elapsed()));
         },
         [this, work, session = m_session] {
             // Another session began meanwhile.
             if (session == m_session) {
-                take(std::move(work->digest), work->next.rest);
+                setSnapshot(std::move(work->snapshot), work->next.delayMs);
             }
         });
 }
 
-void BeliefsModel::take(Digest digest, int rest) {
+void MemberViewsModel::setSnapshot(SnapshotPtr snapshot, int delayMs) {
     // The last to hold old tables pays for letting them go; that is not the window.
-    m_tasks([old = std::exchange(m_digest, std::move(digest))]() mutable { old.reset(); }, [] {});
-    m_digesting = false;
-    m_timer.setInterval(rest);
-    if (m_next.make) {
+    m_runTask([old = std::exchange(m_snapshot, std::move(snapshot))]() mutable { old.reset(); },
+              [] {});
+    m_building = false;
+    m_timer.setInterval(delayMs);
+    if (m_pending.build) {
         m_timer.start();
     }
     Q_EMIT changed();
 }
 
-void BeliefsModel::setDisagreementsOnly(bool only) {
+void MemberViewsModel::setDisagreementsOnly(bool only) {
     if (m_disagreementsOnly != only) {
         m_disagreementsOnly = only;
         Q_EMIT changed();
     }
 }
 
-int BeliefsModel::rowCount() const {
+int MemberViewsModel::rowCount() const {
     // Disagreements come first, so that the filter is a shorter look at the same order.
-    return m_disagreementsOnly ? m_digest->disagreeing : static_cast<int>(m_digest->rows.size());
+    return m_disagreementsOnly ? m_snapshot->disagreeingRows
+                               : static_cast<int>(m_snapshot->rows.size());
 }
 
-QString BeliefsModel::rowName(int row) const {
-    return TextFormat::nodeName(opinions().members()[observedAt(row)]);
+QString MemberViewsModel::rowName(int row) const {
+    return TextFormat::nodeName(matrix().members()[nodeAt(row)]);
 }
 
-QString BeliefsModel::columnName(int column) const {
-    return TextFormat::nodeName(opinions().observers()[observerAt(column)]);
+QString MemberViewsModel::columnName(int column) const {
+    return TextFormat::nodeName(matrix().observers()[observerAt(column)]);
 }
 
-int BeliefsModel::rowOf(const QString& name) const {
-    const auto found = opinions().findMember(TextFormat::rawName(name));
-    const auto last = m_digest->rows.begin() + rowCount();
-    const auto at = found ? std::find(m_digest->rows.begin(), last, *found) : last;
-    return at == last ? -1 : static_cast<int>(at - m_digest->rows.begin());
+int MemberViewsModel::rowOf(const QString& name) const {
+    const auto found = matrix().findMember(TextFormat::rawName(name));
+    const auto last = m_snapshot->rows.begin() + rowCount();
+    const auto at = found ? std::find(m_snapshot->rows.begin(), last, *found) : last;
+    return at == last ? -1 : static_cast<int>(at - m_snapshot->rows.begin());
 }
 
-bool BeliefsModel::knows(const QString& name) const {
-    return opinions().findMember(TextFormat::rawName(name)).has_value();
+bool MemberViewsModel::containsNode(const QString& name) const {
+    return matrix().findMember(TextFormat::rawName(name)).has_value();
 }
 
-int BeliefsModel::columnOf(const QString& name) const {
-    const auto found = opinions().findObserver(TextFormat::rawName(name));
-    const auto& columns = m_digest->columns;
+int MemberViewsModel::columnOf(const QString& name) const {
+    const auto found = matrix().findObserver(TextFormat::rawName(name));
+    const auto& columns = m_snapshot->columns;
     const auto at = found ? std::find(columns.begin(), columns.end(), *found) : columns.end();
     return at == columns.end() ? -1 : static_cast<int>(at - columns.begin());
 }
 
-diagnosis::Opinion BeliefsModel::cell(int row, int column) const {
-    return opinions().opinion(observedAt(row), observerAt(column));
+diagnosis::ViewCell MemberViewsModel::cell(int row, int column) const {
+    return matrix().cell(nodeAt(row), observerAt(column));
 }
 
-const watch::Row* BeliefsModel::entry(int row, int column) const {
-    return opinions().row(observedAt(row), observerAt(column));
+const watch::ViewRow* MemberViewsModel::entry(int row, int column) const {
+    return matrix().row(nodeAt(row), observerAt(column));
 }
 
-bool BeliefsModel::isSelf(int row, int column) const {
-    return m_digest->columnRows[static_cast<std::size_t>(column)] == observedAt(row);
+bool MemberViewsModel::isSelf(int row, int column) const {
+    return m_snapshot->columnRows[static_cast<std::size_t>(column)] == nodeAt(row);
 }
 
-bool BeliefsModel::changedNow(int row, int column) const {
-    return opinions().changed(observedAt(row), observerAt(column));
+bool MemberViewsModel::hasChanged(int row, int column) const {
+    return matrix().changed(nodeAt(row), observerAt(column));
 }
 
-QString BeliefsModel::partialWhy(int column) const {
-    const watch::View& view = *opinions().view(observerAt(column));
-    return view.partial ? engineText(view.why) : QString();
+QString MemberViewsModel::partialReason(int column) const {
+    const watch::MemberView& view = *matrix().view(observerAt(column));
+    return view.partial ? engineText(view.reason) : QString();
 }
 
-qint64 BeliefsModel::wallOf(base::Instant instant) const {
-    return m_digest->clock.at(instant);
+qint64 MemberViewsModel::toWallTime(base::Instant instant) const {
+    return m_snapshot->clock.toWallTime(instant);
 }
 
-qint64 BeliefsModel::clockAt(qint64 wall) const {
-    if (!fromLab()) {
+qint64 MemberViewsModel::referenceTime(qint64 wall) const {
+    if (!isFromLab()) {
         return wall;
     }
     qint64 latest = 0;
@@ -263,75 +273,75 @@ qint64 BeliefsModel::clockAt(qint64 wall) const {
     return latest;
 }
 
-qint64 BeliefsModel::answeredAt(int column) const {
-    return wallOf(opinions().view(observerAt(column))->answeredAt);
+qint64 MemberViewsModel::answeredAt(int column) const {
+    return toWallTime(matrix().view(observerAt(column))->receivedAt);
 }
 
-BeliefFacts BeliefsModel::facts(int row, int column) const {
-    const std::size_t observed = observedAt(row);
-    const std::string_view raw = opinions().members()[observed];
-    BeliefFacts facts;
-    facts.node = rowName(row);
-    facts.observer = columnName(column);
-    facts.cell = cell(row, column);
-    facts.self = isSelf(row, column);
-    facts.since = wallOf(facts.cell.since);
-    facts.answered = answeredAt(column);
-    if (const auto own = opinions().findObserver(raw)) {
-        facts.own = opinions().opinion(observed, *own);
+ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
+    const std::size_t observed = nodeAt(row);
+    const std::string_view raw = matrix().members()[observed];
+    ViewCellDetails details;
+    details.node = rowName(row);
+    details.observer = columnName(column);
+    details.cell = cell(row, column);
+    details.isSelf = isSelf(row, column);
+    details.since = toWallTime(details.cell.since);
+    details.answeredAt = answeredAt(column);
+    if (const auto selfIndex = matrix().findObserver(raw)) {
+        details.selfReported = matrix().cell(observed, *selfIndex);
     }
     const diagnosis::MemberStatus& status = member(row);
-    facts.partial = partialWhy(column);
-    facts.agreeing = static_cast<int>(status.agree());
-    facts.observers = static_cast<int>(status.of());
-    facts.judgement = status.judgement();
-    for (const std::string& accuser : status.accusers()) {
-        facts.accusers << TextFormat::nodeName(accuser);
+    details.partialReason = partialReason(column);
+    details.agreeing = static_cast<int>(status.agreeing());
+    details.observers = static_cast<int>(status.voters());
+    details.verdict = status.nodeVerdict();
+    for (const std::string& suspecter : status.suspectedBy()) {
+        details.suspectedBy << TextFormat::nodeName(suspecter);
     }
-    findFirstNotice(observed, facts);
-    return facts;
+    findFirstReport(observed, details);
+    return details;
 }
 
 /// An accuser's own words are heard before its table shows them; a table counts when it said
 /// otherwise before, or it was like that when we came.
-void BeliefsModel::findFirstNotice(std::size_t member, BeliefFacts& facts) const {
+void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& details) const {
     std::optional<base::Instant> first;
-    const auto offer = [&](const std::string& who, base::Instant at, bool told) {
+    const auto consider = [&](const std::string& reporter, base::Instant at, bool viaGossip) {
         if (!first || at < *first) {
             first = at;
-            facts.firstNotice = TextFormat::nodeName(who);
-            facts.firstNoticeAt = wallOf(at);
-            facts.firstNoticeTold = told;
+            details.firstReporter = TextFormat::nodeName(reporter);
+            details.firstReportAt = toWallTime(at);
+            details.firstReportViaGossip = viaGossip;
         }
     };
-    if (const auto accused = m_accused.find(opinions().members()[member]);
-        accused != m_accused.end()) {
-        for (const diagnosis::Accusation& one : accused->second) {
-            offer(one.accuser, one.at, /*told=*/true);
+    if (const auto suspected = m_suspicions.find(matrix().members()[member]);
+        suspected != m_suspicions.end()) {
+        for (const diagnosis::SuspicionRecord& item : suspected->second) {
+            consider(item.suspecter, item.at, /*viaGossip=*/true);
         }
     }
-    for (std::size_t observer = 0; observer < opinions().observers().size(); ++observer) {
-        const watch::Row* row = opinions().row(member, observer);
-        const bool accuses = row != nullptr && (row->belief == watch::Belief::Suspect ||
-                                                row->belief == watch::Belief::Dead);
-        if (accuses && opinions().changed(member, observer)) {
-            offer(opinions().observers()[observer], opinions().since(member, observer),
-                  /*told=*/false);
+    for (std::size_t observer = 0; observer < matrix().observers().size(); ++observer) {
+        const watch::ViewRow* row = matrix().row(member, observer);
+        const bool isDown = row != nullptr && (row->state == watch::ReportedState::Suspect ||
+                                               row->state == watch::ReportedState::Dead);
+        if (isDown && matrix().changed(member, observer)) {
+            consider(matrix().observers()[observer], matrix().since(member, observer),
+                     /*viaGossip=*/false);
         }
     }
 }
 
-PlainTable BeliefsModel::plainRows(const QList<int>& rows) const {
+ExportTable MemberViewsModel::exportRows(const QList<int>& rows) const {
     const qsizetype observers = columnCount();
-    const auto cellAt = [digest = m_digest, rows, observers](qsizetype at) {
-        const std::size_t member = digest->rows[static_cast<std::size_t>(rows[at / observers])];
-        const std::size_t observer = digest->columns[static_cast<std::size_t>(at % observers)];
-        const diagnosis::OpinionTable& opinions = digest->status->opinions;
-        return Belief{digest->status->members[member], *opinions.view(observer),
-                      opinions.observers()[observer], opinions.opinion(member, observer)};
+    const auto cellAt = [snapshot = m_snapshot, rows, observers](qsizetype at) {
+        const std::size_t member = snapshot->rows[static_cast<std::size_t>(rows[at / observers])];
+        const std::size_t observer = snapshot->columns[static_cast<std::size_t>(at % observers)];
+        const diagnosis::ViewMatrix& matrix = snapshot->status->matrix;
+        return ExportCell{snapshot->status->members[member], *matrix.view(observer),
+                          matrix.observers()[observer], matrix.cell(member, observer)};
     };
-    return plainTable(QStringLiteral("beliefs"), beliefFields(m_digest->clock),
-                      rows.size() * observers, cellAt);
+    return makeExportTable(QStringLiteral("beliefs"), cellExportFields(m_snapshot->clock),
+                           rows.size() * observers, cellAt);
 }
 
 }  // namespace swimscope::gui

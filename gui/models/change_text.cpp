@@ -16,12 +16,12 @@ struct ChangeText {
     Q_DECLARE_TR_FUNCTIONS(ChangeText)
 
 public:
-    static QString wordOf(ChangeKind kind);
+    static QString kindLabel(ChangeKind kind);
 };
 
-QString ChangeText::wordOf(ChangeKind kind) {
+QString ChangeText::kindLabel(ChangeKind kind) {
     switch (kind) {
-        case ChangeKind::Came:
+        case ChangeKind::Joined:
             return tr("join");
         case ChangeKind::Suspected:
             return tr("suspect");
@@ -45,17 +45,17 @@ QString ChangeText::wordOf(ChangeKind kind) {
             return tr("finding");
         case ChangeKind::FindingEnded:
             return tr("over");
-        case ChangeKind::WentBlind:
+        case ChangeKind::ConnectionLost:
             return tr("blind");
-        case ChangeKind::SeesAgain:
+        case ChangeKind::ConnectionRestored:
             return tr("sees again");
     }
     return {};
 }
 
-std::optional<swim::State> stateOf(ChangeKind kind) {
+std::optional<swim::State> resultingState(ChangeKind kind) {
     switch (kind) {
-        case ChangeKind::Came:
+        case ChangeKind::Joined:
         case ChangeKind::Returned:
             return swim::State::Alive;
         case ChangeKind::Suspected:
@@ -69,7 +69,7 @@ std::optional<swim::State> stateOf(ChangeKind kind) {
     }
 }
 
-EventLogModel::Severity severityOf(diagnosis::Severity severity) {
+EventLogModel::Severity toLogSeverity(diagnosis::Severity severity) {
     switch (severity) {
         case diagnosis::Severity::Critical:
             return EventLogModel::Error;
@@ -83,12 +83,12 @@ EventLogModel::Severity severityOf(diagnosis::Severity severity) {
 
 bool isFinding(ChangeKind kind) {
     return kind == ChangeKind::FindingBegan || kind == ChangeKind::FindingEnded ||
-           kind == ChangeKind::WentBlind || kind == ChangeKind::SeesAgain;
+           kind == ChangeKind::ConnectionLost || kind == ChangeKind::ConnectionRestored;
 }
 
 }  // namespace
 
-QStringList membersOf(const diagnosis::Change& change) {
+QStringList selectedCellNodes(const diagnosis::Change& change) {
     QStringList names;
     for (const std::string& name : change.culprits) {
         names << TextFormat::nodeName(name);
@@ -96,16 +96,16 @@ QStringList membersOf(const diagnosis::Change& change) {
     return change.node.empty() ? names : QStringList{TextFormat::nodeName(change.node)};
 }
 
-EventLine changeLine(const observe::Report& report, const diagnosis::Change& change) {
+EventLine makeChangeLine(const observe::EventRecord& report, const diagnosis::Change& change) {
     EventLine line;
-    line.at = WallClock::of(report).at(change.at);
+    line.at = WallClock::fromEvent(report).toWallTime(change.at);
     line.instant = change.at;
-    line.kind = ChangeText::wordOf(change.kind);
-    line.node = membersOf(change).join(QStringLiteral(", "));
-    line.detail = raisedText(change.text);
+    line.kind = ChangeText::kindLabel(change.kind);
+    line.node = selectedCellNodes(change).join(QStringLiteral(", "));
+    line.detail = capitalizedText(change.text);
     line.source = ChangeText::tr("all together", "whose word it is: that of all members");
-    line.severity = severityOf(change.severity);
-    line.state = stateOf(change.kind);
+    line.severity = toLogSeverity(change.severity);
+    line.state = resultingState(change.kind);
     line.group = isFinding(change.kind) ? EventLogModel::Findings : EventLogModel::Members;
     return line;
 }

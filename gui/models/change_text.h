@@ -5,9 +5,9 @@
 namespace swimscope::gui {
 
 /// Whom it is about: the member, or the culprits of a finding.
-QStringList membersOf(const diagnosis::Change& change);
+QStringList selectedCellNodes(const diagnosis::Change& change);
 /// What happened in the cluster, as a line of the event log: dated when it happened, not when we
 /// learnt of it.
-EventLine changeLine(const observe::Report& report, const diagnosis::Change& change);
+EventLine makeChangeLine(const observe::EventRecord& report, const diagnosis::Change& change);
 
 }  // namespace swimscope::gui

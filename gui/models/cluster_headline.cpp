@@ -23,7 +23,7 @@ ClusterHeadline::Level ClusterHeadline::level() const {
     if (!isKnown()) {
         return Level::Unknown;
     }
-    if (headline().healthy && !m_status->blindSince) {
+    if (headline().healthy && !m_status->connectionLostSince) {
         return Level::Healthy;
     }
     switch (headline().severity) {
@@ -34,16 +34,16 @@ ClusterHeadline::Level ClusterHeadline::level() const {
         case diagnosis::Severity::Info:
             break;
     }
-    return m_status->blindSince ? Level::Warning : Level::Note;
+    return m_status->connectionLostSince ? Level::Warning : Level::Info;
 }
 
-QString ClusterHeadline::levelWord() const {
+QString ClusterHeadline::levelLabel() const {
     switch (level()) {
         case Level::Critical:
             return tr("Critical");
         case Level::Warning:
             return tr("Warning");
-        case Level::Note:
+        case Level::Info:
             return tr("Note");
         case Level::Healthy:
             return tr("All is well");
@@ -54,37 +54,38 @@ QString ClusterHeadline::levelWord() const {
 }
 
 QString ClusterHeadline::text() const {
-    return isKnown() ? raisedText(headline().text) : QString();
+    return isKnown() ? capitalizedText(headline().text) : QString();
 }
 
-QString ClusterHeadline::when() const {
+QString ClusterHeadline::timeText() const {
     if (!isKnown()) {
         return {};
     }
-    if (m_status->blindSince) {
-        return tr("as of %1").arg(TextFormat::moment(m_clock.at(*m_status->blindSince)));
+    if (m_status->connectionLostSince) {
+        return tr("as of %1")
+            .arg(TextFormat::shortTime(m_clock.toWallTime(*m_status->connectionLostSince)));
     }
-    if (m_isPast) {
-        return tr("as of %1").arg(TextFormat::moment(m_clock.wall));
+    if (m_ended) {
+        return tr("as of %1").arg(TextFormat::shortTime(m_clock.wall));
     }
     return headline().since && !headline().healthy
                ? tr("since %1")
-                     .arg(TextFormat::beginning(m_clock.at(*headline().since),
-                                                headline().sinceBefore))
+                     .arg(TextFormat::startTime(m_clock.toWallTime(*headline().since),
+                                                headline().sinceIsUpperBound))
                : QString();
 }
 
-QString ClusterHeadline::brief() const {
-    const Level now = level();
-    if (now == Level::Unknown || now == Level::Healthy) {
+QString ClusterHeadline::shortText() const {
+    const Level current = level();
+    if (current == Level::Unknown || current == Level::Healthy) {
         return {};
     }
     const auto count = [](std::size_t number) { return static_cast<int>(number); };
-    if (m_status->blindSince) {
+    if (m_status->connectionLostSince) {
         return tr("no answer");
     }
-    if (m_status->islands.size() > 1) {
-        return tr("split in %n", nullptr, count(m_status->islands.size()));
+    if (m_status->partitions.size() > 1) {
+        return tr("split in %n", nullptr, count(m_status->partitions.size()));
     }
     const diagnosis::VerdictCounts& counts = m_status->counts;
     if (counts.dead > 0) {
@@ -96,12 +97,12 @@ QString ClusterHeadline::brief() const {
     if (counts.disputed > 0) {
         return tr("%n disputed", nullptr, count(counts.disputed));
     }
-    return now == Level::Note ? QString()
-                              : tr("%n finding(s)", nullptr, count(m_status->findings.size()));
+    return current == Level::Info ? QString()
+                                  : tr("%n finding(s)", nullptr, count(m_status->findings.size()));
 }
 
-diagnosis::Headline::Place ClusterHeadline::place() const {
-    return isKnown() ? headline().place : diagnosis::Headline::Place::Findings;
+diagnosis::Headline::Page ClusterHeadline::targetPage() const {
+    return isKnown() ? headline().page : diagnosis::Headline::Page::Findings;
 }
 
 QStringList ClusterHeadline::nodes() const {
@@ -113,7 +114,7 @@ QStringList ClusterHeadline::nodes() const {
 }
 
 DeadNodes ClusterHeadline::deadNodes() const {
-    return isKnown() && !m_isPast ? findDeadNodes(headline().nodes, *m_status) : DeadNodes();
+    return isKnown() && !m_ended ? findDeadNodes(headline().nodes, *m_status) : DeadNodes();
 }
 
 }  // namespace swimscope::gui

@@ -26,7 +26,7 @@ class ClusterHeadline {
     Q_DECLARE_TR_FUNCTIONS(ClusterHeadline)
 
 public:
-    enum class Level { Unknown, Healthy, Note, Warning, Critical };
+    enum class Level { Unknown, Healthy, Info, Warning, Critical };
 
     ClusterHeadline() = default;
     ClusterHeadline(diagnosis::ClusterStatusRef status, WallClock clock)
@@ -36,16 +36,16 @@ public:
     bool isKnown() const { return m_status && !m_status->headline.text.empty(); }
     Level level() const;
     /// "Warning", "All is well": what the mark beside the sentence stands for.
-    QString levelWord() const;
+    QString levelLabel() const;
     QString text() const;
     /// Nothing is concluded any more: it speaks of the last time that something was.
-    void end() { m_isPast = true; }
+    void markEnded() { m_ended = true; }
     /// "since 03:12", or "as of 10:42" while nobody answers us and after the end; empty where no
     /// time is known.
-    QString when() const;
+    QString timeText() const;
     /// "2 dead", for a title; empty when nothing is wrong.
-    QString brief() const;
-    diagnosis::Headline::Place place() const;
+    QString shortText() const;
+    diagnosis::Headline::Page targetPage() const;
     QStringList nodes() const;
     /// Returns the dead nodes among nodes(); none after the session has ended.
     DeadNodes deadNodes() const;
@@ -55,7 +55,7 @@ private:
 
     diagnosis::ClusterStatusRef m_status;
     WallClock m_clock;
-    bool m_isPast = false;
+    bool m_ended = false;
 };
 
 }  // namespace swimscope::gui

@@ -12,15 +12,15 @@
 
 namespace swimscope::gui {
 
-using observe::ContactLevel;
+using observe::AccessMode;
 
 /// What the connection dialog asks for, as the user gave it. Keys are raw bytes, primary first, and
 /// are never stored.
 struct ConnectionSettings {
-    ContactLevel contact = ContactLevel::Join;
+    AccessMode mode = AccessMode::Join;
     QStringList seeds;
     /// They may be of several clusters; said for one start, and never stored.
-    bool merges = false;
+    bool allowMerge = false;
     QString name;
     QString bind;
     QString advertise;
@@ -32,24 +32,24 @@ struct ConnectionSettings {
     QString timing = QStringLiteral("lan");
     /// "auto", "plain", "serf", "alertmanager" of what is read; a member speaks "plain", which
     /// "auto" then means, or "serf".
-    QString dialect = QStringLiteral("auto");
+    QString app = QStringLiteral("auto");
     QMap<QString, QString> tags;
     /// Tags that make us somebody's server were confirmed.
     bool allowServerTags = false;
     QString meta;
     /// Where what is known of the cluster is kept from one start to the next; empty: nowhere. Of a
     /// saved profile, and no part of it.
-    QString recordFile;
+    QString stateFile;
     /// As session::LiveSettings; no part of a profile either.
-    QString unheardFolder;
+    QString pendingLeaveDir;
     /// More than 0: the embedded demo with that many nodes.
     int demoNodes = 0;
     /// A lab instead of all of that.
     std::optional<LabRequest> lab;
 
     /// To go on would mean to speak in the clear with an encrypted cluster.
-    bool lacksKeys() const { return encrypted && keys.isEmpty(); }
-    void dropKeys() {
+    bool isMissingKeys() const { return encrypted && keys.isEmpty(); }
+    void clearKeys() {
         encrypted = encrypted || !keys.isEmpty();
         keys.clear();
     }

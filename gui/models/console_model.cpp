@@ -15,7 +15,7 @@ namespace {
 constexpr qsizetype kMaxHistory = 500;
 
 bool isKey(const QString& word) {
-    return static_cast<bool>(base::readKeys(word.toStdString()));
+    return static_cast<bool>(base::parseKeys(word.toStdString()));
 }
 
 }  // namespace
@@ -46,16 +46,16 @@ QVariant ConsoleModel::data(const QModelIndex& index, int role) const {
 }
 
 void ConsoleModel::add(Kind kind, const QString& text) {
-    QString shown = text;
+    QString displayText = text;
     if (kind == Input) {
-        if (holdsSecret(text)) {
-            shown = tr("(a line with a key, not shown)");
+        if (containsSecret(text)) {
+            displayText = tr("(a line with a key, not shown)");
         } else if (!text.trimmed().isEmpty() && (m_history.isEmpty() || m_history.last() != text)) {
             m_history.append(text);
             m_history = m_history.mid(qMax<qsizetype>(0, m_history.size() - kMaxHistory));
         }
     }
-    QStringList lines = shown.split(QLatin1Char('\n'));
+    QStringList lines = displayText.split(QLatin1Char('\n'));
     if (lines.size() > 1 && lines.last().isEmpty()) {
         lines.removeLast();
     }
@@ -73,17 +73,17 @@ void ConsoleModel::add(Kind kind, const QString& text) {
     endInsertRows();
 }
 
-bool ConsoleModel::holdsSecret(const QString& line) {
+bool ConsoleModel::containsSecret(const QString& line) {
     // Quotes may stand anywhere in a word; without them no way of typing a key is missed.
-    QString bare = line;
-    bare.remove(QLatin1Char('"')).remove(QLatin1Char('\\'));
-    const QStringList words = bare.simplified().split(QLatin1Char(' '), Qt::SkipEmptyParts);
-    if (words.isEmpty() || words == QStringList{QStringLiteral("keys")} ||
-        words == QStringList{QStringLiteral("keys"), QStringLiteral("list")}) {
+    QString unquoted = line;
+    unquoted.remove(QLatin1Char('"')).remove(QLatin1Char('\\'));
+    const QStringList tokens = unquoted.simplified().split(QLatin1Char(' '), Qt::SkipEmptyParts);
+    if (tokens.isEmpty() || tokens == QStringList{QStringLiteral("keys")} ||
+        tokens == QStringList{QStringLiteral("keys"), QStringLiteral("list")}) {
         return false;
     }
-    return words.first().startsWith(QLatin1String("key"), Qt::CaseInsensitive) ||
-           std::any_of(words.begin(), words.end(), isKey);
+    return tokens.first().startsWith(QLatin1String("key"), Qt::CaseInsensitive) ||
+           std::any_of(tokens.begin(), tokens.end(), isKey);
 }
 
 void ConsoleModel::clear() {
@@ -99,7 +99,7 @@ QStringList ConsoleModel::history() const {
 void ConsoleModel::setHistory(const QStringList& lines) {
     m_history.clear();
     std::copy_if(lines.begin(), lines.end(), std::back_inserter(m_history),
-                 [](const QString& line) { return !holdsSecret(line); });
+                 [](const QString& line) { return !containsSecret(line); });
     m_history = m_history.mid(qMax<qsizetype>(0, m_history.size() - kMaxHistory));
 }
 

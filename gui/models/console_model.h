@@ -9,7 +9,7 @@ namespace swimscope::gui {
 /// What could stand in a console line from character `from` on.
 struct ConsoleCompletion {
     qsizetype from = 0;
-    QStringList words;
+    QStringList candidates;
 };
 
 /// The console's lines: what was typed, what was answered. Bounded. Remembers typed lines.
@@ -17,7 +17,7 @@ class ConsoleModel final : public QAbstractListModel {
     Q_OBJECT
 
 public:
-    enum Kind { Input, Answer, Failure };
+    enum Kind { Input, Output, Failure };
     enum Role { KindRole = Qt::UserRole + 1 };
     static constexpr int kMaxLines = 5000;
 
@@ -29,7 +29,7 @@ public:
     void add(Kind kind, const QString& text);
     /// True for a line that names keys, or has a word that could be one (16, 24 or 32 bytes in
     /// base64 or hex); asking for their list is none. Sees too much rather than too little.
-    static bool holdsSecret(const QString& line);
+    static bool containsSecret(const QString& line);
     void clear();
     /// Typed lines, oldest first, without repeats in a row.
     QStringList history() const;

@@ -16,13 +16,12 @@ constexpr char kContext[] = "Engine";
 
 /// The template in the window's language. Where there is no translation, what comes back is the
 /// key, and then English knows its own form for one.
-QString translated(const base::Sentence& sentence) {
-    const int count = sentence.isPlural()
-                          ? static_cast<int>(std::min<std::uint64_t>(sentence.count(), INT_MAX))
-                          : -1;
-    const QString found = QCoreApplication::translate(kContext, sentence.key(), nullptr, count);
-    const QString key = QString::fromUtf8(sentence.key());
-    return found == key ? QString::fromUtf8(sentence.form()) : found;
+QString translateTemplate(const base::Phrase& phrase) {
+    const int count =
+        phrase.isPlural() ? static_cast<int>(std::min<std::uint64_t>(phrase.count(), INT_MAX)) : -1;
+    const QString found = QCoreApplication::translate(kContext, phrase.key(), nullptr, count);
+    const QString key = QString::fromUtf8(phrase.key());
+    return found == key ? QString::fromUtf8(phrase.englishTemplate()) : found;
 }
 
 bool isHan(QChar letter) {
@@ -46,30 +45,30 @@ void append(QString& text, const QString& piece) {
 }
 
 /// Whether the first letter is a template's, and not a name's.
-bool beginsWithOurs(const base::Sentence& sentence) {
-    const char* form = sentence.form();
-    if (form[0] != '{') {
+bool startsWithTemplateText(const base::Phrase& phrase) {
+    const char* pattern = phrase.englishTemplate();
+    if (pattern[0] != '{') {
         return true;
     }
-    const auto number = static_cast<std::size_t>(form[1] - '0');
-    return number < sentence.arguments().size() && !sentence.arguments()[number].nested.empty() &&
-           beginsWithOurs(sentence.arguments()[number].nested);
+    const auto number = static_cast<std::size_t>(pattern[1] - '0');
+    return number < phrase.arguments().size() && !phrase.arguments()[number].nested.empty() &&
+           startsWithTemplateText(phrase.arguments()[number].nested);
 }
 
 }  // namespace
 
-QString engineText(const base::Sentence& sentence) {
-    if (sentence.empty()) {
+QString engineText(const base::Phrase& phrase) {
+    if (phrase.empty()) {
         return {};
     }
-    const QString form = translated(sentence);
-    const auto& arguments = sentence.arguments();
+    const QString pattern = translateTemplate(phrase);
+    const auto& arguments = phrase.arguments();
     QString text;
     qsizetype done = 0;
-    for (qsizetype at = form.indexOf(QLatin1Char('{')); at >= 0 && at + 2 < form.size();
-         at = form.indexOf(QLatin1Char('{'), done)) {
-        append(text, form.mid(done, at - done));
-        const auto number = static_cast<std::size_t>(form.at(at + 1).digitValue());
+    for (qsizetype at = pattern.indexOf(QLatin1Char('{')); at >= 0 && at + 2 < pattern.size();
+         at = pattern.indexOf(QLatin1Char('{'), done)) {
+        append(text, pattern.mid(done, at - done));
+        const auto number = static_cast<std::size_t>(pattern.at(at + 1).digitValue());
         if (number < arguments.size()) {
             const base::Argument& argument = arguments[number];
             append(text, argument.nested.empty() ? TextFormat::text(argument.text)
@@ -77,33 +76,33 @@ QString engineText(const base::Sentence& sentence) {
         }
         done = at + 3;
     }
-    append(text, form.mid(done));
+    append(text, pattern.mid(done));
     return text;
 }
 
-QStringList engineText(const std::vector<base::Sentence>& lines) {
+QStringList engineText(const std::vector<base::Phrase>& lines) {
     QStringList texts;
-    for (const base::Sentence& line : lines) {
+    for (const base::Phrase& line : lines) {
         texts << engineText(line);
     }
     return texts;
 }
 
-QString raisedText(const base::Sentence& sentence) {
-    QString text = engineText(sentence);
-    if (!text.isEmpty() && beginsWithOurs(sentence)) {
+QString capitalizedText(const base::Phrase& phrase) {
+    QString text = engineText(phrase);
+    if (!text.isEmpty() && startsWithTemplateText(phrase)) {
         text[0] = text[0].toUpper();
     }
     return text;
 }
 
-QString englishText(const base::Sentence& sentence) {
-    return TextFormat::text(sentence.english());
+QString englishText(const base::Phrase& phrase) {
+    return TextFormat::text(phrase.english());
 }
 
-QStringList englishText(const std::vector<base::Sentence>& lines) {
+QStringList englishText(const std::vector<base::Phrase>& lines) {
     QStringList texts;
-    for (const base::Sentence& line : lines) {
+    for (const base::Phrase& line : lines) {
         texts << englishText(line);
     }
     return texts;

@@ -10,16 +10,16 @@ namespace swimscope::gui {
 
 /// The engine's sentences in the window's language. Whoever keeps a text instead of its sentence
 /// shows the old language after a switch, so views ask anew and models keep the sentence.
-QString engineText(const base::Sentence& sentence);
-inline QString engineText(const base::Words& words) {
-    return engineText(words.sentence());
+QString engineText(const base::Phrase& phrase);
+inline QString engineText(const base::LocalizedText& localized) {
+    return engineText(localized.phrase());
 }
-QStringList engineText(const std::vector<base::Sentence>& lines);
+QStringList engineText(const std::vector<base::Phrase>& lines);
 /// As a sentence of its own. The engine's begin small, so that they can follow a colon; a name at
 /// the beginning keeps its letters.
-QString raisedText(const base::Sentence& sentence);
+QString capitalizedText(const base::Phrase& phrase);
 /// In English whatever the window speaks: for the clipboard, JSON and files.
-QString englishText(const base::Sentence& sentence);
-QStringList englishText(const std::vector<base::Sentence>& lines);
+QString englishText(const base::Phrase& phrase);
+QStringList englishText(const std::vector<base::Phrase>& lines);
 
 }  // namespace swimscope::gui

@@ -13,13 +13,13 @@ namespace swimscope::gui {
 namespace {
 
 /// A line older than this takes no repetitions in, so that the log still tells when they came.
-constexpr qint64 kMergeMilliseconds = 60000;
+constexpr qint64 kMergeWindowMs = 60000;
 
 /// News goes round in less; what the members say together later than this is another event.
-constexpr qint64 kSameNewsMilliseconds = 30000;
+constexpr qint64 kDuplicateWindowMs = 30000;
 
-bool isSameNews(qint64 toldAt, const observe::Report& report) {
-    return wallTime(report) - toldAt <= kSameNewsMilliseconds;
+bool isWithinDuplicateWindow(qint64 loggedAt, const observe::EventRecord& report) {
+    return wallTime(report) - loggedAt <= kDuplicateWindowMs;
 }
 
 const char* severityName(EventLogModel::Severity severity) {
@@ -37,16 +37,16 @@ const char* severityName(EventLogModel::Severity severity) {
 }
 
 /// Simulated time is told in seconds, as `swimscope-node simulate` does.
-std::vector<PlainField<EventLine>> eventFields(bool simulated) {
+std::vector<ExportField<EventLine>> eventFields(bool simulated) {
     return {
         {"at",
          [simulated](const EventLine& line) {
-             return simulated ? plainNumber(base::toSeconds(line.instant.time_since_epoch()))
-                              : plainTime(line.at);
+             return simulated ? exportNumber(base::toSeconds(line.instant.time_since_epoch()))
+                              : exportTime(line.at);
          }},
         {"severity", [](const EventLine& line) { return severityName(line.severity); }},
         {"kind", [](const EventLine& line) { return line.kind; }},
-        {"node", [](const EventLine& line) { return plainText(line.node); }},
+        {"node", [](const EventLine& line) { return exportText(line.node); }},
         {"state",
          [](const EventLine& line) {
              return line.state ? QVariant(swim::stateName(*line.state)) : QVariant();
@@ -54,8 +54,10 @@ std::vector<PlainField<EventLine>> eventFields(bool simulated) {
         {"text", [](const EventLine& line) { return line.detail; }},
         {"source", [](const EventLine& line) { return line.source; }},
         {"times",
-         [](const EventLine& line) { return line.times > 1 ? QVariant(line.times) : QVariant(); }},
-        {"last", [](const EventLine& line) { return plainTime(line.lastAt); }},
+         [](const EventLine& line) {
+             return line.repeatCount > 1 ? QVariant(line.repeatCount) : QVariant();
+         }},
+        {"last", [](const EventLine& line) { return exportTime(line.lastAt); }},
     };
 }
 
@@ -104,7 +106,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
         case Qt::ToolTipRole:
             return TextFormat::toolTip(index.column() == Node   ? line.node
                                        : index.column() != Time ? line.detail
-                                       : m_simulated            ? timeOf(line)
+                                       : m_simulated            ? formatTime(line)
                                                                 : TextFormat::dateAndTime(line.at));
         case FilterRole:
             // How often it came again is no part of what is searched.
@@ -118,13 +120,13 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     }
     switch (index.column()) {
         case Time:
-            return timeOf(line);
+            return formatTime(line);
         case Kind:
             return line.kind;
         case Node:
             return line.node;
         case Detail:
-            return line.wholeDetail();
+            return line.detailWithCount();
         case Source:
             return line.source;
     }
@@ -151,48 +153,51 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
 }
 
 /// Of a simulation the seconds of its own time, which the lab's views show too.
-QString EventLogModel::timeOf(const EventLine& line) const {
+QString EventLogModel::formatTime(const EventLine& line) const {
     return m_simulated ? TextFormat::seconds(line.instant)
-                       : TextFormat::dayBefore(line.at) +
+                       : TextFormat::dayPrefix(line.at) +
                              TextFormat::timeOfDay(line.at, /*withMilliseconds=*/true);
 }
 
 void EventLogModel::setObserverNames(ObserverNames names) {
-    m_names = std::move(names);
+    m_observerNames = std::move(names);
 }
 
-void EventLogModel::turn(const observe::ViewpointChanged& turned, std::vector<EventLine>& coming) {
+void EventLogModel::handleViewpointChange(const observe::ViewpointChanged& change,
+                                          std::vector<EventLine>& batch) {
     m_inLab = true;
-    m_simulated = turned.simulated;
-    m_self = turned.name.empty() ? QString() : TextFormat::nodeName(turned.name);
-    m_refusals.clear();
-    m_log->append(std::exchange(coming, {}));
-    m_log->dropNewest([&](const EventLine& line) { return line.instant >= turned.undoneFrom; });
+    m_simulated = change.simulated;
+    m_localName = change.name.empty() ? QString() : TextFormat::nodeName(change.name);
+    m_repeatGroups.clear();
+    m_log->append(std::exchange(batch, {}));
+    m_log->dropNewest([&](const EventLine& line) { return line.instant >= change.undoneFrom; });
 }
 
-QString EventLogModel::tellerOf(const observe::Report& report) const {
-    return report.observer == 0 ? m_self : m_names ? m_names(report.observer) : QString();
+QString EventLogModel::reporterName(const observe::EventRecord& report) const {
+    return report.observer == 0 ? m_localName
+           : m_observerNames    ? m_observerNames(report.observer)
+                                : QString();
 }
 
-void EventLogModel::apply(const std::vector<observe::Report>& reports) {
+void EventLogModel::apply(const std::vector<observe::EventRecord>& reports) {
     std::vector<EventLine> lines;
     std::vector<EventLine> late;
-    std::erase_if(m_own, [&](const auto& entry) {
-        return !reports.empty() && !isSameNews(entry.second, reports.front());
+    std::erase_if(m_localStateTimes, [&](const auto& entry) {
+        return !reports.empty() && !isWithinDuplicateWindow(entry.second, reports.front());
     });
-    for (const observe::Report& report : reports) {
-        if (const auto* turned = std::get_if<observe::ViewpointChanged>(&report.event)) {
-            turn(*turned, lines);
+    for (const observe::EventRecord& report : reports) {
+        if (const auto* change = std::get_if<observe::ViewpointChanged>(&report.event)) {
+            handleViewpointChange(*change, lines);
         }
-        if (const auto* started = std::get_if<observe::Started>(&report.event)) {
-            m_self = report.observer == 0 ? TextFormat::nodeName(started->name) : m_self;
+        if (const auto* started = std::get_if<observe::SessionStarted>(&report.event)) {
+            m_localName = report.observer == 0 ? TextFormat::nodeName(started->name) : m_localName;
         }
         if (report.observer != 0 && !m_inLab) {
             continue;
         }
-        auto line = eventLine(report, tellerOf(report), report.observer != 0);
-        if (!line || isToldAlready(report, *line) ||
-            (line->repeats && mergeRepeated(*line, lines))) {
+        auto line = makeEventLine(report, reporterName(report), report.observer != 0);
+        if (!line || isDuplicate(report, *line) ||
+            (line->isMergeable && mergeRepeated(*line, lines))) {
             continue;
         }
         (line->instant < report.instant ? late : lines).push_back(std::move(*line));
@@ -205,54 +210,53 @@ void EventLogModel::apply(const std::vector<observe::Report>& reports) {
     std::stable_sort(late.begin(), late.end(),
                      [&](const EventLine& a, const EventLine& b) { return isLater(b, a); });
     m_log->insert(std::move(late), isLater);
-    for (const std::uint64_t number : std::exchange(m_grown, {})) {
-        announce(number);
+    for (const std::uint64_t number : std::exchange(m_updatedLines, {})) {
+        emitLineChanged(number);
     }
 }
 
-bool EventLogModel::isToldAlready(const observe::Report& report, const EventLine& line) {
+bool EventLogModel::isDuplicate(const observe::EventRecord& report, const EventLine& line) {
     if (!line.state) {
         return false;
     }
     const std::pair key(line.node, *line.state);
     if (!std::holds_alternative<diagnosis::Change>(report.event)) {
-        m_own[key] = line.at;
+        m_localStateTimes[key] = line.at;
         return false;
     }
-    const auto own = m_own.find(key);
-    return own != m_own.end() && isSameNews(own->second, report);
+    const auto logged = m_localStateTimes.find(key);
+    return logged != m_localStateTimes.end() && isWithinDuplicateWindow(logged->second, report);
 }
 
-bool EventLogModel::mergeRepeated(EventLine& line, std::vector<EventLine>& coming) {
-    std::erase_if(m_refusals, [&](const auto& entry) {
-        return line.at - entry.second.since > kMergeMilliseconds;
-    });
-    auto found = m_refusals.find({line.source, line.detail});
-    if (found == m_refusals.end() && m_refusals.size() >= kMaxRefusals) {
-        line.standForMany();
-        found = m_refusals.find({line.source, line.detail});
+bool EventLogModel::mergeRepeated(EventLine& line, std::vector<EventLine>& batch) {
+    std::erase_if(m_repeatGroups,
+                  [&](const auto& entry) { return line.at - entry.second.since > kMergeWindowMs; });
+    auto found = m_repeatGroups.find({line.source, line.detail});
+    if (found == m_repeatGroups.end() && m_repeatGroups.size() >= kMaxRepeatGroups) {
+        line.convertToOverflowLine();
+        found = m_repeatGroups.find({line.source, line.detail});
     }
-    const Refusal first{m_log->nextNumber(coming.size()), line.at, coming.size()};
-    if (found == m_refusals.end()) {
-        m_refusals[{line.source, line.detail}] = first;
+    const RepeatGroup first{m_log->nextNumber(batch.size()), line.at, batch.size()};
+    if (found == m_repeatGroups.end()) {
+        m_repeatGroups[{line.source, line.detail}] = first;
         return false;
     }
-    const auto [number, since, place] = found->second;
-    const bool isComing = number >= m_log->nextNumber();
-    EventLine* earlier = isComing ? &coming[place] : m_log->find(number);
+    const auto [number, since, batchIndex] = found->second;
+    const bool isInBatch = number >= m_log->nextNumber();
+    EventLine* earlier = isInBatch ? &batch[batchIndex] : m_log->find(number);
     if (earlier == nullptr) {
         found->second = first;
         return false;
     }
-    ++earlier->times;
+    ++earlier->repeatCount;
     earlier->lastAt = line.at;
-    if (!isComing) {
-        m_grown.insert(number);
+    if (!isInBatch) {
+        m_updatedLines.insert(number);
     }
     return true;
 }
 
-void EventLogModel::announce(std::uint64_t number) {
+void EventLogModel::emitLineChanged(std::uint64_t number) {
     const int row = m_log->rowOf(number);
     if (row >= 0) {
         Q_EMIT dataChanged(index(row, Detail), index(row, Detail));
@@ -264,17 +268,17 @@ void EventLogModel::clear() {
     m_log->clear();
     m_inLab = false;
     m_simulated = false;
-    m_refusals.clear();
-    m_own.clear();
+    m_repeatGroups.clear();
+    m_localStateTimes.clear();
     endResetModel();
 }
 
 void EventLogModel::retranslate() {
-    m_refusals.clear();
-    m_log->changeAll([](EventLine& line) { line.retell(); });
+    m_repeatGroups.clear();
+    m_log->updateAll([](EventLine& line) { line.retranslate(); });
     const int rows = rowCount();
     if (!m_filter.isEmpty()) {
-        filterAnew();
+        reapplyFilter();
     } else if (rows > 0) {
         Q_EMIT dataChanged(index(0, 0), index(rows - 1, ColumnCount - 1));
     }
@@ -285,21 +289,21 @@ void EventLogModel::setFilter(const QString& text) {
     const QString filter = text.trimmed();
     if (filter != m_filter) {
         m_filter = filter;
-        filterAnew();
+        reapplyFilter();
     }
 }
 
 void EventLogModel::setGroup(Group group) {
     if (group != m_group) {
         m_group = group;
-        filterAnew();
+        reapplyFilter();
     }
 }
 
-void EventLogModel::filterAnew() {
+void EventLogModel::reapplyFilter() {
     const bool all = m_filter.isEmpty() && m_group == All;
     beginResetModel();
-    m_log->setFilter(all ? FilteredLog<EventLine>::Matches()
+    m_log->setFilter(all ? FilteredLog<EventLine>::Predicate()
                          : [this](const EventLine& line) { return matches(line); });
     endResetModel();
 }
@@ -308,21 +312,21 @@ int EventLogModel::totalCount() const {
     return static_cast<int>(m_log->size());
 }
 
-bool EventLogModel::lacksOldest() const {
-    return m_log->lacksOldest();
+bool EventLogModel::hasDroppedLines() const {
+    return m_log->hasDroppedLines();
 }
 
 int EventLogModel::rowOf(quint64 number) const {
     return m_log->rowOf(number);
 }
 
-PlainTable EventLogModel::plainRows(const QList<int>& rows) const {
+ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
     std::vector<EventLine> lines;
     lines.reserve(static_cast<std::size_t>(rows.size()));
     for (const int row : rows) {
         lines.push_back(m_log->at(row));
     }
-    return plainTable(QStringLiteral("events"), eventFields(m_simulated), std::move(lines));
+    return makeExportTable(QStringLiteral("events"), eventFields(m_simulated), std::move(lines));
 }
 
 bool EventLogModel::matches(const EventLine& line) const {
@@ -333,7 +337,7 @@ bool EventLogModel::matches(const EventLine& line) const {
         return false;
     }
     return has(line.detail) || has(line.node) || has(line.kind) || has(line.source) ||
-           has(timeOf(line));
+           has(formatTime(line));
 }
 
 }  // namespace swimscope::gui

@@ -42,7 +42,7 @@ public:
     static constexpr int kMaxRows = 100000;
     static constexpr std::size_t kMaxBytes = 128u << 20;
     /// Different refusals told apart within a minute.
-    static constexpr std::size_t kMaxRefusals = 50;
+    static constexpr std::size_t kMaxRepeatGroups = 50;
 
     explicit EventLogModel(QObject* parent = nullptr);
     ~EventLogModel() override;
@@ -53,7 +53,7 @@ public:
 
     /// Who tells, by number, when everybody does; without it only our own member is heard.
     void setObserverNames(ObserverNames names);
-    void apply(const std::vector<observe::Report>& reports);
+    void apply(const std::vector<observe::EventRecord>& reports);
     void clear();
     /// Only rows that contain the text (any column, case-insensitive); empty shows all.
     void setFilter(const QString& text);
@@ -62,43 +62,44 @@ public:
     void retranslate();
     int totalCount() const;
     /// Older lines had to make room.
-    bool lacksOldest() const;
+    bool hasDroppedLines() const;
     /// The row of a line by its NumberRole, which it keeps for life; -1 when it is not shown.
     int rowOf(quint64 number) const;
-    PlainTable plainRows(const QList<int>& rows) const;
+    ExportTable exportRows(const QList<int>& rows) const;
 
 private:
     /// A line that takes in its repetitions.
-    struct Refusal {
+    struct RepeatGroup {
         std::uint64_t number = 0;
         qint64 since = 0;
         /// Among the lines that came with it.
-        std::size_t place = 0;
+        std::size_t batchIndex = 0;
     };
 
     bool matches(const EventLine& line) const;
-    void filterAnew();
+    void reapplyFilter();
     /// What our own member has told already, with more about it, is not told again.
-    bool isToldAlready(const observe::Report& report, const EventLine& line);
-    QString timeOf(const EventLine& line) const;
+    bool isDuplicate(const observe::EventRecord& report, const EventLine& line);
+    QString formatTime(const EventLine& line) const;
     /// True when an earlier line, in the log or in `coming`, took this one in; otherwise it is
     /// `coming`'s next.
-    bool mergeRepeated(EventLine& line, std::vector<EventLine>& coming);
-    void announce(std::uint64_t number);
-    void turn(const observe::ViewpointChanged& turned, std::vector<EventLine>& coming);
-    QString tellerOf(const observe::Report& report) const;
+    bool mergeRepeated(EventLine& line, std::vector<EventLine>& batch);
+    void emitLineChanged(std::uint64_t number);
+    void handleViewpointChange(const observe::ViewpointChanged& change,
+                               std::vector<EventLine>& batch);
+    QString reporterName(const observe::EventRecord& report) const;
 
     std::unique_ptr<FilteredLog<EventLine>> m_log;
     /// By source and detail.
-    std::map<std::pair<QString, QString>, Refusal> m_refusals;
+    std::map<std::pair<QString, QString>, RepeatGroup> m_repeatGroups;
     /// Lines in the log that took something in during this batch.
-    std::set<std::uint64_t> m_grown;
+    std::set<std::uint64_t> m_updatedLines;
     QString m_filter;
     Group m_group = All;
     /// When our own member told last that a node is in a state; milliseconds since the epoch.
-    std::map<std::pair<QString, swim::State>, qint64> m_own;
-    QString m_self;
-    ObserverNames m_names;
+    std::map<std::pair<QString, swim::State>, qint64> m_localStateTimes;
+    QString m_localName;
+    ObserverNames m_observerNames;
     /// A lab: its lines say who tells.
     bool m_inLab = false;
     bool m_simulated = false;

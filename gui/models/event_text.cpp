@@ -16,45 +16,45 @@ namespace {
 
 constexpr int kEventPreviewChars = 120;
 /// More bytes than any preview shows.
-constexpr std::size_t kKeptBytes = 4 * kEventPreviewChars;
+constexpr std::size_t kMaxStoredPayloadBytes = 4 * kEventPreviewChars;
 
-void clip(base::Bytes& payload, std::size_t& omitted) {
-    if (payload.size() > kKeptBytes) {
-        omitted += payload.size() - kKeptBytes;
-        payload.resize(kKeptBytes);
+void truncatePayload(base::Bytes& payload, std::size_t& omitted) {
+    if (payload.size() > kMaxStoredPayloadBytes) {
+        omitted += payload.size() - kMaxStoredPayloadBytes;
+        payload.resize(kMaxStoredPayloadBytes);
         payload.shrink_to_fit();
     }
 }
 
-std::size_t payloadOf(const observe::Report& report) {
-    const auto* event = std::get_if<dialect::Event>(&report.event);
-    const auto* message = event != nullptr ? std::get_if<dialect::Message>(event) : nullptr;
+std::size_t payloadSize(const observe::EventRecord& report) {
+    const auto* event = std::get_if<dialect::AppEvent>(&report.event);
+    const auto* message = event != nullptr ? std::get_if<dialect::AppMessage>(event) : nullptr;
     const auto* user = event != nullptr ? std::get_if<dialect::UserEvent>(event) : nullptr;
     return message != nullptr ? message->bytes.size() : user != nullptr ? user->payload.size() : 0;
 }
 
-std::shared_ptr<const observe::Report> kept(observe::Report report) {
-    if (auto* message = std::get_if<dialect::Event>(&report.event)) {
-        if (auto* bytes = std::get_if<dialect::Message>(message)) {
-            clip(bytes->bytes, bytes->omitted);
+std::shared_ptr<const observe::EventRecord> makeTrimmedCopy(observe::EventRecord report) {
+    if (auto* message = std::get_if<dialect::AppEvent>(&report.event)) {
+        if (auto* bytes = std::get_if<dialect::AppMessage>(message)) {
+            truncatePayload(bytes->bytes, bytes->omitted);
         } else if (auto* user = std::get_if<dialect::UserEvent>(message)) {
-            clip(user->payload, user->omitted);
+            truncatePayload(user->payload, user->omitted);
         }
-    } else if (auto* watched = std::get_if<watch::Event>(&report.event)) {
-        if (auto* heard = std::get_if<watch::Heard>(watched)) {
-            heard->bytes.resize(std::min(heard->bytes.size(), kKeptBytes));
+    } else if (auto* pollerEvent = std::get_if<watch::PollerEvent>(&report.event)) {
+        if (auto* gossip = std::get_if<watch::GossipReceived>(pollerEvent)) {
+            gossip->bytes.resize(std::min(gossip->bytes.size(), kMaxStoredPayloadBytes));
         }
-    } else if (auto* roster = std::get_if<observe::Roster>(&report.event)) {
-        roster->members.clear();
+    } else if (auto* listing = std::get_if<observe::MemberListing>(&report.event)) {
+        listing->members.clear();
     }
-    return std::make_shared<const observe::Report>(std::move(report));
+    return std::make_shared<const observe::EventRecord>(std::move(report));
 }
 
 QString text(const std::string& raw) {
     return TextFormat::text(raw);
 }
 
-QString nameOf(std::string_view raw) {
+QString displayName(std::string_view raw) {
     return TextFormat::nodeName(raw);
 }
 
@@ -64,188 +64,200 @@ QString text(const base::Endpoint& endpoint) {
 
 /// One overload per event; those without one have no line. It is one class because each kind of
 /// event needs its overload.
-class Describer {
+class EventLineBuilder {
     Q_DECLARE_TR_FUNCTIONS(EventText)
 
 public:
-    Describer(const observe::Report& report, const QString& self, bool namesSelf)
-        : m_report(report), m_self(self) {
+    EventLineBuilder(const observe::EventRecord& report, const QString& reporter, bool showReporter)
+        : m_record(report), m_reporter(reporter) {
         m_line.at = wallTime(report);
         m_line.instant = report.instant;
-        m_line.self = self;
-        m_line.namesSelf = namesSelf;
+        m_line.reporter = reporter;
+        m_line.showReporter = showReporter;
     }
 
-    static QString repeated(const EventLine& line) {
+    static QString formatRepeated(const EventLine& setLine) {
         return tr("%1 (%2 times, last at %3)")
-            .arg(line.detail, TextFormat::number(line.times), TextFormat::timeOfDay(line.lastAt));
+            .arg(setLine.detail, TextFormat::number(setLine.repeatCount),
+                 TextFormat::timeOfDay(setLine.lastAt));
     }
-    static void nameMany(EventLine& line) {
-        line.kind = tr("rejected");
-        line.source = tr("many addresses");
-        line.detail = tr("Refused for many reasons; there are too many to tell them apart");
+    static void setOverflowText(EventLine& setLine) {
+        setLine.kind = tr("rejected");
+        setLine.source = tr("many addresses");
+        setLine.detail = tr("Refused for many reasons; there are too many to tell them apart");
     }
 
-    std::optional<EventLine> run() {
-        const bool told = std::visit([&](const auto& event) { return on(event); }, m_report.event);
-        return told ? std::optional<EventLine>(std::move(m_line)) : std::nullopt;
+    std::optional<EventLine> build() {
+        const bool hasLine =
+            std::visit([&](const auto& event) { return handle(event); }, m_record.event);
+        return hasLine ? std::optional<EventLine>(std::move(m_line)) : std::nullopt;
     }
 
 private:
     using Log = EventLogModel;
 
     template <typename T>
-    bool on(const T&) {
+    bool handle(const T&) {
         return false;
     }
-    bool on(const swim::Event& event) {
-        return std::visit([&](const auto& inner) { return on(inner); }, event) && nameTeller();
+    bool handle(const swim::Event& event) {
+        return std::visit([&](const auto& inner) { return handle(inner); }, event) &&
+               prependReporter();
     }
-    bool nameTeller() {
-        if (m_line.namesSelf && !m_self.isEmpty()) {
+    bool prependReporter() {
+        if (m_line.showReporter && !m_reporter.isEmpty()) {
             m_line.source =
-                tr("%1, %2", "who tells, and whence it knows").arg(m_self, m_line.source);
+                tr("%1, %2", "who tells, and whence it knows").arg(m_reporter, m_line.source);
         }
         return true;
     }
-    bool on(const watch::Event& event) {
-        return std::visit([&](const auto& inner) { return on(inner); }, event);
+    bool handle(const watch::PollerEvent& event) {
+        return std::visit([&](const auto& inner) { return handle(inner); }, event);
     }
-    bool on(const watch::Unanswered& event) {
+    bool handle(const watch::FetchFailed& event) {
         // Whoever has left or died is asked to be sure, and its silence is no news.
-        if (event.heldGone) {
+        if (event.presumedDown) {
             return false;
         }
-        m_line.repeats = true;
-        return line(tr("unanswered"), nameOf(event.name), Log::Warning, text(event.asked),
-                    engineText(event.why));
+        m_line.isMergeable = true;
+        return setLine(tr("unanswered"), displayName(event.name), Log::Warning, text(event.address),
+                       engineText(event.reason));
     }
-    bool on(const watch::Heard& event) {
-        if (!event.first) {
+    bool handle(const watch::GossipReceived& event) {
+        if (!event.isFirst) {
             return false;
         }
-        const QString source = tr("heard from %1").arg(nameOf(event.teller));
+        const QString source = tr("heard from %1").arg(displayName(event.sender));
         const QString incarnation = TextFormat::number(event.incarnation);
         switch (event.kind) {
             case watch::GossipKind::Alive:
-                return line(tr("join"), nameOf(event.node), Log::Info, source,
-                            tr("Said to be alive, incarnation %1").arg(incarnation));
+                return setLine(tr("join"), displayName(event.node), Log::Info, source,
+                               tr("Said to be alive, incarnation %1").arg(incarnation));
             case watch::GossipKind::Suspect:
-                return line(
-                    tr("suspect"), nameOf(event.node), Log::Warning, source,
-                    tr("%1 suspects it at incarnation %2").arg(nameOf(event.from), incarnation));
+                return setLine(tr("suspect"), displayName(event.node), Log::Warning, source,
+                               tr("%1 suspects it at incarnation %2")
+                                   .arg(displayName(event.from), incarnation));
             case watch::GossipKind::Dead:
                 return event.from == event.node
-                           ? line(tr("leave"), nameOf(event.node), Log::Info, source,
-                                  tr("Left on its own"))
-                           : line(tr("dead"), nameOf(event.node), Log::Warning, source,
-                                  tr("Declared dead by %1").arg(nameOf(event.from)));
+                           ? setLine(tr("leave"), displayName(event.node), Log::Info, source,
+                                     tr("Left on its own"))
+                           : setLine(tr("dead"), displayName(event.node), Log::Warning, source,
+                                     tr("Declared dead by %1").arg(displayName(event.from)));
             case watch::GossipKind::User:
                 break;
         }
-        return line(tr("message"), {}, Log::Info, source,
-                    TextFormat::preview(event.bytes, kEventPreviewChars));
+        return setLine(tr("message"), {}, Log::Info, source,
+                       TextFormat::preview(event.bytes, kEventPreviewChars));
     }
-    bool on(const dialect::Event& event) {
-        return std::visit([&](const auto& inner) { return on(inner); }, event) && nameTeller();
+    bool handle(const dialect::AppEvent& event) {
+        return std::visit([&](const auto& inner) { return handle(inner); }, event) &&
+               prependReporter();
     }
 
-    bool on(const swim::Joined& event) {
-        return about(event.member, tr("join"), Log::Info, ownView(),
-                     tr("%1 is alive at %2, incarnation %3")
-                         .arg(nameOf(event.member.name()), text(event.member.identity->address()),
-                              TextFormat::number(event.member.incarnation)));
+    bool handle(const swim::Joined& event) {
+        return setMemberLine(
+            event.member, tr("join"), Log::Info, localSource(),
+            tr("%1 is alive at %2, incarnation %3")
+                .arg(displayName(event.member.name()), text(event.member.identity->address()),
+                     TextFormat::number(event.member.incarnation)));
     }
-    bool on(const swim::Suspected& event) {
-        return about(event.member, tr("suspect"), Log::Warning, heardFrom(event.from),
-                     tr("Suspected by %1; declared dead in %2 unless it refutes")
-                         .arg(nameOf(event.from), left(event.deadline)));
+    bool handle(const swim::Suspected& event) {
+        return setMemberLine(event.member, tr("suspect"), Log::Warning, gossipSource(event.from),
+                             tr("Suspected by %1; declared dead in %2 unless it refutes")
+                                 .arg(displayName(event.from), formatTimeUntil(event.deadline)));
     }
-    bool on(const swim::SuspicionConfirmed& event) {
-        return about(event.member, tr("confirm"), Log::Notice, heardFrom(event.from),
-                     tr("%1 suspects it too (confirmation %2); declared dead in %3")
-                         .arg(nameOf(event.from), TextFormat::number(event.confirmations),
-                              left(event.deadline)));
+    bool handle(const swim::SuspicionConfirmed& event) {
+        return setMemberLine(
+            event.member, tr("confirm"), Log::Notice, gossipSource(event.from),
+            tr("%1 suspects it too (confirmation %2); declared dead in %3")
+                .arg(displayName(event.from), TextFormat::number(event.confirmations),
+                     formatTimeUntil(event.deadline)));
     }
-    bool on(const swim::Refuted& event) {
-        return about(event.member, tr("refute"), Log::Notice, ownView(),
-                     tr("Answered the suspicion with incarnation %1")
-                         .arg(TextFormat::number(event.member.incarnation)));
+    bool handle(const swim::Refuted& event) {
+        return setMemberLine(event.member, tr("refute"), Log::Notice, localSource(),
+                             tr("Answered the suspicion with incarnation %1")
+                                 .arg(TextFormat::number(event.member.incarnation)));
     }
-    bool on(const swim::Died& event) {
-        return about(event.member, tr("dead"), Log::Warning, heardFrom(event.from),
-                     event.from.empty() ? tr("Declared dead")
-                                        : tr("Declared dead by %1").arg(nameOf(event.from)));
+    bool handle(const swim::Died& event) {
+        return setMemberLine(event.member, tr("dead"), Log::Warning, gossipSource(event.from),
+                             event.from.empty()
+                                 ? tr("Declared dead")
+                                 : tr("Declared dead by %1").arg(displayName(event.from)));
     }
-    bool on(const swim::Left& event) {
-        return about(event.member, tr("leave"), Log::Info, ownView(), tr("Left on its own"));
+    bool handle(const swim::Left& event) {
+        return setMemberLine(event.member, tr("leave"), Log::Info, localSource(),
+                             tr("Left on its own"));
     }
-    bool on(const swim::Updated& event) {
+    bool handle(const swim::Updated& event) {
         const auto tags = dialect::readTags(event.member.identity->meta());
-        const QString shown =
+        const QString metaText =
             tags.empty() ? TextFormat::metadata(event.member.identity->meta(), kEventPreviewChars)
                          : TextFormat::tags(tags);
-        about(event.member, tr("update"), Log::Info, ownView(),
-              shown.isEmpty() ? tr("Has no metadata any more")
-                              : tr("Metadata is now: %1").arg(shown));
+        setMemberLine(event.member, tr("update"), Log::Info, localSource(),
+                      metaText.isEmpty() ? tr("Has no metadata any more")
+                                         : tr("Metadata is now: %1").arg(metaText));
         m_line.state.reset();
         return true;
     }
-    bool on(const swim::Conflict& event) {
-        about(event.existing, tr("conflict"), Log::Error, ownView(),
-              tr("%1 claims this name, which belongs to %2")
-                  .arg(text(event.other), text(event.existing.identity->address())));
+    bool handle(const swim::Conflict& event) {
+        setMemberLine(event.existing, tr("conflict"), Log::Error, localSource(),
+                      tr("%1 claims this name, which belongs to %2")
+                          .arg(text(event.other), text(event.existing.identity->address())));
         m_line.state.reset();
         return true;
     }
-    bool on(const swim::Reaped& event) {
-        return line(tr("forget"), nameOf(event.name), Log::Info, ownView(),
-                    tr("Our member has forgotten it"));
+    bool handle(const swim::Reaped& event) {
+        return setLine(tr("forget"), displayName(event.name), Log::Info, localSource(),
+                       tr("Our member has forgotten it"));
     }
-    bool on(const swim::SelfRefuted& event) {
+    bool handle(const swim::SelfRefuted& event) {
         if (event.incarnation == 0) {
-            return line(tr("accused"), m_self, Log::Error, heardFrom(event.accuser),
-                        event.accuser.empty()
-                            ? tr("Somebody speaks for us at the highest incarnation there is: what "
-                                 "we say of ourselves is not heard")
-                            : tr("%1 accused us at the highest incarnation there is: no refutation "
-                                 "is possible")
-                                  .arg(nameOf(event.accuser)));
+            return setLine(
+                tr("accused"), m_reporter, Log::Error, gossipSource(event.suspectedBy),
+                event.suspectedBy.empty()
+                    ? tr("Somebody speaks for us at the highest incarnation there is: what "
+                         "we say of ourselves is not heard")
+                    : tr("%1 accused us at the highest incarnation there is: no refutation "
+                         "is possible")
+                          .arg(displayName(event.suspectedBy)));
         }
-        return line(tr("accused"), m_self, Log::Notice, heardFrom(event.accuser),
-                    event.accuser.empty()
-                        ? tr("We were accused and answered with incarnation %1")
-                              .arg(TextFormat::number(event.incarnation))
-                        : tr("%1 accused us; we answered with incarnation %2")
-                              .arg(nameOf(event.accuser), TextFormat::number(event.incarnation)));
+        return setLine(
+            tr("accused"), m_reporter, Log::Notice, gossipSource(event.suspectedBy),
+            event.suspectedBy.empty()
+                ? tr("We were accused and answered with incarnation %1")
+                      .arg(TextFormat::number(event.incarnation))
+                : tr("%1 accused us; we answered with incarnation %2")
+                      .arg(displayName(event.suspectedBy), TextFormat::number(event.incarnation)));
     }
-    bool on(const swim::NameTaken& event) {
+    bool handle(const swim::NameTaken& event) {
         if (event.holder == base::Endpoint{}) {
-            return line(tr("conflict"), m_self, Log::Notice, ownView(), tr("Our name is ours"));
+            return setLine(tr("conflict"), m_reporter, Log::Notice, localSource(),
+                           tr("Our name is ours"));
         }
-        return line(tr("conflict"), m_self, Log::Error, ownView(),
-                    tr("Peers still hold our name for %1; they must forget it before we are in")
-                        .arg(text(event.holder)));
+        return setLine(tr("conflict"), m_reporter, Log::Error, localSource(),
+                       tr("Peers still hold our name for %1; they must forget it before we are in")
+                           .arg(text(event.holder)));
     }
-    bool on(const swim::ProbeFailed& event) {
+    bool handle(const swim::ProbeFailed& event) {
         const QString detail = event.nacksExpected == 0
                                    ? tr("No answer to our probe")
                                    : tr("No answer to our probe; %1 of %2 helpers reported back")
                                          .arg(TextFormat::number(event.nacksReceived),
                                               TextFormat::number(event.nacksExpected));
-        return line(tr("probe"), nameOf(event.node), Log::Notice, tr("own probe"), detail);
+        return setLine(tr("probe"), displayName(event.node), Log::Notice, tr("own probe"), detail);
     }
-    bool on(const swim::UdpBlocked& event) {
-        return line(tr("probe"), nameOf(event.node), Log::Warning, tr("own probe"),
-                    tr("Answered over TCP only: UDP may be blocked between us"));
+    bool handle(const swim::UdpBlocked& event) {
+        return setLine(tr("probe"), displayName(event.node), Log::Warning, tr("own probe"),
+                       tr("Answered over TCP only: UDP may be blocked between us"));
     }
-    bool on(const swim::HealthChanged& event) {
-        return line(tr("health"), m_self, event.score == 0 ? Log::Info : Log::Notice, ownView(),
-                    event.score == 0 ? tr("Our health score is 0, healthy")
-                                     : tr("Our health score is %1: probes wait longer")
-                                           .arg(TextFormat::number(event.score)));
+    bool handle(const swim::HealthChanged& event) {
+        return setLine(tr("health"), m_reporter, event.score == 0 ? Log::Info : Log::Notice,
+                       localSource(),
+                       event.score == 0 ? tr("Our health score is 0, healthy")
+                                        : tr("Our health score is %1: probes wait longer")
+                                              .arg(TextFormat::number(event.score)));
     }
-    bool on(const swim::PushPullDone& event) {
+    bool handle(const swim::PushPullDone& event) {
         // Who brings no member only reads our table, as often as it likes.
         if (!event.initiated && !event.join && event.nodes == 0) {
             return false;
@@ -255,107 +267,110 @@ private:
                                         static_cast<int>(event.nodes))
                                    : tr("Exchanged full state with %1, which knows %n node(s)",
                                         nullptr, static_cast<int>(event.nodes));
-        return line(tr("push/pull"), {}, Log::Info, text(event.peer), detail.arg(text(event.peer)));
+        return setLine(tr("push/pull"), {}, Log::Info, text(event.peer),
+                       detail.arg(text(event.peer)));
     }
-    bool on(const swim::Rejected& event) {
-        m_line.repeats = true;
-        return line(tr("rejected"), {}, Log::Warning, text(event.from), engineText(event.reason));
+    bool handle(const swim::Rejected& event) {
+        m_line.isMergeable = true;
+        return setLine(tr("rejected"), {}, Log::Warning, text(event.from),
+                       engineText(event.reason));
     }
-    bool on(const swim::Outcome& event) {
+    bool handle(const swim::CommandResult& event) {
         return event.final && !event.ok &&
-               line(tr("command"), {}, Log::Warning, tr("own command"),
-                    engineText(event.text.sentence()));
+               setLine(tr("command"), {}, Log::Warning, tr("own command"),
+                       engineText(event.text.phrase()));
     }
 
-    bool on(const dialect::Message& event) {
-        const QString sender = event.sender.empty() ? text(event.from) : nameOf(event.sender);
-        const QString what = event.kind.empty() ? tr("message") : text(event.kind);
-        m_line.repeats = event.bytes.empty() && event.omitted == 0;
-        return line(
-            tr("message"), nameOf(event.sender), Log::Info, sender,
+    bool handle(const dialect::AppMessage& event) {
+        const QString sender = event.sender.empty() ? text(event.from) : displayName(event.sender);
+        const QString kindText = event.kind.empty() ? tr("message") : text(event.kind);
+        m_line.isMergeable = event.bytes.empty() && event.omitted == 0;
+        return setLine(
+            tr("message"), displayName(event.sender), Log::Info, sender,
             tr("%1, %2: %3")
-                .arg(what,
+                .arg(kindText,
                      TextFormat::size(std::ssize(event.bytes) + static_cast<qint64>(event.omitted)),
                      TextFormat::preview(event.bytes, kEventPreviewChars)));
     }
-    bool on(const dialect::UserEvent& event) {
-        const QString said = tr("%1: %2").arg(
+    bool handle(const dialect::UserEvent& event) {
+        const QString content = tr("%1: %2").arg(
             text(event.name), TextFormat::preview(event.payload, kEventPreviewChars));
-        return line(tr("user event"), {}, Log::Info, tr("gossip"),
-                    event.past ? tr("%1 (from before we came)").arg(said) : said);
+        return setLine(tr("user event"), {}, Log::Info, tr("gossip"),
+                       event.historical ? tr("%1 (from before we came)").arg(content) : content);
     }
-    bool on(const dialect::Query& event) {
-        return line(tr("query"), nameOf(event.from), Log::Info, tr("gossip"),
-                    tr("%1: %2").arg(text(event.name), text(event.summary)));
+    bool handle(const dialect::QueryReceived& event) {
+        return setLine(tr("query"), displayName(event.from), Log::Info, tr("gossip"),
+                       tr("%1: %2").arg(text(event.name), text(event.summary)));
     }
-    bool on(const dialect::StatusChanged& event) {
+    bool handle(const dialect::StatusChanged& event) {
         const bool failed = event.status == "failed";
-        return line(tr("status"), nameOf(event.node), failed ? Log::Notice : Log::Info, tr("Serf"),
-                    tr("Serf calls it %1").arg(text(event.status)));
+        return setLine(tr("status"), displayName(event.node), failed ? Log::Notice : Log::Info,
+                       tr("Serf"), tr("Serf calls it %1").arg(text(event.status)));
     }
 
-    bool on(const observe::Started& event) {
-        return line(tr("session"), nameOf(event.name), Log::Info, tr("session"),
-                    tr("Started at %1").arg(text(event.address)));
+    bool handle(const observe::SessionStarted& event) {
+        return setLine(tr("session"), displayName(event.name), Log::Info, tr("session"),
+                       tr("Started at %1").arg(text(event.address)));
     }
-    bool on(const observe::Notice& event) {
-        return line(tr("notice"), {}, severityOf(event.severity), tr("session"),
-                    engineText(event.text.sentence()));
+    bool handle(const observe::SessionNotice& event) {
+        return setLine(tr("notice"), {}, toLogSeverity(event.severity), tr("session"),
+                       engineText(event.text.phrase()));
     }
-    bool on(const observe::Roster& event) {
+    bool handle(const observe::MemberListing& event) {
         return event.lost &&
-               line(tr("resync"), {}, Log::Warning, tr("session"),
-                    tr("Reports were lost on the way to the screen; the table was read anew"));
+               setLine(tr("resync"), {}, Log::Warning, tr("session"),
+                       tr("Reports were lost on the way to the screen; the table was read anew"));
     }
-    bool on(const observe::Diagnosed& event) {
-        if (event.mended) {
+    bool handle(const observe::EndpointDiagnosed& event) {
+        if (event.autoFixed) {
             // A notice says it, and what is done about it.
             return false;
         }
-        const diagnosis::ContactFinding& finding = *event.finding;
-        return line(tr("diagnosis"), {}, finding.healthy() ? Log::Info : Log::Error,
-                    text(finding.address), engineText(finding.text));
+        const diagnosis::EndpointDiagnosis& finding = *event.finding;
+        return setLine(tr("diagnosis"), {}, finding.healthy() ? Log::Info : Log::Error,
+                       text(finding.address), engineText(finding.text));
     }
-    bool on(const observe::ViewpointChanged& event) {
-        if (event.why == observe::ViewpointChanged::Why::Jump) {
-            return line(tr("lab"), {}, Log::Info, tr("session"),
-                        tr("The lab stands at %1 s; what is told goes on from here")
-                            .arg(QLocale().toString(
-                                base::toSeconds(m_report.instant.time_since_epoch()), 'f', 3)));
+    bool handle(const observe::ViewpointChanged& event) {
+        if (event.reason == observe::ViewpointChanged::Reason::Jump) {
+            return setLine(tr("lab"), {}, Log::Info, tr("session"),
+                           tr("The lab stands at %1 s; what is told goes on from here")
+                               .arg(QLocale().toString(
+                                   base::toSeconds(m_record.instant.time_since_epoch()), 'f', 3)));
         }
-        return line(tr("lab"), nameOf(event.name), Log::Info, tr("session"),
-                    event.name.empty() ? tr("Everybody tells from here on")
-                                       : tr("%1 tells from here on").arg(nameOf(event.name)));
+        return setLine(tr("lab"), displayName(event.name), Log::Info, tr("session"),
+                       event.name.empty()
+                           ? tr("Everybody tells from here on")
+                           : tr("%1 tells from here on").arg(displayName(event.name)));
     }
-    bool on(const observe::DemoNode& event) {
-        return line(tr("demo"), nameOf(event.name), Log::Info, tr("session"),
-                    event.running ? tr("Started at %1").arg(text(event.address))
-                                  : tr("Stopped without a leave"));
+    bool handle(const observe::DemoNode& event) {
+        return setLine(tr("demo"), displayName(event.name), Log::Info, tr("session"),
+                       event.running ? tr("Started at %1").arg(text(event.address))
+                                     : tr("Stopped without a leave"));
     }
-    bool on(const observe::Ended& event) {
-        return line(tr("session"), {}, Log::Info, tr("session"),
-                    event.reason.empty() ? tr("Ended") : engineText(event.reason.sentence()));
+    bool handle(const observe::SessionEnded& event) {
+        return setLine(tr("session"), {}, Log::Info, tr("session"),
+                       event.reason.empty() ? tr("Ended") : engineText(event.reason.phrase()));
     }
 
-    static Log::Severity severityOf(observe::Notice::Severity severity) {
+    static Log::Severity toLogSeverity(observe::SessionNotice::Severity severity) {
         switch (severity) {
-            case observe::Notice::Severity::Info:
+            case observe::SessionNotice::Severity::Info:
                 return Log::Info;
-            case observe::Notice::Severity::Warning:
+            case observe::SessionNotice::Severity::Warning:
                 return Log::Warning;
-            case observe::Notice::Severity::Error:
+            case observe::SessionNotice::Severity::Error:
                 return Log::Error;
         }
         return Log::Info;
     }
 
-    bool about(const swim::Member& member, const QString& kind, Log::Severity severity,
-               const QString& source, const QString& detail) {
+    bool setMemberLine(const swim::Member& member, const QString& kind, Log::Severity severity,
+                       const QString& source, const QString& detail) {
         m_line.state = member.state;
-        return line(kind, nameOf(member.name()), severity, source, detail);
+        return setLine(kind, displayName(member.name()), severity, source, detail);
     }
-    bool line(const QString& kind, const QString& node, Log::Severity severity,
-              const QString& source, const QString& detail) {
+    bool setLine(const QString& kind, const QString& node, Log::Severity severity,
+                 const QString& source, const QString& detail) {
         m_line.kind = kind;
         m_line.node = node;
         m_line.severity = severity;
@@ -363,94 +378,95 @@ private:
         m_line.detail = detail;
         return true;
     }
-    QString heardFrom(const std::string& from) const {
-        const QString name = nameOf(from);
-        return name.isEmpty() || name == m_self ? tr("own probe") : tr("heard from %1").arg(name);
+    QString gossipSource(const std::string& from) const {
+        const QString name = displayName(from);
+        return name.isEmpty() || name == m_reporter ? tr("own probe")
+                                                    : tr("heard from %1").arg(name);
     }
-    QString ownView() const { return tr("own member"); }
+    QString localSource() const { return tr("own member"); }
     /// Time until an instant, from this report on.
-    QString left(base::Instant deadline) const {
+    QString formatTimeUntil(base::Instant deadline) const {
         const auto wait =
-            std::chrono::duration_cast<std::chrono::milliseconds>(deadline - m_report.instant);
+            std::chrono::duration_cast<std::chrono::milliseconds>(deadline - m_record.instant);
         return TextFormat::duration(wait.count());
     }
 
-    const observe::Report& m_report;
-    const QString& m_self;
+    const observe::EventRecord& m_record;
+    const QString& m_reporter;
     EventLine m_line;
 };
 
 /// What is about a member is chosen together, and so is what applications say to each other.
-EventLogModel::Group groupOf(const observe::Event& event) {
-    if (const auto* said = std::get_if<dialect::Event>(&event)) {
-        return std::holds_alternative<dialect::StatusChanged>(*said) ? EventLogModel::Members
-                                                                     : EventLogModel::Messages;
+EventLogModel::Group classifyEvent(const observe::SessionEvent& event) {
+    if (const auto* content = std::get_if<dialect::AppEvent>(&event)) {
+        return std::holds_alternative<dialect::StatusChanged>(*content) ? EventLogModel::Members
+                                                                        : EventLogModel::Messages;
     }
-    if (const auto* watched = std::get_if<watch::Event>(&event)) {
-        const auto* heard = std::get_if<watch::Heard>(watched);
-        return heard == nullptr                         ? EventLogModel::All
-               : heard->kind == watch::GossipKind::User ? EventLogModel::Messages
-                                                        : EventLogModel::Members;
+    if (const auto* pollerEvent = std::get_if<watch::PollerEvent>(&event)) {
+        const auto* gossip = std::get_if<watch::GossipReceived>(pollerEvent);
+        return gossip == nullptr                         ? EventLogModel::All
+               : gossip->kind == watch::GossipKind::User ? EventLogModel::Messages
+                                                         : EventLogModel::Members;
     }
     return EventLogModel::All;
 }
 
-std::optional<EventLine> describe(const observe::Report& report, const QString& self,
-                                  bool namesSelf) {
+std::optional<EventLine> describe(const observe::EventRecord& report, const QString& reporter,
+                                  bool showReporter) {
     if (const auto* change = std::get_if<diagnosis::Change>(&report.event)) {
-        return changeLine(report, *change);
+        return makeChangeLine(report, *change);
     }
-    auto line = Describer(report, self, namesSelf).run();
+    auto line = EventLineBuilder(report, reporter, showReporter).build();
     if (line) {
-        line->group = line->state ? EventLogModel::Members : groupOf(report.event);
+        line->group = line->state ? EventLogModel::Members : classifyEvent(report.event);
     }
     return line;
 }
 
 }  // namespace
 
-std::size_t EventLine::bytes() const {
-    const qsizetype letters = kind.size() + node.size() + detail.size() + source.size();
-    const std::size_t report = told ? sizeof(observe::Report) + payloadOf(*told) : 0;
-    return sizeof(EventLine) + static_cast<std::size_t>(letters) * sizeof(QChar) + report;
+std::size_t EventLine::memoryUsage() const {
+    const qsizetype chars = kind.size() + node.size() + detail.size() + source.size();
+    const std::size_t report = record ? sizeof(observe::EventRecord) + payloadSize(*record) : 0;
+    return sizeof(EventLine) + static_cast<std::size_t>(chars) * sizeof(QChar) + report;
 }
 
 QStringList EventLine::members() const {
-    const auto* change = told ? std::get_if<diagnosis::Change>(&told->event) : nullptr;
-    return change != nullptr ? membersOf(*change)
+    const auto* change = record ? std::get_if<diagnosis::Change>(&record->event) : nullptr;
+    return change != nullptr ? selectedCellNodes(*change)
            : node.isEmpty()  ? QStringList()
                              : QStringList{node};
 }
 
-QString EventLine::wholeDetail() const {
-    if (times < 2) {
+QString EventLine::detailWithCount() const {
+    if (repeatCount < 2) {
         return detail;
     }
-    return Describer::repeated(*this);
+    return EventLineBuilder::formatRepeated(*this);
 }
 
-void EventLine::retell() {
-    if (!told) {
-        return standForMany();
+void EventLine::retranslate() {
+    if (!record) {
+        return convertToOverflowLine();
     }
-    if (const auto again = describe(*told, self, namesSelf)) {
-        kind = again->kind;
-        node = again->node;
-        detail = again->detail;
-        source = again->source;
+    if (const auto rebuilt = describe(*record, reporter, showReporter)) {
+        kind = rebuilt->kind;
+        node = rebuilt->node;
+        detail = rebuilt->detail;
+        source = rebuilt->source;
     }
 }
 
-void EventLine::standForMany() {
-    told = nullptr;
-    Describer::nameMany(*this);
+void EventLine::convertToOverflowLine() {
+    record = nullptr;
+    EventLineBuilder::setOverflowText(*this);
 }
 
-std::optional<EventLine> eventLine(const observe::Report& report, const QString& self,
-                                   bool namesSelf) {
-    auto line = describe(report, self, namesSelf);
+std::optional<EventLine> makeEventLine(const observe::EventRecord& report, const QString& reporter,
+                                       bool showReporter) {
+    auto line = describe(report, reporter, showReporter);
     if (line) {
-        line->told = kept(report);
+        line->record = makeTrimmedCopy(report);
     }
     return line;
 }

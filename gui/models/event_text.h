@@ -21,36 +21,36 @@ struct EventLine {
     EventLogModel::Severity severity = EventLogModel::Info;
     EventLogModel::Group group = EventLogModel::All;
     /// What the texts were made of, to say it in another language; without most of a payload.
-    std::shared_ptr<const observe::Report> told;
+    std::shared_ptr<const observe::EventRecord> record;
     /// Who tells it.
-    QString self;
+    QString reporter;
     /// The source says so too.
-    bool namesSelf = false;
+    bool showReporter = false;
     base::Instant instant{};
     /// The state the node entered, when the event is about that.
     std::optional<swim::State> state;
     /// Peers decide how often this happens: lines of the same source and detail become one.
-    bool repeats = false;
-    int times = 1;
+    bool isMergeable = false;
+    int repeatCount = 1;
     /// When it happened last; milliseconds since the epoch.
     qint64 lastAt = 0;
 
     /// About what the line takes in memory.
-    std::size_t bytes() const;
+    std::size_t memoryUsage() const;
     /// Each by itself.
     QStringList members() const;
     /// The detail, and how often it came when it came again.
-    QString wholeDetail() const;
+    QString detailWithCount() const;
     /// The texts anew, in the window's language.
-    void retell();
+    void retranslate();
     /// Stands for refusals that are too many to be told apart.
-    void standForMany();
+    void convertToOverflowLine();
 };
 
-/// `self` is the name of who tells, to tell what it saw from what it heard; with `namesSelf` the
+/// `self` is the name of who tells, to tell what it saw from what it heard; with `showReporter` the
 /// source says it. Nothing for reports that are too many to read or shown elsewhere: answered
 /// probes, traffic, answers to commands.
-std::optional<EventLine> eventLine(const observe::Report& report, const QString& self,
-                                   bool namesSelf = false);
+std::optional<EventLine> makeEventLine(const observe::EventRecord& report, const QString& reporter,
+                                       bool showReporter = false);
 
 }  // namespace swimscope::gui

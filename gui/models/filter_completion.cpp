@@ -6,10 +6,10 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr qsizetype kMaxWords = 50;
+constexpr qsizetype kMaxCandidates = 50;
 
 /// Where the last term begins: behind the last blank, bracket or sign outside quotes.
-qsizetype termStart(const QString& text) {
+qsizetype findTermStart(const QString& text) {
     bool inQuotes = false;
     qsizetype start = 0;
     for (qsizetype i = 0; i < text.size(); ++i) {
@@ -21,7 +21,7 @@ qsizetype termStart(const QString& text) {
     return start;
 }
 
-qsizetype comparisonAt(const QString& term) {
+qsizetype findOperator(const QString& term) {
     for (qsizetype i = 0; i < term.size(); ++i) {
         if (QStringLiteral(":=~<>").contains(term[i])) {
             return i;
@@ -30,21 +30,21 @@ qsizetype comparisonAt(const QString& term) {
     return -1;
 }
 
-QStringList fieldWords(const FilterVocabulary& seen) {
-    QStringList words;
+QStringList fieldCandidates(const FilterVocabulary& vocabulary) {
+    QStringList candidates;
     for (const QString& field : NodeFilter::fields()) {
         if (field == QLatin1String("tag.NAME")) {
-            for (auto tag = seen.tags.begin(); tag != seen.tags.end(); ++tag) {
-                words << QStringLiteral("tag.%1:").arg(tag.key());
+            for (auto tag = vocabulary.tags.begin(); tag != vocabulary.tags.end(); ++tag) {
+                candidates << QStringLiteral("tag.%1:").arg(tag.key());
             }
         } else {
-            words << field + NodeFilter::comparison(field);
+            candidates << field + NodeFilter::defaultComparison(field);
         }
     }
-    return words;
+    return candidates;
 }
 
-QStringList valuesOf(const QString& field, const FilterVocabulary& seen) {
+QStringList valueCandidates(const QString& field, const FilterVocabulary& vocabulary) {
     if (field == QLatin1String("state")) {
         return NodeFilter::states();
     }
@@ -53,37 +53,40 @@ QStringList valuesOf(const QString& field, const FilterVocabulary& seen) {
                 QStringLiteral("failed")};
     }
     if (field == QLatin1String("agree")) {
-        return NodeFilter::agreements();
+        return NodeFilter::agreementKeywords();
     }
     if (field == QLatin1String("name") || field == QLatin1String("accuser")) {
-        return seen.names;
+        return vocabulary.names;
     }
     if (field == QLatin1String("zone")) {
-        return seen.tags.value(field);
+        return vocabulary.tags.value(field);
     }
-    return field.startsWith(QLatin1String("tag.")) ? seen.tags.value(field.mid(4)) : QStringList();
+    return field.startsWith(QLatin1String("tag.")) ? vocabulary.tags.value(field.mid(4))
+                                                   : QStringList();
 }
 
 }  // namespace
 
-FilterCompletion completeFilter(const QString& text, const FilterVocabulary& seen) {
+FilterCompletion completeFilter(const QString& text, const FilterVocabulary& vocabulary) {
     FilterCompletion completion;
-    const qsizetype start = termStart(text);
+    const qsizetype start = findTermStart(text);
     const QString term = text.mid(start);
-    const qsizetype comparison = comparisonAt(term);
+    const qsizetype comparison = findOperator(term);
     completion.from = start + comparison + 1;
     if (term.isEmpty()) {
         return completion;
     }
     QString typed = text.mid(completion.from);
     typed.remove(QLatin1Char('"'));
-    const QStringList words =
-        comparison < 0 ? fieldWords(seen) : valuesOf(term.left(comparison).toLower(), seen);
-    for (const QString& word : words) {
-        const bool fits = word.startsWith(typed, Qt::CaseInsensitive) && word != typed;
-        if (fits && completion.words.size() < kMaxWords) {
-            const bool quoted = comparison >= 0 && termStart(word) > 0;
-            completion.words << (quoted ? QLatin1Char('"') + word + QLatin1Char('"') : word);
+    const QStringList candidates =
+        comparison < 0 ? fieldCandidates(vocabulary)
+                       : valueCandidates(term.left(comparison).toLower(), vocabulary);
+    for (const QString& candidate : candidates) {
+        const bool matches = candidate.startsWith(typed, Qt::CaseInsensitive) && candidate != typed;
+        if (matches && completion.candidates.size() < kMaxCandidates) {
+            const bool quoted = comparison >= 0 && findTermStart(candidate) > 0;
+            completion.candidates << (quoted ? QLatin1Char('"') + candidate + QLatin1Char('"')
+                                             : candidate);
         }
     }
     return completion;

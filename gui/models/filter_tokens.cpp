@@ -15,70 +15,70 @@ bool isLetter(QChar c) {
 }
 
 /// Only words can name a field, so that 10.0.0.1:7946 and [::1] stay free text.
-bool namesField(const QString& text) {
+bool isFieldName(const QString& text) {
     if (text.startsWith(QLatin1String("tag."), Qt::CaseInsensitive)) {
         return text.size() > 4;
     }
     return !text.isEmpty() && std::all_of(text.begin(), text.end(), isLetter);
 }
 
-class Cutter {
+class FilterTokenizer {
 public:
-    explicit Cutter(const QString& text) : m_text(text) {}
+    explicit FilterTokenizer(const QString& text) : m_text(text) {}
 
     FilterTokens run() {
-        while (m_error.isEmpty() && skipBlanks()) {
-            cutOne();
+        while (m_error.isEmpty() && skipWhitespace()) {
+            readToken();
         }
-        const bool incomplete = !m_error.isEmpty() && m_at >= m_text.size();
+        const bool incomplete = !m_error.isEmpty() && m_pos >= m_text.size();
         return {m_error.isEmpty() ? std::move(m_tokens) : std::vector<FilterToken>{}, m_error,
                 incomplete};
     }
 
 private:
-    bool skipBlanks() {
-        while (m_at < m_text.size() && m_text[m_at].isSpace()) {
-            ++m_at;
+    bool skipWhitespace() {
+        while (m_pos < m_text.size() && m_text[m_pos].isSpace()) {
+            ++m_pos;
         }
-        return m_at < m_text.size();
+        return m_pos < m_text.size();
     }
 
-    void cutOne() {
+    void readToken() {
         using Kind = FilterToken::Kind;
-        const QChar c = m_text[m_at];
-        const auto sign = [&](Kind kind) {
+        const QChar c = m_text[m_pos];
+        const auto addOperator = [&](Kind kind) {
             m_tokens.push_back({kind, {}, {}, {}});
-            ++m_at;
+            ++m_pos;
         };
         if (c == QLatin1Char('(')) {
-            sign(Kind::Open);
+            addOperator(Kind::Open);
         } else if (c == QLatin1Char(')')) {
-            sign(Kind::Close);
+            addOperator(Kind::Close);
         } else if (c == QLatin1Char('|')) {
-            sign(Kind::Or);
+            addOperator(Kind::Or);
         } else if (c == QLatin1Char('!')) {
-            sign(Kind::Not);
+            addOperator(Kind::Not);
         } else {
-            cutTerm();
+            readTerm();
         }
     }
 
-    void cutTerm() {
+    void readTerm() {
         FilterToken token;
-        if (m_text[m_at] != QLatin1Char('"')) {
-            const qsizetype start = m_at;
+        if (m_text[m_pos] != QLatin1Char('"')) {
+            const qsizetype start = m_pos;
             qsizetype end = start;
-            while (end < m_text.size() && !endsWord(m_text[end]) && !isComparison(m_text[end])) {
+            while (end < m_text.size() && !isDelimiter(m_text[end]) && !isComparison(m_text[end])) {
                 ++end;
             }
             const QString field = m_text.mid(start, end - start);
-            if (end < m_text.size() && isComparison(m_text[end]) && namesField(field)) {
+            if (end < m_text.size() && isComparison(m_text[end]) && isFieldName(field)) {
                 token.field = field.toLower();
-                m_at = end;
-                token.comparison = takeComparison();
+                m_pos = end;
+                token.comparison = readComparison();
             }
         }
-        token.value = takeValue();
+        token.value = readValue();
         if (m_error.isEmpty() && token.value.isEmpty() && !token.comparison.isEmpty()) {
             m_error =
                 FilterText::tr("A value is missing after %1%2").arg(token.field, token.comparison);
@@ -86,77 +86,77 @@ private:
         m_tokens.push_back(std::move(token));
     }
 
-    QString takeComparison() {
-        QString comparison = m_text.mid(m_at++, 1);
-        const bool mayGrow = comparison == QLatin1String("<") || comparison == QLatin1String(">");
-        if (mayGrow && m_at < m_text.size() && m_text[m_at] == QLatin1Char('=')) {
-            comparison += m_text[m_at++];
+    QString readComparison() {
+        QString comparison = m_text.mid(m_pos++, 1);
+        const bool allowsEquals =
+            comparison == QLatin1String("<") || comparison == QLatin1String(">");
+        if (allowsEquals && m_pos < m_text.size() && m_text[m_pos] == QLatin1Char('=')) {
+            comparison += m_text[m_pos++];
         }
         return comparison;
     }
 
-    QString takeValue() {
-        if (m_at < m_text.size() && m_text[m_at] == QLatin1Char('"')) {
-            return takeQuoted();
+    QString readValue() {
+        if (m_pos < m_text.size() && m_text[m_pos] == QLatin1Char('"')) {
+            return readQuoted();
         }
-        const qsizetype start = m_at;
-        while (m_at < m_text.size() && !endsWord(m_text[m_at])) {
-            ++m_at;
+        const qsizetype start = m_pos;
+        while (m_pos < m_text.size() && !isDelimiter(m_text[m_pos])) {
+            ++m_pos;
         }
-        return m_text.mid(start, m_at - start);
+        return m_text.mid(start, m_pos - start);
     }
 
-    QString takeQuoted() {
-        const qsizetype end = m_text.indexOf(QLatin1Char('"'), m_at + 1);
+    QString readQuoted() {
+        const qsizetype end = m_text.indexOf(QLatin1Char('"'), m_pos + 1);
         if (end < 0) {
             m_error = FilterText::tr("A quotation mark is not closed");
-            m_at = m_text.size();
+            m_pos = m_text.size();
             return {};
         }
-        QString value = m_text.mid(m_at + 1, end - m_at - 1);
-        m_at = end + 1;
+        QString value = m_text.mid(m_pos + 1, end - m_pos - 1);
+        m_pos = end + 1;
         return value;
     }
 
-    static bool endsWord(QChar c) {
+    static bool isDelimiter(QChar c) {
         return c.isSpace() || c == QLatin1Char('(') || c == QLatin1Char(')') ||
                c == QLatin1Char('|');
     }
 
     const QString& m_text;
-    qsizetype m_at = 0;
+    qsizetype m_pos = 0;
     std::vector<FilterToken> m_tokens;
     QString m_error;
 };
 
 }  // namespace
 
-FilterTokens cutFilter(const QString& text) {
-    return Cutter(text).run();
+FilterTokens tokenizeFilter(const QString& text) {
+    return FilterTokenizer(text).run();
 }
 
-QString filterTerm(const QString& field, const QString& comparison, const QString& value) {
-    for (const QString& mark : {QString(), QStringLiteral("\"")}) {
-        QString term = field + comparison + mark + value + mark;
-        const std::vector<FilterToken> cut = cutFilter(term).tokens;
-        if (cut.size() == 1 && cut[0].field == field && cut[0].comparison == comparison &&
-            cut[0].value == value) {
+QString makeFilterTerm(const QString& field, const QString& comparison, const QString& value) {
+    for (const QString& quote : {QString(), QStringLiteral("\"")}) {
+        QString term = field + comparison + quote + value + quote;
+        const std::vector<FilterToken> parsed = tokenizeFilter(term).tokens;
+        if (parsed.size() == 1 && parsed[0].field == field && parsed[0].comparison == comparison &&
+            parsed[0].value == value) {
             return term;
         }
     }
     return {};
 }
 
-QString narrowedFilter(const QString& text, const QString& term) {
-    const std::vector<FilterToken> cut = cutFilter(text).tokens;
-    if (cut.empty() || text.trimmed() == term) {
+QString appendFilterTerm(const QString& text, const QString& term) {
+    const std::vector<FilterToken> parsed = tokenizeFilter(text).tokens;
+    if (parsed.empty() || text.trimmed() == term) {
         return term;
     }
-    const bool chooses = std::any_of(cut.begin(), cut.end(), [](const FilterToken& token) {
+    const bool hasOr = std::any_of(parsed.begin(), parsed.end(), [](const FilterToken& token) {
         return token.kind == FilterToken::Kind::Or;
     });
-    return (chooses ? QStringLiteral("(%1) %2") : QStringLiteral("%1 %2"))
-        .arg(text.trimmed(), term);
+    return (hasOr ? QStringLiteral("(%1) %2") : QStringLiteral("%1 %2")).arg(text.trimmed(), term);
 }
 
 }  // namespace swimscope::gui

@@ -30,12 +30,12 @@ struct FilterTokens {
 };
 
 /// Cuts a filter line; quotes keep blanks and signs together.
-FilterTokens cutFilter(const QString& text);
+FilterTokens tokenizeFilter(const QString& text);
 
-/// A term that cutFilter() reads as just this, quoted where it must be. Empty when there is no such
-/// term, because of a quotation mark in the value.
-QString filterTerm(const QString& field, const QString& comparison, const QString& value);
+/// A term that tokenizeFilter() reads as just this, quoted where it must be. Empty when there is no
+/// such term, because of a quotation mark in the value.
+QString makeFilterTerm(const QString& field, const QString& comparison, const QString& value);
 /// The filter line that asks for this term besides all that it asks for already.
-QString narrowedFilter(const QString& text, const QString& term);
+QString appendFilterTerm(const QString& text, const QString& term);
 
 }  // namespace swimscope::gui

@@ -8,7 +8,7 @@ namespace swimscope::gui {
 namespace {
 
 /// Milliseconds; seconds when no unit is given.
-std::optional<double> durationOf(const QString& text) {
+std::optional<double> parseDurationMs(const QString& text) {
     static const std::array<std::pair<const char*, double>, 5> kUnits{
         {{"ms", 1}, {"s", 1000}, {"m", 60000}, {"h", 3600000}, {"d", 86400000}}};
     double unit = 1000;
@@ -27,9 +27,9 @@ std::optional<double> durationOf(const QString& text) {
 
 }  // namespace
 
-std::optional<double> filterValue(const FilterToken& token) {
+std::optional<double> parseFilterNumber(const FilterToken& token) {
     if (token.field == QLatin1String("heard")) {
-        return durationOf(token.value);
+        return parseDurationMs(token.value);
     }
     QString number = token.value;
     if (token.field == QLatin1String("agree") && number.endsWith(QLatin1Char('%'))) {
@@ -40,11 +40,11 @@ std::optional<double> filterValue(const FilterToken& token) {
     return isNumber ? std::optional<double>(value) : std::nullopt;
 }
 
-FilterToken withoutColon(FilterToken token) {
-    const bool compares =
+FilterToken normalizeComparison(FilterToken token) {
+    const bool hasOperator =
         token.comparison == QLatin1String(":") &&
         (token.value.startsWith(QLatin1Char('<')) || token.value.startsWith(QLatin1Char('>')));
-    if (compares) {
+    if (hasOperator) {
         const int length = token.value.mid(1, 1) == QLatin1String("=") ? 2 : 1;
         token.comparison = token.value.left(length);
         token.value = token.value.mid(length);

@@ -13,7 +13,7 @@ namespace swimscope::gui {
 
 namespace {
 
-QStringList namesOf(const std::vector<std::string>& nodes) {
+QStringList displayNames(const std::vector<std::string>& nodes) {
     QStringList names;
     for (const std::string& node : nodes) {
         names << TextFormat::nodeName(node);
@@ -26,9 +26,10 @@ QString isoTime(qint64 milliseconds) {
 }
 
 /// Whether both show the same findings in the same rows.
-bool sameRows(const std::vector<diagnosis::Finding>& a, const std::vector<diagnosis::Finding>& b) {
-    return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](const auto& one, const auto& two) {
-        return one.cause == two.cause && one.subject == two.subject;
+bool hasSameRows(const std::vector<diagnosis::Finding>& a,
+                 const std::vector<diagnosis::Finding>& b) {
+    return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](const auto& lhs, const auto& rhs) {
+        return lhs.cause == rhs.cause && lhs.subject == rhs.subject;
     });
 }
 
@@ -44,14 +45,14 @@ FindingsModel::FindingsModel(QObject* parent) : QAbstractTableModel(parent) {}
 int FindingsModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() || !m_status
                ? 0
-               : static_cast<int>(m_status->findings.size() + m_status->past.size());
+               : static_cast<int>(m_status->findings.size() + m_status->resolvedFindings.size());
 }
 
 int FindingsModel::columnCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : ColumnCount;
 }
 
-QString FindingsModel::severityWord(diagnosis::Severity severity) {
+QString FindingsModel::severityLabel(diagnosis::Severity severity) {
     switch (severity) {
         case diagnosis::Severity::Critical:
             return tr("Critical");
@@ -63,14 +64,14 @@ QString FindingsModel::severityWord(diagnosis::Severity severity) {
     return tr("Note");
 }
 
-int FindingsModel::lasting() const {
+int FindingsModel::activeCount() const {
     return m_status ? static_cast<int>(m_status->findings.size()) : 0;
 }
 
 const diagnosis::Finding& FindingsModel::finding(int row) const {
     const auto at = static_cast<std::size_t>(row);
-    const std::size_t present = m_status->findings.size();
-    return at < present ? m_status->findings[at] : m_status->past[at - present];
+    const std::size_t numActive = m_status->findings.size();
+    return at < numActive ? m_status->findings[at] : m_status->resolvedFindings[at - numActive];
 }
 
 QVariant FindingsModel::data(const QModelIndex& index, int role) const {
@@ -80,40 +81,43 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
     const diagnosis::Finding& finding = this->finding(index.row());
     switch (role) {
         case Qt::DisplayRole:
-            return index.column() == Severity ? severityWord(finding.severity)
+            return index.column() == Severity ? severityLabel(finding.severity)
                    : index.column() == Text
-                       ? raisedText(finding.text)
-                       : TextFormat::beginning(m_clock.at(finding.since), finding.sinceBefore);
+                       ? capitalizedText(finding.text)
+                       : TextFormat::startTime(m_clock.toWallTime(finding.since),
+                                               finding.sinceIsUpperBound);
         case Qt::AccessibleTextRole:
             return (finding.until ? tr("Over, %1: %2") : tr("%1: %2", "severity, finding"))
-                .arg(severityWord(finding.severity), raisedText(finding.text));
+                .arg(severityLabel(finding.severity), capitalizedText(finding.text));
         case SeverityRole:
             return static_cast<int>(finding.severity);
         case SinceRole:
-            return m_clock.at(finding.since);
-        case SinceBeforeRole:
-            return finding.sinceBefore;
+            return m_clock.toWallTime(finding.since);
+        case SinceIsUpperBoundRole:
+            return finding.sinceIsUpperBound;
         case UntilRole:
-            return finding.until ? m_clock.at(*finding.until) : qint64(0);
+            return finding.until ? m_clock.toWallTime(*finding.until) : qint64(0);
         case EvidenceRole:
             return engineText(finding.evidence);
         case AdviceRole:
             return engineText(finding.advice);
         case NodesRole:
-            return namesOf(finding.nodes);
-        case LostRole:
+            return displayNames(finding.nodes);
+        case AddressUnknownRole:
             return !finding.until && std::any_of(finding.nodes.begin(), finding.nodes.end(),
                                                  [this](const std::string& node) {
                                                      const auto* member = m_status->find(node);
-                                                     return member != nullptr && member->lost();
+                                                     return member != nullptr &&
+                                                            member->isAddressLost();
                                                  });
         case DeadNodesRole:
             return QVariant::fromValue(finding.until ? DeadNodes()
                                                      : findDeadNodes(finding.nodes, *m_status));
         case AcknowledgedRole:
             return m_status->isAcknowledged(finding);
-        case OfLinksRole:
-            return diagnosis::placeOf(finding.cause) == diagnosis::Headline::Place::Links;
+        case IsConnectivityRole:
+            return diagnosis::pageForCause(finding.cause) ==
+                   diagnosis::Headline::Page::Connectivity;
         case KeyRole:
             return findingKey(finding);
         default:
@@ -128,47 +132,48 @@ QVariant FindingsModel::headerData(int section, Qt::Orientation orientation, int
     return section == Severity ? tr("Severity") : section == Text ? tr("Finding") : tr("Since");
 }
 
-void FindingsModel::apply(const std::vector<observe::Report>& reports) {
-    for (const observe::Report& report : reports) {
-        if (const auto* concluded = std::get_if<observe::Concluded>(&report.event)) {
-            take(report, concluded->status);
+void FindingsModel::apply(const std::vector<observe::EventRecord>& reports) {
+    for (const observe::EventRecord& report : reports) {
+        if (const auto* update = std::get_if<observe::StatusUpdated>(&report.event)) {
+            setStatus(report, update->status);
         }
     }
 }
 
-void FindingsModel::take(const observe::Report& report, diagnosis::ClusterStatusRef status) {
-    const bool same = m_status && sameRows(status->findings, m_status->findings) &&
-                      sameRows(status->past, m_status->past);
+void FindingsModel::setStatus(const observe::EventRecord& report,
+                              diagnosis::ClusterStatusRef status) {
+    const bool same = m_status && hasSameRows(status->findings, m_status->findings) &&
+                      hasSameRows(status->resolvedFindings, m_status->resolvedFindings);
     if (!same) {
         beginResetModel();
     }
     m_status = std::move(status);
-    m_clock = WallClock::of(report);
-    m_checkedAt = m_clock.wall;
+    m_clock = WallClock::fromEvent(report);
+    m_updatedAt = m_clock.wall;
     m_headline = {m_status, m_clock};
     if (!same) {
         endResetModel();
     } else if (rowCount() > 0) {
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     }
-    Q_EMIT concluded();
+    Q_EMIT statusUpdated();
 }
 
-void FindingsModel::end() {
-    m_headline.end();
-    Q_EMIT concluded();
+void FindingsModel::markEnded() {
+    m_headline.markEnded();
+    Q_EMIT statusUpdated();
 }
 
 void FindingsModel::clear() {
     beginResetModel();
     m_status = nullptr;
     m_headline = {};
-    m_checkedAt = 0;
+    m_updatedAt = 0;
     endResetModel();
-    Q_EMIT concluded();
+    Q_EMIT statusUpdated();
 }
 
-int FindingsModel::countOf(diagnosis::Severity severity) const {
+int FindingsModel::countBySeverity(diagnosis::Severity severity) const {
     if (!m_status) {
         return 0;
     }
@@ -177,63 +182,63 @@ int FindingsModel::countOf(diagnosis::Severity severity) const {
                       [severity](const auto& finding) { return finding.severity == severity; }));
 }
 
-QString FindingsModel::keyOf(int row) const {
+QString FindingsModel::keyAt(int row) const {
     if (row < 0 || row >= rowCount()) {
         return {};
     }
-    const diagnosis::Finding& shown = finding(row);
-    const QString key = findingKey(shown);
-    return shown.until ? key + QStringLiteral(" %1").arg(shown.since.time_since_epoch().count())
-                       : key;
+    const diagnosis::Finding& item = finding(row);
+    const QString key = findingKey(item);
+    return item.until ? key + QStringLiteral(" %1").arg(item.since.time_since_epoch().count())
+                      : key;
 }
 
 int FindingsModel::rowOf(const QString& key) const {
     for (int row = 0; row < rowCount(); ++row) {
-        if (keyOf(row) == key) {
+        if (keyAt(row) == key) {
             return row;
         }
     }
     return -1;
 }
 
-QString FindingsModel::asText(int row) const {
-    const diagnosis::Finding& shown = finding(row);
+QString FindingsModel::toPlainText(int row) const {
+    const diagnosis::Finding& item = finding(row);
     QString text =
         QStringLiteral("[%1] %2\nsince %3%4\n")
-            .arg(QLatin1String(diagnosis::severityName(shown.severity)), englishText(shown.text),
-                 shown.sinceBefore ? QStringLiteral("before ") : QString(),
-                 isoTime(m_clock.at(shown.since)));
-    if (shown.until) {
-        text += QStringLiteral("until %1\n").arg(isoTime(m_clock.at(*shown.until)));
+            .arg(QLatin1String(diagnosis::severityName(item.severity)), englishText(item.text),
+                 item.sinceIsUpperBound ? QStringLiteral("before ") : QString(),
+                 isoTime(m_clock.toWallTime(item.since)));
+    if (item.until) {
+        text += QStringLiteral("until %1\n").arg(isoTime(m_clock.toWallTime(*item.until)));
     }
-    for (const QString& line : englishText(shown.evidence)) {
+    for (const QString& line : englishText(item.evidence)) {
         text += QStringLiteral("- ") + line + QLatin1Char('\n');
     }
-    return text + englishText(shown.advice) + QLatin1Char('\n');
+    return text + englishText(item.advice) + QLatin1Char('\n');
 }
 
-PlainTable FindingsModel::plainRows(const QList<int>& rows) const {
+ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
     using diagnosis::Finding;
     const auto at = [clock = m_clock](base::Instant instant) {
-        return plainTime(clock.at(instant));
+        return exportTime(clock.toWallTime(instant));
     };
     std::vector<Finding> findings;
     for (const int row : rows) {
         findings.push_back(finding(row));
     }
-    const std::vector<PlainField<Finding>> fields{
+    const std::vector<ExportField<Finding>> fields{
         {"cause", [](const Finding& f) { return causeName(f.cause); }},
         {"severity", [](const Finding& f) { return severityName(f.severity); }},
-        {"subject", [](const Finding& f) { return plainText(TextFormat::nodeName(f.subject)); }},
+        {"subject", [](const Finding& f) { return exportText(TextFormat::nodeName(f.subject)); }},
         {"text", [](const Finding& f) { return englishText(f.text); }},
         {"evidence", [](const Finding& f) { return englishText(f.evidence); }},
         {"advice", [](const Finding& f) { return englishText(f.advice); }},
-        {"nodes", [](const Finding& f) { return namesOf(f.nodes); }},
+        {"nodes", [](const Finding& f) { return displayNames(f.nodes); }},
         {"since", [at](const Finding& f) { return at(f.since); }},
-        {"sinceBefore", [](const Finding& f) { return f.sinceBefore; }},
+        {"sinceBefore", [](const Finding& f) { return f.sinceIsUpperBound; }},
         {"until", [at](const Finding& f) { return f.until ? at(*f.until) : QVariant(); }},
     };
-    return plainTable(QStringLiteral("findings"), fields, std::move(findings));
+    return makeExportTable(QStringLiteral("findings"), fields, std::move(findings));
 }
 
 }  // namespace swimscope::gui

@@ -21,19 +21,19 @@ public:
     enum Role {
         SeverityRole = Qt::UserRole + 1,
         SinceRole,
-        SinceBeforeRole,
+        SinceIsUpperBoundRole,
         UntilRole,
         EvidenceRole,
         AdviceRole,
         NodesRole,
         /// It lasts, and nobody knows where one of its nodes is to be asked.
-        LostRole,
+        AddressUnknownRole,
         /// DeadNodes of an active finding.
         DeadNodesRole,
         /// See ClusterStatus::isAcknowledged().
         AcknowledgedRole,
         /// Whether it tells of links, which only measuring shows.
-        OfLinksRole,
+        IsConnectivityRole,
         /// findingKey(), the same while it lasts and when it comes back.
         KeyRole
     };
@@ -44,41 +44,41 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
-    void apply(const std::vector<observe::Report>& reports);
+    void apply(const std::vector<observe::EventRecord>& reports);
     void clear();
     const ClusterHeadline& headline() const { return m_headline; }
     /// Null before the first conclusion.
     const diagnosis::ClusterStatusRef& status() const { return m_status; }
     /// How many rows, the first ones, are findings that last.
-    int lasting() const;
+    int activeCount() const;
     /// Of those that last.
-    int countOf(diagnosis::Severity severity) const;
+    int countBySeverity(diagnosis::Severity severity) const;
     /// Cause and subject, and when it began for one that is over; "" beyond the rows.
-    QString keyOf(int row) const;
+    QString keyAt(int row) const;
     /// -1 when the finding is gone.
     int rowOf(const QString& key) const;
     /// The session is over, and what is shown grows old.
-    void end();
+    void markEnded();
     /// Of the report that brought the present findings, ms since the epoch; 0 before the first.
-    qint64 checkedAt() const { return m_checkedAt; }
+    qint64 updatedAt() const { return m_updatedAt; }
     /// For a ticket: text, evidence and advice, UTC times.
-    QString asText(int row) const;
-    PlainTable plainRows(const QList<int>& rows) const;
+    QString toPlainText(int row) const;
+    ExportTable exportRows(const QList<int>& rows) const;
     /// "Critical", "Warning", "Note", translated.
-    static QString severityWord(diagnosis::Severity severity);
+    static QString severityLabel(diagnosis::Severity severity);
 
 Q_SIGNALS:
     /// The headline, the findings or their number are others now.
-    void concluded();
+    void statusUpdated();
 
 private:
-    void take(const observe::Report& report, diagnosis::ClusterStatusRef status);
+    void setStatus(const observe::EventRecord& report, diagnosis::ClusterStatusRef status);
     const diagnosis::Finding& finding(int row) const;
 
     diagnosis::ClusterStatusRef m_status;
     WallClock m_clock;
     ClusterHeadline m_headline;
-    qint64 m_checkedAt = 0;
+    qint64 m_updatedAt = 0;
 };
 
 /// Cause and subject: what makes two findings the same one.

@@ -11,59 +11,60 @@ namespace {
 /// A keyring of ours holds a handful; a service that answers every number is not believed.
 constexpr int kMaxKeys = 64;
 
-QString entryOf(const QString& profile, int number) {
-    return QStringLiteral("%1/%2").arg(profile).arg(number);
+QString entryName(const QString& profile, int index) {
+    return QStringLiteral("%1/%2").arg(profile).arg(index);
 }
 
-SecretService::Fate fateOf(QKeychain::Error error) {
+SecretService::Status toStatus(QKeychain::Error error) {
     switch (error) {
         case QKeychain::NoError:
-            return SecretService::Fate::Done;
+            return SecretService::Status::Ok;
         case QKeychain::EntryNotFound:
-            return SecretService::Fate::Missing;
+            return SecretService::Status::NotFound;
         case QKeychain::AccessDenied:
         case QKeychain::AccessDeniedByUser:
         case QKeychain::CouldNotDeleteEntry:
-            return SecretService::Fate::Refused;
+            return SecretService::Status::Denied;
         default:
             break;
     }
     // A session without a message bus is told as "other".
-    return SecretService::Fate::NoService;
+    return SecretService::Status::NoService;
 }
 
 class Keyring final : public SecretService {
 public:
-    void read(const QString& entry, Then then) override {
+    void read(const QString& entry, Callback callback) override {
         auto* job = new QKeychain::ReadPasswordJob(kService);
-        run(job, entry, [job, then = std::move(then)](Fate fate) {
-            then(fate, fate == Fate::Done ? job->binaryData() : QByteArray());
+        run(job, entry, [job, callback = std::move(callback)](Status status) {
+            callback(status, status == Status::Ok ? job->binaryData() : QByteArray());
         });
     }
-    void write(const QString& entry, const QByteArray& secret, Then then) override {
+    void write(const QString& entry, const QByteArray& secret, Callback callback) override {
         auto* job = new QKeychain::WritePasswordJob(kService);
         job->setBinaryData(secret);
-        run(job, entry, [then = std::move(then)](Fate fate) { then(fate, {}); });
+        run(job, entry, [callback = std::move(callback)](Status status) { callback(status, {}); });
     }
-    void remove(const QString& entry, Then then) override {
+    void remove(const QString& entry, Callback callback) override {
         run(new QKeychain::DeletePasswordJob(kService), entry,
-            [then = std::move(then)](Fate fate) { then(fate, {}); });
+            [callback = std::move(callback)](Status status) { callback(status, {}); });
     }
 
 private:
     const QString kService = QStringLiteral("swimscope");
 
-    void run(QKeychain::Job* job, const QString& entry, std::function<void(Fate)> then) {
+    void run(QKeychain::Job* job, const QString& entry, std::function<void(Status)> callback) {
         job->setInsecureFallback(false);
         job->setKey(entry);
-        QObject::connect(
-            job, &QKeychain::Job::finished, &m_alive,
-            [then = std::move(then)](QKeychain::Job* done) { then(fateOf(done->error())); });
+        QObject::connect(job, &QKeychain::Job::finished, &m_context,
+                         [callback = std::move(callback)](QKeychain::Job* done) {
+                             callback(toStatus(done->error()));
+                         });
         job->start();
     }
 
     /// Nobody is called when this is gone; the jobs delete themselves.
-    QObject m_alive;
+    QObject m_context;
 };
 
 }  // namespace
@@ -72,10 +73,10 @@ std::unique_ptr<SecretService> makeKeyring() {
     return std::make_unique<Keyring>();
 }
 
-KeyVault::KeyVault(std::unique_ptr<SecretService> service, QObject* parent)
+KeyStore::KeyStore(std::unique_ptr<SecretService> service, QObject* parent)
     : QObject(parent), m_service(std::move(service)) {}
 
-KeyVault::~KeyVault() {
+KeyStore::~KeyStore() {
     for (QVector<QByteArray>& keys : m_keys) {
         for (QByteArray& key : keys) {
             key.fill('\0');
@@ -83,97 +84,98 @@ KeyVault::~KeyVault() {
     }
 }
 
-void KeyVault::keep(const QString& profile, const QVector<QByteArray>& keys) {
+void KeyStore::keep(const QString& profile, const QVector<QByteArray>& keys) {
     m_keys[profile] = keys.mid(0, kMaxKeys);
-    m_turns[profile] = ++m_turn;
-    writeFrom(profile, 0, m_turn);
+    m_latestRequests[profile] = ++m_lastRequestId;
+    writeKeysFrom(profile, 0, m_lastRequestId);
 }
 
-void KeyVault::fetch(const QString& profile) {
+void KeyStore::fetch(const QString& profile) {
     if (m_keys.contains(profile)) {
         Q_EMIT fetched(profile, m_keys.value(profile));
         return;
     }
-    m_turns[profile] = ++m_turn;
-    readFrom(profile, {}, m_turn);
+    m_latestRequests[profile] = ++m_lastRequestId;
+    readKeysFrom(profile, {}, m_lastRequestId);
 }
 
-void KeyVault::forget(const QString& profile) {
+void KeyStore::remove(const QString& profile) {
     keep(profile, {});
     m_keys.remove(profile);
 }
 
-QString KeyVault::warning() const {
-    switch (m_trouble) {
-        case Fate::NoService:
+QString KeyStore::warning() const {
+    switch (m_status) {
+        case Status::NoService:
             return tr("No system keyring - key kept until you quit");
-        case Fate::Refused:
+        case Status::Denied:
             return tr("The system keyring refused - key kept until you quit");
-        case Fate::Done:
-        case Fate::Missing:
+        case Status::Ok:
+        case Status::NotFound:
             break;
     }
     return {};
 }
 
-void KeyVault::writeFrom(const QString& profile, int number, quint64 turn) {
+void KeyStore::writeKeysFrom(const QString& profile, int index, quint64 requestId) {
     const QVector<QByteArray> keys = m_keys.value(profile);
-    if (number >= keys.size()) {
-        clearFrom(profile, number, turn);
+    if (index >= keys.size()) {
+        removeKeysFrom(profile, index, requestId);
         return;
     }
-    m_service->write(entryOf(profile, number), keys.at(number),
-                     [this, profile, number, turn](Fate fate, const QByteArray&) {
-                         heed(fate);
-                         if (fate == Fate::Done && m_turns.value(profile) == turn) {
-                             writeFrom(profile, number + 1, turn);
+    m_service->write(entryName(profile, index), keys.at(index),
+                     [this, profile, index, requestId](Status status, const QByteArray&) {
+                         updateStatus(status);
+                         if (status == Status::Ok && m_latestRequests.value(profile) == requestId) {
+                             writeKeysFrom(profile, index + 1, requestId);
                          }
                      });
 }
 
-void KeyVault::clearFrom(const QString& profile, int number, quint64 turn) {
-    if (number >= kMaxKeys) {
+void KeyStore::removeKeysFrom(const QString& profile, int index, quint64 requestId) {
+    if (index >= kMaxKeys) {
         return;
     }
     // Deleting what is not there is told differently by every keyring, reading is not.
-    m_service->read(
-        entryOf(profile, number), [this, profile, number, turn](Fate fate, const QByteArray&) {
-            if (fate != Fate::Done || m_turns.value(profile) != turn) {
-                return;
+    m_service->read(entryName(profile, index), [this, profile, index, requestId](
+                                                   Status status, const QByteArray&) {
+        if (status != Status::Ok || m_latestRequests.value(profile) != requestId) {
+            return;
+        }
+        m_service->remove(entryName(profile, index), [this, profile, index, requestId](
+                                                         Status removed, const QByteArray&) {
+            updateStatus(removed);
+            if (removed == Status::Ok && m_latestRequests.value(profile) == requestId) {
+                removeKeysFrom(profile, index + 1, requestId);
             }
-            m_service->remove(entryOf(profile, number),
-                              [this, profile, number, turn](Fate removed, const QByteArray&) {
-                                  heed(removed);
-                                  if (removed == Fate::Done && m_turns.value(profile) == turn) {
-                                      clearFrom(profile, number + 1, turn);
-                                  }
-                              });
         });
-}
-
-void KeyVault::readFrom(const QString& profile, QVector<QByteArray> keys, quint64 turn) {
-    const QString entry = entryOf(profile, static_cast<int>(keys.size()));
-    m_service->read(entry, [this, profile, keys, turn](Fate fate, const QByteArray& key) mutable {
-        if (m_turns.value(profile) != turn) {
-            return;
-        }
-        if (fate == Fate::Done && keys.size() < kMaxKeys) {
-            keys << key;
-            readFrom(profile, keys, turn);
-            return;
-        }
-        if (fate == Fate::Done || fate == Fate::Missing) {
-            m_keys[profile] = keys;
-        }
-        heed(fate);
-        Q_EMIT fetched(profile, keys);
     });
 }
 
-void KeyVault::heed(Fate fate) {
-    const Fate trouble = fate == Fate::Missing ? Fate::Done : fate;
-    if (trouble != m_trouble) {
-        m_trouble = trouble;
+void KeyStore::readKeysFrom(const QString& profile, QVector<QByteArray> keys, quint64 requestId) {
+    const QString entry = entryName(profile, static_cast<int>(keys.size()));
+    m_service->read(entry,
+                    [this, profile, keys, requestId](Status status, const QByteArray& key) mutable {
+                        if (m_latestRequests.value(profile) != requestId) {
+                            return;
+                        }
+                        if (status == Status::Ok && keys.size() < kMaxKeys) {
+                            keys << key;
+                            readKeysFrom(profile, keys, requestId);
+                            return;
+                        }
+                        if (status == Status::Ok || status == Status::NotFound) {
+                            m_keys[profile] = keys;
+                        }
+                        updateStatus(status);
+                        Q_EMIT fetched(profile, keys);
+                    });
+}
+
+void KeyStore::updateStatus(Status status) {
+    const Status current = status == Status::NotFound ? Status::Ok : status;
+    if (current != m_status) {
+        m_status = current;
         Q_EMIT warningChanged();
     }
 }

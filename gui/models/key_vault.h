@@ -14,13 +14,13 @@ namespace swimscope::gui {
 /// caller's thread, unless the service is gone by then.
 class SecretService {
 public:
-    enum class Fate { Done, Missing, NoService, Refused };
-    using Then = std::function<void(Fate fate, const QByteArray& secret)>;
+    enum class Status { Ok, NotFound, NoService, Denied };
+    using Callback = std::function<void(Status status, const QByteArray& secret)>;
 
     virtual ~SecretService() = default;
-    virtual void read(const QString& entry, Then then) = 0;
-    virtual void write(const QString& entry, const QByteArray& secret, Then then) = 0;
-    virtual void remove(const QString& entry, Then then) = 0;
+    virtual void read(const QString& entry, Callback callback) = 0;
+    virtual void write(const QString& entry, const QByteArray& secret, Callback callback) = 0;
+    virtual void remove(const QString& entry, Callback callback) = 0;
 };
 
 /// The desktop's keyring. Without one every call says NoService after some milliseconds; nothing is
@@ -29,18 +29,18 @@ std::unique_ptr<SecretService> makeKeyring();
 
 /// The gossip keys of profiles: at once in memory, and in the keyring where there is one, an entry
 /// for each key. Never in a file.
-class KeyVault final : public QObject {
+class KeyStore final : public QObject {
     Q_OBJECT
 
 public:
-    explicit KeyVault(std::unique_ptr<SecretService> service, QObject* parent = nullptr);
-    ~KeyVault() override;
+    explicit KeyStore(std::unique_ptr<SecretService> service, QObject* parent = nullptr);
+    ~KeyStore() override;
 
     /// Raw keys, primary first; none forgets.
     void keep(const QString& profile, const QVector<QByteArray>& keys);
     /// Answered by `fetched`, at once when the keys are in memory.
     void fetch(const QString& profile);
-    void forget(const QString& profile);
+    void remove(const QString& profile);
     /// One sentence when keys do not outlive the program, otherwise empty.
     QString warning() const;
 
@@ -49,19 +49,19 @@ Q_SIGNALS:
     void warningChanged();
 
 private:
-    using Fate = SecretService::Fate;
+    using Status = SecretService::Status;
 
-    void writeFrom(const QString& profile, int number, quint64 turn);
-    void clearFrom(const QString& profile, int number, quint64 turn);
-    void readFrom(const QString& profile, QVector<QByteArray> keys, quint64 turn);
-    void heed(Fate fate);
+    void writeKeysFrom(const QString& profile, int index, quint64 requestId);
+    void removeKeysFrom(const QString& profile, int index, quint64 requestId);
+    void readKeysFrom(const QString& profile, QVector<QByteArray> keys, quint64 requestId);
+    void updateStatus(Status status);
 
     std::unique_ptr<SecretService> m_service;
     QMap<QString, QVector<QByteArray>> m_keys;
     /// The newest request about a profile; an older one under way ends when it sees another number.
-    QMap<QString, quint64> m_turns;
-    quint64 m_turn = 0;
-    Fate m_trouble = Fate::Done;
+    QMap<QString, quint64> m_latestRequests;
+    quint64 m_lastRequestId = 0;
+    Status m_status = Status::Ok;
 };
 
 }  // namespace swimscope::gui

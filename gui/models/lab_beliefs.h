@@ -17,36 +17,37 @@ namespace swimscope::gui {
 ///
 /// A picture says of no pair which incarnation the observer has heard of; each node has its newest
 /// one everywhere.
-class LabBeliefs {
+class LabMemberViews {
 public:
     /// Up to so many nodes all are shown; above, so many observers and so many of the observed.
-    static constexpr std::size_t kMost = 1000;
+    static constexpr std::size_t kMaxNodes = 1000;
 
-    std::shared_ptr<const BeliefDigest> digest(const sim::LabFrame& frame,
-                                               std::chrono::system_clock::time_point wall);
+    std::shared_ptr<const MemberViewsSnapshot> buildSnapshot(
+        const sim::LabFrame& frame, std::chrono::system_clock::time_point wall);
     /// Nodes that observe: ours that run, and programs from outside whose tables were read.
-    static bool observes(const sim::LabFrame& frame, const sim::LabNode& node);
+    static bool isObserver(const sim::LabFrame& frame, const sim::LabNode& node);
 
 private:
-    struct Shown {
+    struct Selection {
         std::vector<sim::HostId> observers;
         std::vector<sim::HostId> observed;
     };
-    Shown choose(const sim::LabFrame& frame) const;
+    Selection selectNodes(const sim::LabFrame& frame) const;
     /// What was heard before is of another run, or of observers that are gone.
-    void startAnewIfNeeded(const sim::LabFrame& frame, const Shown& shown);
-    void hear(const sim::LabFrame& frame, const Shown& shown);
+    void resetIfNeeded(const sim::LabFrame& frame, const Selection& selection);
+    void updateViews(const sim::LabFrame& frame, const Selection& selection);
     /// By host; the same objects as long as nobody comes or moves, so that tables compare quickly.
-    void keepRecords(const sim::LabFrame& frame);
-    const wire::IdentityRef& recordOf(sim::HostId host) const {
+    void updateIdentities(const sim::LabFrame& frame);
+    const wire::IdentityRef& identityFor(sim::HostId host) const {
         return m_records[sim::indexOf(host)];
     }
 
     std::shared_ptr<const std::vector<sim::LabIdentity>> m_identities;
     std::vector<wire::IdentityRef> m_records;
-    diagnosis::ClusterStatusRef conclude(const sim::LabFrame& frame, const Shown& shown) const;
+    diagnosis::ClusterStatusRef buildStatus(const sim::LabFrame& frame,
+                                            const Selection& selection) const;
 
-    diagnosis::OpinionTable m_opinions;
+    diagnosis::ViewMatrix m_matrix;
     std::vector<sim::HostId> m_observers;
     base::Instant m_now{};
     sim::BranchId m_branch = sim::kNoBranch;

@@ -8,7 +8,7 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr base::Duration kFinest = std::chrono::milliseconds(500);
+constexpr base::Duration kMinInterval = std::chrono::milliseconds(500);
 /// Where a node stands that the viewpoint has never heard of.
 constexpr std::size_t kUnknown = 4;
 
@@ -16,27 +16,27 @@ QByteArray number(std::uint64_t value) {
     return QByteArray::number(qulonglong(value));
 }
 
-QByteArray kindWord(std::size_t kind) {
-    QByteArray word = sim::messageKindName(static_cast<sim::MessageKind>(kind));
-    return word.replace(' ', '_');
+QByteArray kindColumnName(std::size_t kind) {
+    QByteArray name = sim::messageKindName(static_cast<sim::MessageKind>(kind));
+    return name.replace(' ', '_');
 }
 
 }  // namespace
 
 LabHistory::LabHistory(LabModel& model, QObject* parent)
-    : QObject(parent), m_model(model), m_every(kFinest) {
-    connect(&model, &LabModel::frameChanged, this, &LabHistory::look);
+    : QObject(parent), m_model(model), m_interval(kMinInterval) {
+    connect(&model, &LabModel::frameChanged, this, &LabHistory::recordSample);
 }
 
-void LabHistory::look() {
+void LabHistory::recordSample() {
     const sim::LabFrame& frame = m_model.frame();
     if (frame.nodes.empty()) {
         m_rows.clear();
-        m_every = kFinest;
+        m_interval = kMinInterval;
         return;
     }
-    forgetOthers();
-    if (!m_rows.empty() && frame.now - m_rows.back().at < m_every) {
+    dropUndoneRows();
+    if (!m_rows.empty() && frame.now - m_rows.back().at < m_interval) {
         return;
     }
     Row row;
@@ -44,7 +44,7 @@ void LabHistory::look() {
     row.branch = frame.branch;
     row.viewpoint = frame.viewpoint;
     for (const sim::LabNode& node : frame.nodes) {
-        ++row.states[node.belief ? static_cast<std::size_t>(*node.belief) : kUnknown];
+        ++row.states[node.reportedState ? static_cast<std::size_t>(*node.reportedState) : kUnknown];
     }
     row.counts = frame.counts;
     row.traffic = frame.traffic;
@@ -52,20 +52,21 @@ void LabHistory::look() {
     row.suspicions = frame.suspicions;
     row.refutations = frame.refutations;
     m_rows.push_back(row);
-    if (m_rows.size() > kMostRows) {
-        thin();
+    if (m_rows.size() > kMaxRows) {
+        downsample();
     }
 }
 
-void LabHistory::forgetOthers() {
+void LabHistory::dropUndoneRows() {
     const sim::LabFrame& frame = m_model.frame();
     // Up to where each branch is a past of the present one.
     std::map<sim::BranchId, base::Instant> limits;
     base::Instant limit = frame.now;
     limits[frame.branch] = limit;
     for (sim::BranchId id = frame.branch; id != sim::kNoBranch && frame.branches != nullptr;) {
-        const auto branch = std::find_if(frame.branches->begin(), frame.branches->end(),
-                                         [id](const sim::LabBranch& one) { return one.id == id; });
+        const auto branch =
+            std::find_if(frame.branches->begin(), frame.branches->end(),
+                         [id](const sim::LabBranch& candidate) { return candidate.id == id; });
         if (branch == frame.branches->end()) {
             break;
         }
@@ -74,30 +75,30 @@ void LabHistory::forgetOthers() {
         limits[id] = limit;
     }
     while (!m_rows.empty()) {
-        const auto past = limits.find(m_rows.back().branch);
-        if (past != limits.end() && m_rows.back().at <= past->second) {
+        const auto ancestor = limits.find(m_rows.back().branch);
+        if (ancestor != limits.end() && m_rows.back().at <= ancestor->second) {
             break;
         }
         m_rows.pop_back();
     }
 }
 
-void LabHistory::thin() {
-    std::deque<Row> kept;
+void LabHistory::downsample() {
+    std::deque<Row> retained;
     for (std::size_t i = 0; i < m_rows.size(); i += 2) {
-        kept.push_back(m_rows[i]);
+        retained.push_back(m_rows[i]);
     }
-    m_rows = std::move(kept);
-    m_every *= 2;
+    m_rows = std::move(retained);
+    m_interval *= 2;
 }
 
-QByteArray LabHistory::csv() const {
+QByteArray LabHistory::toCsv() const {
     QByteArray text =
         "virtual_seconds,branch,viewpoint,alive,suspect,dead,left,unknown,false_deaths,suspicions,"
         "refutations,"
         "datagrams,datagram_bytes,stream_messages,stream_bytes";
     for (std::size_t kind = 0; kind < sim::kMessageKinds; ++kind) {
-        text += ",sent_" + kindWord(kind) + ",lost_" + kindWord(kind);
+        text += ",sent_" + kindColumnName(kind) + ",lost_" + kindColumnName(kind);
     }
     text += '\n';
     for (const Row& row : m_rows) {

@@ -17,13 +17,13 @@ class LabHistory final : public QObject {
 
 public:
     /// More rows than that, and every second one is given up.
-    static constexpr std::size_t kMostRows = 20000;
+    static constexpr std::size_t kMaxRows = 20000;
 
     explicit LabHistory(LabModel& model, QObject* parent = nullptr);
 
-    std::size_t rows() const { return m_rows.size(); }
+    std::size_t rowCount() const { return m_rows.size(); }
     /// Comma separated, a head line first; numbers as in C, times in virtual seconds.
-    QByteArray csv() const;
+    QByteArray toCsv() const;
 
 private:
     struct Row {
@@ -38,14 +38,14 @@ private:
         std::uint64_t refutations = 0;
     };
 
-    void look();
+    void recordSample();
     /// Rows of what has not happened on the present branch.
-    void forgetOthers();
-    void thin();
+    void dropUndoneRows();
+    void downsample();
 
     LabModel& m_model;
     std::deque<Row> m_rows;
-    base::Duration m_every;
+    base::Duration m_interval;
 };
 
 }  // namespace swimscope::gui

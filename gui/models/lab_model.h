@@ -25,26 +25,26 @@ public:
     /// Never null; without nodes while there is no lab or its cluster is being made.
     const sim::LabFrame& frame() const { return *m_frame; }
     /// To keep it for longer than this call.
-    const Frame& shared() const { return m_frame; }
+    const Frame& sharedFrame() const { return m_frame; }
     bool hasNodes() const { return !m_frame->nodes.empty(); }
     /// An older picture, or the one that is shown, changes nothing.
-    void show(Frame frame);
+    void setFrame(Frame frame);
     /// There is no lab: nothing is shown, nothing is selected.
     void clear();
     /// The lab has ended: its last picture stays, and nothing can be done to it any more.
-    void end();
-    bool over() const { return m_over; }
+    void markEnded();
+    bool hasEnded() const { return m_ended; }
 
     /// What the viewpoint holds the node to be; from everybody's view their common verdict.
-    MemberState stateOf(const sim::LabNode& node) const;
+    MemberState displayState(const sim::LabNode& node) const;
     /// Empty for kNoHost and for who is not there.
     QString nodeName(sim::HostId host) const;
     /// kNoHost when nobody is called so.
-    sim::HostId hostNamed(const QString& name) const;
+    sim::HostId findHost(const QString& name) const;
     /// Null for who is not there.
     const sim::LabNode* node(sim::HostId host) const;
     /// Programs from outside that our nodes do not hold for gone.
-    int guests() const;
+    int externalNodeCount() const;
 
     /// In the order of selecting, each once.
     const QList<sim::HostId>& selection() const { return m_selection; }
@@ -55,17 +55,15 @@ public:
     /// What a view wants done; whoever runs the lab hears it.
     /// Nobody does once the lab is over.
     void request(const sim::LabCommand& command) {
-        if (!m_over) {
+        if (!m_ended) {
             Q_EMIT requested(command);
         }
     }
-    void requestIntervention(const sim::Fault& fault) {
-        request(sim::InterventionRun{sim::Intervention(fault)});
-    }
+    void requestFault(const sim::Fault& fault) { request(sim::ApplyAction{sim::LabAction(fault)}); }
     /// More than the programs on this computer shall be able to join.
-    void wantNetwork() { Q_EMIT networkWanted(); }
+    void requestNetworkAccess() { Q_EMIT networkAccessRequested(); }
     /// Something that was requested could not be done.
-    void refuse(const QString& sentence) { Q_EMIT refused(sentence); }
+    void reportError(const QString& message) { Q_EMIT requestFailed(message); }
 
 Q_SIGNALS:
     /// At most 60 times a second.
@@ -74,14 +72,14 @@ Q_SIGNALS:
     void nodesChanged();
     void selectionChanged();
     void requested(const swimscope::sim::LabCommand& command);
-    void refused(const QString& sentence);
-    void networkWanted();
+    void requestFailed(const QString& message);
+    void networkAccessRequested();
 
 private:
-    void learnNames();
+    void rebuildNameIndex();
 
     Frame m_frame;
-    bool m_over = false;
+    bool m_ended = false;
     QHash<QString, sim::HostId> m_hosts;
     QList<sim::HostId> m_selection;
 };

@@ -43,7 +43,7 @@ struct LabRequest {
     /// Of a live lab: clusters with other labels are left alone.
     QString label;
     /// Of a live lab: "plain" or "serf", which is what others must speak to join it.
-    QString dialect = QStringLiteral("plain");
+    QString app = QStringLiteral("plain");
     /// Goes on at once.
     bool running = true;
 };

@@ -17,305 +17,322 @@ using Verdict = watch::LinkProbed::Verdict;
 
 constexpr int kHeatSteps = 5;
 /// Below this all networks are quick, and steps nearer to each other than this ratio are chance.
-constexpr double kQuickMs = 1;
-constexpr double kLeastStep = 1.25;
+constexpr double kMinThresholdMs = 1;
+constexpr double kMinThresholdRatio = 1.25;
 /// Two directions of one path take the same time by nature; the helper's haste makes the rest.
-constexpr double kUnevenFactor = 3;
-constexpr double kUnevenMs = 5;
+constexpr double kAsymmetryFactor = 3;
+constexpr double kMinAsymmetryMs = 5;
 
-std::uint64_t keyOf(std::uint32_t from, std::uint32_t to) {
+std::uint64_t pairKey(std::uint32_t from, std::uint32_t to) {
     return (std::uint64_t{from} << 32) | to;
 }
 
-double millisecondsOf(const std::optional<base::Duration>& duration) {
+double toMillisecondsOrMissing(const std::optional<base::Duration>& duration) {
     return duration ? std::chrono::duration<double, std::milli>(*duration).count() : -1;
 }
 
-bool works(const LinkRecord& link) {
-    return link.verdict == Verdict::Reaches;
+bool isReachable(const LinkMeasurement& link) {
+    return link.verdict == Verdict::Reachable;
 }
 
 /// Both times; a single slow ping says more about that moment than about the way.
-bool isSlowerThan(const LinkRecord& there, const LinkRecord& back) {
-    const double least = std::min(there.rttMs, there.earlierRttMs);
-    return least >= 0 && back.rttMs >= 0 && least > back.rttMs * kUnevenFactor &&
-           least - back.rttMs > kUnevenMs;
+bool isSlowerThan(const LinkMeasurement& forward, const LinkMeasurement& reverse) {
+    const double minimum = std::min(forward.rttMs, forward.previousRttMs);
+    return minimum >= 0 && reverse.rttMs >= 0 && minimum > reverse.rttMs * kAsymmetryFactor &&
+           minimum - reverse.rttMs > kMinAsymmetryMs;
 }
 
 /// What is odd about a pair measured both ways; `back` may not have been measured yet.
-std::optional<OddLink::Kind> oddity(const LinkRecord& there, const LinkRecord* back) {
-    if (there.verdict == Verdict::DoesNot) {
-        if (there.delivers && back != nullptr && back->delivers) {
-            return *there.delivers != *back->delivers ? OddLink::OneWay : OddLink::Unreached;
+std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
+                                                 const LinkMeasurement* reverse) {
+    if (forward.verdict == Verdict::Unreachable) {
+        if (forward.delivers && reverse != nullptr && reverse->delivers) {
+            return *forward.delivers != *reverse->delivers ? LinkAnomaly::OneWay
+                                                           : LinkAnomaly::Unreachable;
         }
-        return back != nullptr && works(*back) ? OddLink::OneWay : OddLink::Unreached;
+        return reverse != nullptr && isReachable(*reverse) ? LinkAnomaly::OneWay
+                                                           : LinkAnomaly::Unreachable;
     }
-    if (works(there) && back != nullptr && works(*back) && isSlowerThan(there, *back)) {
-        return OddLink::Uneven;
+    if (isReachable(forward) && reverse != nullptr && isReachable(*reverse) &&
+        isSlowerThan(forward, *reverse)) {
+        return LinkAnomaly::AsymmetricRtt;
     }
     return std::nullopt;
 }
 
 /// Bands of one part in a hundred, so that the steps of all round trips are known without sorting
 /// them again for each answer; microseconds and less are one band.
-constexpr double kBandRatio = 1.01;
-constexpr double kLeastBandMs = 0.001;
+constexpr double kBucketRatio = 1.01;
+constexpr double kMinBucketMs = 0.001;
 
-int bandOf(double rttMs) {
-    return static_cast<int>(
-        std::lround(std::log(std::max(rttMs, kLeastBandMs) / kLeastBandMs) / std::log(kBandRatio)));
+int rttToBucket(double rttMs) {
+    return static_cast<int>(std::lround(std::log(std::max(rttMs, kMinBucketMs) / kMinBucketMs) /
+                                        std::log(kBucketRatio)));
 }
 
-double roundTripOf(int band) {
-    return kLeastBandMs * std::pow(kBandRatio, band);
+double bucketToRtt(int bucket) {
+    return kMinBucketMs * std::pow(kBucketRatio, bucket);
 }
 
 }  // namespace
 
-LinksModel::LinksModel(QObject* parent) : QObject(parent) {}
+ConnectivityModel::ConnectivityModel(QObject* parent) : QObject(parent) {}
 
-std::uint32_t LinksModel::idOf(const std::string& name) {
-    const auto [found, fresh] = m_ids.emplace(name, static_cast<std::uint32_t>(m_names.size()));
-    if (fresh) {
+std::uint32_t ConnectivityModel::internName(const std::string& name) {
+    const auto [found, inserted] = m_ids.emplace(name, static_cast<std::uint32_t>(m_names.size()));
+    if (inserted) {
         m_names.push_back(name);
     }
     return found->second;
 }
 
-void LinksModel::take(const observe::Report& report, const watch::LinkProbed& probed) {
-    LinkRecord link;
+void ConnectivityModel::addMeasurement(const observe::EventRecord& report,
+                                       const watch::LinkProbed& probed) {
+    LinkMeasurement link;
     link.verdict = probed.verdict;
-    link.rttMs = millisecondsOf(probed.rtt);
-    link.probeTimeoutMs = millisecondsOf(probed.probeTimeout);
-    link.delivers = probed.delivers;
-    link.at = std::chrono::duration_cast<std::chrono::milliseconds>(report.wall.time_since_epoch())
-                  .count();
-    const std::uint32_t from = idOf(probed.from);
-    const std::uint32_t to = idOf(probed.to);
+    link.rttMs = toMillisecondsOrMissing(probed.rtt);
+    link.probeTimeoutMs = toMillisecondsOrMissing(probed.probeTimeout);
+    link.delivers = probed.oneWayDelivered;
+    link.at =
+        std::chrono::duration_cast<std::chrono::milliseconds>(report.wallTime.time_since_epoch())
+            .count();
+    const std::uint32_t from = internName(probed.from);
+    const std::uint32_t to = internName(probed.to);
     m_members.insert({from, to});
     m_failure = {};
-    const auto [place, fresh] = m_links.try_emplace(keyOf(from, to));
-    if (!fresh && place->second.rttMs >= 0) {
-        const auto band = m_bands.find(bandOf(place->second.rttMs));
-        if (--band->second == 0) {
-            m_bands.erase(band);
+    const auto [slot, inserted] = m_links.try_emplace(pairKey(from, to));
+    if (!inserted && slot->second.rttMs >= 0) {
+        const auto bucket = m_histogram.find(rttToBucket(slot->second.rttMs));
+        if (--bucket->second == 0) {
+            m_histogram.erase(bucket);
         }
     }
-    const auto before = m_earlier.find(keyOf(from, to));
-    link.earlierRttMs = !fresh                      ? place->second.rttMs
-                        : before != m_earlier.end() ? before->second.rttMs
-                                                    : -1;
+    const auto before = m_previousLinks.find(pairKey(from, to));
+    link.previousRttMs = !inserted                         ? slot->second.rttMs
+                         : before != m_previousLinks.end() ? before->second.rttMs
+                                                           : -1;
     m_unanswered += (link.verdict == Verdict::HelperUnresponsive ? 1 : 0) -
-                    (!fresh && place->second.verdict == Verdict::HelperUnresponsive ? 1 : 0);
+                    (!inserted && slot->second.verdict == Verdict::HelperUnresponsive ? 1 : 0);
     if (link.rttMs >= 0) {
-        ++m_bands[bandOf(link.rttMs)];
+        ++m_histogram[rttToBucket(link.rttMs)];
     }
-    place->second = link;
-    judge(from, to);
-    judge(to, from);
+    slot->second = link;
+    updateAnomaly(from, to);
+    updateAnomaly(to, from);
 }
 
-void LinksModel::apply(const std::vector<observe::Report>& reports) {
-    bool any = false;
-    for (const observe::Report& report : reports) {
-        if (const auto* concluded = std::get_if<observe::Concluded>(&report.event)) {
-            any = follow(WallClock::of(report), *concluded->status) || any;
+void ConnectivityModel::apply(const std::vector<observe::EventRecord>& reports) {
+    bool modified = false;
+    for (const observe::EventRecord& report : reports) {
+        if (const auto* update = std::get_if<observe::StatusUpdated>(&report.event)) {
+            modified =
+                updateAvailability(WallClock::fromEvent(report), *update->status) || modified;
         }
-        const auto* event = std::get_if<watch::Event>(&report.event);
+        const auto* event = std::get_if<watch::PollerEvent>(&report.event);
         const auto* probed = event ? std::get_if<watch::LinkProbed>(event) : nullptr;
         if (probed != nullptr) {
-            take(report, *probed);
-            any = true;
+            addMeasurement(report, *probed);
+            modified = true;
         }
-        const auto* said = std::get_if<swim::Event>(&report.event);
-        const auto* outcome = said ? std::get_if<swim::Outcome>(said) : nullptr;
-        any = (outcome != nullptr && settle(*outcome)) || any;
+        const auto* swimEvent = std::get_if<swim::Event>(&report.event);
+        const auto* result = swimEvent ? std::get_if<swim::CommandResult>(swimEvent) : nullptr;
+        modified = (result != nullptr && handleResult(*result)) || modified;
     }
-    if (any) {
-        arrange();
+    if (modified) {
+        rebuildDisplayData();
         Q_EMIT changed();
     }
 }
 
-bool LinksModel::follow(const WallClock& clock, const diagnosis::ClusterStatus& status) {
-    std::map<std::uint32_t, Presence> presence;
-    int newcomers = 0;
+bool ConnectivityModel::updateAvailability(const WallClock& clock,
+                                           const diagnosis::ClusterStatus& status) {
+    std::map<std::uint32_t, Availability> availability;
+    int unmeasured = 0;
     for (const diagnosis::MemberStatus& member : status.members) {
         const auto known = m_ids.find(std::string(member.name()));
-        const bool isNew = member.came() && member.verdict() == diagnosis::Verdict::Alive &&
-                           !member.swimscope() &&
+        const bool isNew = member.joinedAt() && member.verdict() == diagnosis::Verdict::Alive &&
+                           !member.isSwimscope() &&
                            (known == m_ids.end() || !m_members.contains(known->second));
-        newcomers += isNew ? 1 : 0;
+        unmeasured += isNew ? 1 : 0;
         if (known == m_ids.end()) {
             continue;
         }
         const bool ended = member.verdict() == diagnosis::Verdict::Dead ||
                            member.verdict() == diagnosis::Verdict::Left;
-        Presence its;
-        if (member.past()->away || ended) {
-            its.goneSince =
-                clock.at(member.past()->away ? member.past()->away->from : member.since());
+        Availability nodeInfo;
+        if (member.history()->currentAbsence || ended) {
+            nodeInfo.downSince = clock.toWallTime(member.history()->currentAbsence
+                                                      ? member.history()->currentAbsence->from
+                                                      : member.since());
         }
-        if (status.blindSince) {
-            its.linksFrom = std::numeric_limits<qint64>::max();
-        } else if (member.linksFrom()) {
-            its.linksFrom = clock.at(*member.linksFrom());
+        if (status.connectionLostSince) {
+            nodeInfo.failuresValidFrom = std::numeric_limits<qint64>::max();
+        } else if (member.linksValidFrom()) {
+            nodeInfo.failuresValidFrom = clock.toWallTime(*member.linksValidFrom());
         }
-        if (its != Presence()) {
-            presence.emplace(known->second, its);
+        if (nodeInfo != Availability()) {
+            availability.emplace(known->second, nodeInfo);
         }
     }
-    const bool moreCame = std::exchange(m_newcomers, newcomers) != newcomers;
-    if (presence == m_presence) {
-        return moreCame;
+    const bool countChanged = std::exchange(m_unmeasuredNodes, unmeasured) != unmeasured;
+    if (availability == m_availability) {
+        return countChanged;
     }
-    m_presence = std::move(presence);
+    m_availability = std::move(availability);
     for (const auto& entry : m_links) {
-        judge(static_cast<std::uint32_t>(entry.first >> 32),
-              static_cast<std::uint32_t>(entry.first));
+        updateAnomaly(static_cast<std::uint32_t>(entry.first >> 32),
+                      static_cast<std::uint32_t>(entry.first));
     }
     return true;
 }
 
-LinkAge LinksModel::age(std::uint32_t from, std::uint32_t to, const LinkRecord& link) const {
-    LinkAge age = LinkAge::Present;
+LinkFreshness ConnectivityModel::freshness(std::uint32_t from, std::uint32_t to,
+                                           const LinkMeasurement& link) const {
+    LinkFreshness result = LinkFreshness::Current;
     for (const std::uint32_t member : {from, to}) {
-        const auto known = m_presence.find(member);
-        if (known == m_presence.end()) {
+        const auto known = m_availability.find(member);
+        if (known == m_availability.end()) {
             continue;
         }
-        const Presence& its = known->second;
-        if (its.goneSince && link.at < *its.goneSince) {
-            return LinkAge::BeforeGone;
+        const Availability& nodeInfo = known->second;
+        if (nodeInfo.downSince && link.at < *nodeInfo.downSince) {
+            return LinkFreshness::BeforeNodeDown;
         }
-        if (!works(link) && its.linksFrom && link.at <= *its.linksFrom) {
-            age = LinkAge::WhileAway;
+        if (!isReachable(link) && nodeInfo.failuresValidFrom &&
+            link.at <= *nodeInfo.failuresValidFrom) {
+            result = LinkFreshness::DuringOutage;
         }
     }
-    return age;
+    return result;
 }
 
-LinkAge LinksModel::age(int from, int to) const {
-    return age(m_order[static_cast<std::size_t>(from)], m_order[static_cast<std::size_t>(to)],
-               *link(from, to));
+LinkFreshness ConnectivityModel::freshness(int from, int to) const {
+    return freshness(m_order[static_cast<std::size_t>(from)], m_order[static_cast<std::size_t>(to)],
+                     *link(from, to));
 }
 
-bool LinksModel::settle(const swim::Outcome& outcome) {
-    if (outcome.id != m_asked || !outcome.final) {
+bool ConnectivityModel::handleResult(const swim::CommandResult& result) {
+    if (result.id != m_commandId || !result.final) {
         return false;
     }
-    m_asked.reset();
-    m_failure = outcome.ok ? base::Sentence() : outcome.text.sentence();
+    m_commandId.reset();
+    m_failure = result.ok ? base::Phrase() : result.text.phrase();
     return true;
 }
 
-void LinksModel::asked(swim::CommandId id) {
-    m_earlier = std::exchange(m_links, {});
-    forgetLinks();
-    m_asked = id;
-    arrange();
+void ConnectivityModel::beginMeasurement(swim::CommandId id) {
+    m_previousLinks = std::exchange(m_links, {});
+    clearLinks();
+    m_commandId = id;
+    rebuildDisplayData();
     Q_EMIT changed();
 }
 
-void LinksModel::stopped() {
-    if (m_asked) {
-        m_asked.reset();
+void ConnectivityModel::abortMeasurement() {
+    if (m_commandId) {
+        m_commandId.reset();
         Q_EMIT changed();
     }
 }
 
-void LinksModel::clear() {
-    m_presence.clear();
-    m_newcomers = 0;
+void ConnectivityModel::clear() {
+    m_availability.clear();
+    m_unmeasuredNodes = 0;
     m_names.clear();
     m_ids.clear();
-    m_earlier.clear();
-    m_asked.reset();
-    forgetLinks();
-    arrange();
+    m_previousLinks.clear();
+    m_commandId.reset();
+    clearLinks();
+    rebuildDisplayData();
     Q_EMIT changed();
 }
 
-void LinksModel::forgetLinks() {
+void ConnectivityModel::clearLinks() {
     m_links.clear();
     m_members.clear();
     m_order.clear();
     m_unanswered = 0;
-    m_oddOf.clear();
-    m_allOdd.clear();
-    m_bands.clear();
+    m_anomalyByPair.clear();
+    m_sortedAnomalies.clear();
+    m_histogram.clear();
     m_failure = {};
 }
 
-void LinksModel::arrange() {
+void ConnectivityModel::rebuildDisplayData() {
     if (m_order.size() != m_members.size()) {
         m_order.assign(m_members.begin(), m_members.end());
         std::sort(m_order.begin(), m_order.end(),
                   [this](auto a, auto b) { return m_names[a] < m_names[b]; });
     }
     std::size_t measured = 0;
-    for (const auto& band : m_bands) {
-        measured += band.second;
+    for (const auto& bucket : m_histogram) {
+        measured += bucket.second;
     }
-    m_steps.clear();
+    m_thresholds.clear();
     std::size_t passed = 0;
-    double least =
-        m_bands.empty() ? 0 : std::max(kQuickMs, kLeastStep * roundTripOf(m_bands.begin()->first));
-    for (const auto& [band, count] : m_bands) {
+    double minimum = m_histogram.empty()
+                         ? 0
+                         : std::max(kMinThresholdMs,
+                                    kMinThresholdRatio * bucketToRtt(m_histogram.begin()->first));
+    for (const auto& [bucket, count] : m_histogram) {
         passed += count;
-        while (m_steps.size() < kHeatSteps &&
-               passed > (measured - 1) * (m_steps.size() + 1) / (kHeatSteps + 1)) {
-            m_steps.push_back(std::max(least, roundTripOf(band)));
-            least = kLeastStep * m_steps.back();
+        while (m_thresholds.size() < kHeatSteps &&
+               passed > (measured - 1) * (m_thresholds.size() + 1) / (kHeatSteps + 1)) {
+            m_thresholds.push_back(std::max(minimum, bucketToRtt(bucket)));
+            minimum = kMinThresholdRatio * m_thresholds.back();
         }
     }
-    m_odd.clear();
-    for (auto odd = m_allOdd.begin(); odd != m_allOdd.end() && m_odd.size() < kMostOdd; ++odd) {
-        m_odd.push_back(*odd);
+    m_anomalies.clear();
+    for (auto anomaly = m_sortedAnomalies.begin();
+         anomaly != m_sortedAnomalies.end() && m_anomalies.size() < kMaxAnomalies; ++anomaly) {
+        m_anomalies.push_back(*anomaly);
     }
 }
 
-void LinksModel::judge(std::uint32_t from, std::uint32_t to) {
-    if (const auto before = m_oddOf.find(keyOf(from, to)); before != m_oddOf.end()) {
-        m_allOdd.erase(before->second);
-        m_oddOf.erase(before);
+void ConnectivityModel::updateAnomaly(std::uint32_t from, std::uint32_t to) {
+    if (const auto before = m_anomalyByPair.find(pairKey(from, to));
+        before != m_anomalyByPair.end()) {
+        m_sortedAnomalies.erase(before->second);
+        m_anomalyByPair.erase(before);
     }
-    const auto present = [this](std::uint32_t one, std::uint32_t other) {
-        const LinkRecord* link = find(one, other);
-        return link && age(one, other, *link) == LinkAge::Present ? link : nullptr;
+    const auto findCurrent = [this](std::uint32_t one, std::uint32_t other) {
+        const LinkMeasurement* link = find(one, other);
+        return link && freshness(one, other, *link) == LinkFreshness::Current ? link : nullptr;
     };
-    const LinkRecord* there = present(from, to);
-    if (there == nullptr) {
+    const LinkMeasurement* forward = findCurrent(from, to);
+    if (forward == nullptr) {
         return;
     }
-    const LinkRecord* back = present(to, from);
-    const auto kind = oddity(*there, back);
+    const LinkMeasurement* reverse = findCurrent(to, from);
+    const auto kind = classifyAnomaly(*forward, reverse);
     // A pair that fails both ways, or one way by what is delivered, is one pair.
-    const bool twice = kind && back != nullptr && back->verdict == Verdict::DoesNot;
-    const bool mine = !twice || (*kind == OddLink::OneWay ? there->delivers == false
-                                                          : m_names[from] < m_names[to]);
-    if (kind && mine) {
-        const OddLink odd{TextFormat::nodeName(m_names[from]), TextFormat::nodeName(m_names[to]),
-                          *kind};
-        m_oddOf.emplace(keyOf(from, to), odd);
-        m_allOdd.insert(odd);
+    const bool failsBothWays =
+        kind && reverse != nullptr && reverse->verdict == Verdict::Unreachable;
+    const bool isCanonical =
+        !failsBothWays ||
+        (*kind == LinkAnomaly::OneWay ? forward->delivers == false : m_names[from] < m_names[to]);
+    if (kind && isCanonical) {
+        const LinkAnomaly anomaly{TextFormat::nodeName(m_names[from]),
+                                  TextFormat::nodeName(m_names[to]), *kind};
+        m_anomalyByPair.emplace(pairKey(from, to), anomaly);
+        m_sortedAnomalies.insert(anomaly);
     }
 }
 
-bool OddLink::operator<(const OddLink& other) const {
+bool LinkAnomaly::operator<(const LinkAnomaly& other) const {
     return std::tie(kind, from, to) < std::tie(other.kind, other.from, other.to);
 }
 
-const LinkRecord* LinksModel::find(std::uint32_t from, std::uint32_t to) const {
-    const auto found = m_links.find(keyOf(from, to));
+const LinkMeasurement* ConnectivityModel::find(std::uint32_t from, std::uint32_t to) const {
+    const auto found = m_links.find(pairKey(from, to));
     return found == m_links.end() ? nullptr : &found->second;
 }
 
-QString LinksModel::name(int at) const {
+QString ConnectivityModel::name(int at) const {
     return TextFormat::nodeName(m_names[m_order[static_cast<std::size_t>(at)]]);
 }
 
-int LinksModel::indexOf(const QString& name) const {
+int ConnectivityModel::indexOf(const QString& name) const {
     const std::string raw = TextFormat::rawName(name);
     const auto found = std::lower_bound(m_order.begin(), m_order.end(), raw,
                                         [this](auto id, const auto& n) { return m_names[id] < n; });
@@ -324,39 +341,39 @@ int LinksModel::indexOf(const QString& name) const {
                : -1;
 }
 
-const LinkRecord* LinksModel::link(int from, int to) const {
+const LinkMeasurement* ConnectivityModel::link(int from, int to) const {
     return find(m_order[static_cast<std::size_t>(from)], m_order[static_cast<std::size_t>(to)]);
 }
 
-int LinksModel::heat(double rttMs) const {
-    return static_cast<int>(std::upper_bound(m_steps.begin(), m_steps.end(), rttMs) -
-                            m_steps.begin());
+int ConnectivityModel::heatLevel(double rttMs) const {
+    return static_cast<int>(std::upper_bound(m_thresholds.begin(), m_thresholds.end(), rttMs) -
+                            m_thresholds.begin());
 }
 
-PlainTable LinksModel::plainRows(const QList<int>& from) const {
+ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
     struct Pair {
         QString from;
         QString to;
-        LinkRecord link;
+        LinkMeasurement link;
     };
     std::vector<Pair> pairs;
     for (const int row : from) {
         for (int to = 0; to < count(); ++to) {
-            if (const LinkRecord* measured = link(row, to)) {
+            if (const LinkMeasurement* measured = link(row, to)) {
                 pairs.push_back({name(row), name(to), *measured});
             }
         }
     }
     const auto time = [](double milliseconds) {
-        return milliseconds < 0 ? QVariant() : plainNumber(milliseconds);
+        return milliseconds < 0 ? QVariant() : exportNumber(milliseconds);
     };
-    const std::vector<PlainField<Pair>> fields{
+    const std::vector<ExportField<Pair>> fields{
         {"from", [](const Pair& pair) { return pair.from; }},
         {"to", [](const Pair& pair) { return pair.to; }},
         {"reachable",
          [](const Pair& pair) {
-             const bool asked = pair.link.verdict != Verdict::HelperUnresponsive;
-             return asked ? QVariant(works(pair.link)) : QVariant();
+             const bool tested = pair.link.verdict != Verdict::HelperUnresponsive;
+             return tested ? QVariant(isReachable(pair.link)) : QVariant();
          }},
         {"rttMs", [time](const Pair& pair) { return time(pair.link.rttMs); }},
         {"delivers",
@@ -364,9 +381,9 @@ PlainTable LinksModel::plainRows(const QList<int>& from) const {
              return pair.link.delivers ? QVariant(*pair.link.delivers) : QVariant();
          }},
         {"probeTimeoutMs", [time](const Pair& pair) { return time(pair.link.probeTimeoutMs); }},
-        {"at", [](const Pair& pair) { return plainTime(pair.link.at); }},
+        {"at", [](const Pair& pair) { return exportTime(pair.link.at); }},
     };
-    return plainTable(QStringLiteral("links"), fields, std::move(pairs));
+    return makeExportTable(QStringLiteral("links"), fields, std::move(pairs));
 }
 
 }  // namespace swimscope::gui

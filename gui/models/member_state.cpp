@@ -2,11 +2,11 @@
 
 namespace swimscope::gui {
 
-MemberState memberState(const diagnosis::Judgement& judgement) {
-    if (judgement.disputed) {
+MemberState toMemberState(const diagnosis::NodeVerdict& verdict) {
+    if (verdict.disputed) {
         return MemberState::Disputed;
     }
-    switch (judgement.verdict) {
+    switch (verdict.verdict) {
         case diagnosis::Verdict::Alive:
             return MemberState::Alive;
         case diagnosis::Verdict::Suspect:
@@ -21,23 +21,23 @@ MemberState memberState(const diagnosis::Judgement& judgement) {
     return MemberState::Unknown;
 }
 
-MemberState memberState(watch::Belief belief) {
-    switch (belief) {
-        case watch::Belief::Alive:
+MemberState toMemberState(watch::ReportedState state) {
+    switch (state) {
+        case watch::ReportedState::Alive:
             return MemberState::Alive;
-        case watch::Belief::Suspect:
+        case watch::ReportedState::Suspect:
             return MemberState::Suspect;
-        case watch::Belief::Dead:
+        case watch::ReportedState::Dead:
             return MemberState::Dead;
-        case watch::Belief::Left:
+        case watch::ReportedState::Left:
             return MemberState::Left;
-        case watch::Belief::Unknown:
+        case watch::ReportedState::Unknown:
             break;
     }
     return MemberState::Unknown;
 }
 
-MemberState memberState(swim::State state) {
+MemberState toMemberState(swim::State state) {
     switch (state) {
         case swim::State::Alive:
             return MemberState::Alive;

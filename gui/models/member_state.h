@@ -16,10 +16,10 @@ inline constexpr std::array kMemberStates{MemberState::Alive,    MemberState::Su
                                           MemberState::Dead,     MemberState::Left,
                                           MemberState::Disputed, MemberState::Unknown};
 
-MemberState memberState(const diagnosis::Judgement& judgement);
+MemberState toMemberState(const diagnosis::NodeVerdict& verdict);
 /// What one table says.
-MemberState memberState(watch::Belief belief);
-MemberState memberState(swim::State state);
+MemberState toMemberState(watch::ReportedState state);
+MemberState toMemberState(swim::State state);
 /// "alive", "disputed": the same in every translation, for filters, exports and style sheets.
 const char* memberStateName(MemberState state);
 

@@ -17,16 +17,16 @@ constexpr int kPreviewChars = 200;
 
 }  // namespace
 
-void MessageLogModel::Message::setPayload(base::BytesView whole, std::size_t omitted) {
-    const auto kept = std::min(whole.size(), static_cast<std::size_t>(kMaxPayload));
-    size = std::ssize(whole) + static_cast<qsizetype>(omitted);
-    payload = byteArrayOf(whole.first(kept));
+void MessageLogModel::Message::setPayload(base::BytesView data, std::size_t omitted) {
+    const auto storedSize = std::min(data.size(), static_cast<std::size_t>(kMaxPayload));
+    size = std::ssize(data) + static_cast<qsizetype>(omitted);
+    payload = toByteArray(data.first(storedSize));
 }
 
-std::size_t MessageLogModel::Message::bytes() const {
-    const qsizetype letters = peer.size() + teller.size() + title.size() + result.size();
+std::size_t MessageLogModel::Message::memoryUsage() const {
+    const qsizetype chars = peer.size() + receiver.size() + title.size() + result.size();
     return sizeof(Message) + static_cast<std::size_t>(payload.size()) +
-           static_cast<std::size_t>(letters) * sizeof(QChar);
+           static_cast<std::size_t>(chars) * sizeof(QChar);
 }
 
 MessageLogModel::MessageLogModel(QObject* parent)
@@ -67,16 +67,16 @@ QVariant MessageLogModel::data(const QModelIndex& index, int role) const {
         case FailedRole:
             return message.failed;
         case ReliableRole:
-            return message.how == Manner::Stream;
+            return message.delivery == DeliveryKind::Stream;
         case PeerRole:
             return message.peer;
         case EventNameRole:
-            return message.how == Manner::Event ? message.title : QString();
-        case TellerRole:
-            return message.teller;
+            return message.delivery == DeliveryKind::Event ? message.title : QString();
+        case ReceiverRole:
+            return message.receiver;
         case NumberRole:
             return QVariant::fromValue<quint64>(m_log.numberAt(index.row()));
-        case CutRole:
+        case TruncatedRole:
             return message.payload.size() < message.size;
         default:
             return {};
@@ -101,7 +101,7 @@ QVariant MessageLogModel::headerData(int section, Qt::Orientation orientation, i
             return tr("Dir");
         case Peer:
             return tr("Peer");
-        case How:
+        case Delivery:
             return tr("How");
         case Bytes:
             return tr("Bytes");
@@ -113,22 +113,24 @@ QVariant MessageLogModel::headerData(int section, Qt::Orientation orientation, i
     return {};
 }
 
-void MessageLogModel::sent(swim::CommandId id, const QString& peer, bool reliable,
-                           const QByteArray& payload, bool envelope) {
+void MessageLogModel::addSentMessage(swim::CommandId id, const QString& peer, bool reliable,
+                                     const QByteArray& payload, bool envelope) {
     Message message;
     message.peer = peer;
     message.title = envelope ? tr("Envelope") : QString();
-    message.how = peer.isEmpty() ? Manner::Gossip : reliable ? Manner::Stream : Manner::Packet;
-    message.setPayload(viewOf(payload));
+    message.delivery = peer.isEmpty() ? DeliveryKind::Gossip
+                       : reliable     ? DeliveryKind::Stream
+                                      : DeliveryKind::Packet;
+    message.setPayload(toBytesView(payload));
     addOutgoing(id, std::move(message));
 }
 
-void MessageLogModel::sentEvent(swim::CommandId id, const QString& name,
-                                const QByteArray& payload) {
+void MessageLogModel::addSentEvent(swim::CommandId id, const QString& name,
+                                   const QByteArray& payload) {
     Message message;
-    message.how = Manner::Event;
+    message.delivery = DeliveryKind::Event;
     message.title = name;
-    message.setPayload(viewOf(payload));
+    message.setPayload(toBytesView(payload));
     addOutgoing(id, std::move(message));
 }
 
@@ -137,62 +139,65 @@ void MessageLogModel::addOutgoing(swim::CommandId id, Message message) {
     message.instant = m_instant;
     message.outgoing = true;
     message.result = tr("under way");
-    m_open.insert(id, m_log.nextNumber());
-    std::vector<Message> one;
-    one.push_back(std::move(message));
-    m_log.append(std::move(one));
+    m_pending.insert(id, m_log.nextNumber());
+    std::vector<Message> batch;
+    batch.push_back(std::move(message));
+    m_log.append(std::move(batch));
 }
 
 void MessageLogModel::setObserverNames(ObserverNames names) {
-    m_names = std::move(names);
+    m_observerNames = std::move(names);
 }
 
-void MessageLogModel::turn(const observe::ViewpointChanged& turned) {
+void MessageLogModel::handleViewpointChange(const observe::ViewpointChanged& change) {
     m_inLab = true;
-    m_simulated = turned.simulated;
+    m_simulated = change.simulated;
     m_log.dropNewest(
-        [&turned](const Message& message) { return message.instant >= turned.undoneFrom; });
+        [&change](const Message& message) { return message.instant >= change.undoneFrom; });
     m_unread = std::min(m_unread, static_cast<int>(m_log.size()));
     Q_EMIT unreadChanged();
 }
 
 QString MessageLogModel::peerText(const Message& message) const {
-    if (!message.teller.isEmpty()) {
-        return tr("%1 → %2").arg(message.peer, message.teller);
+    if (!message.receiver.isEmpty()) {
+        return tr("%1 → %2").arg(message.peer, message.receiver);
     }
     if (!message.peer.isEmpty()) {
         return message.peer;
     }
-    return message.outgoing ? tr("everyone") : TextFormat::none();
+    return message.outgoing ? tr("everyone") : TextFormat::placeholder();
 }
 
-std::optional<MessageLogModel::Message> MessageLogModel::read(const observe::Report& report) const {
-    const auto* event = std::get_if<dialect::Event>(&report.event);
+std::optional<MessageLogModel::Message> MessageLogModel::toMessage(
+    const observe::EventRecord& report) const {
+    const auto* event = std::get_if<dialect::AppEvent>(&report.event);
     if (event == nullptr) {
         return std::nullopt;
     }
     Message row;
     row.at = wallTime(report);
     row.instant = report.instant;
-    row.result = TextFormat::none();
-    row.teller = report.observer != 0 && m_names ? m_names(report.observer) : QString();
-    if (const auto* message = std::get_if<dialect::Message>(event)) {
-        if (message->bytes.empty() && message->omitted == 0 && !message->ours) {
+    row.result = TextFormat::placeholder();
+    row.receiver =
+        report.observer != 0 && m_observerNames ? m_observerNames(report.observer) : QString();
+    if (const auto* message = std::get_if<dialect::AppMessage>(event)) {
+        if (message->bytes.empty() && message->omitted == 0 && !message->hasEnvelope) {
             // Nothing to read; the events count them.
             return std::nullopt;
         }
         row.peer = message->sender.empty() ? TextFormat::text(message->from.toString())
                                            : TextFormat::nodeName(message->sender);
-        row.how = message->via == swim::Via::Stream ? Manner::Stream : Manner::Packet;
+        row.delivery =
+            message->via == swim::Via::Stream ? DeliveryKind::Stream : DeliveryKind::Packet;
         row.setPayload(message->bytes, message->omitted);
-        row.title = message->ours ? QString() : TextFormat::text(message->kind);
+        row.title = message->hasEnvelope ? QString() : TextFormat::text(message->kind);
         return row;
     }
     if (const auto* user = std::get_if<dialect::UserEvent>(event)) {
-        row.how = Manner::Event;
+        row.delivery = DeliveryKind::Event;
         row.setPayload(user->payload, user->omitted);
         row.title = TextFormat::text(user->name);
-        if (user->past) {
+        if (user->historical) {
             row.result = tr("from before we came");
         } else if (user->consul) {
             row.result = tr("Consul event %1")
@@ -204,23 +209,24 @@ std::optional<MessageLogModel::Message> MessageLogModel::read(const observe::Rep
     return std::nullopt;
 }
 
-void MessageLogModel::apply(const std::vector<observe::Report>& reports) {
+void MessageLogModel::apply(const std::vector<observe::EventRecord>& reports) {
     std::vector<Message> incoming;
-    for (const observe::Report& report : reports) {
+    for (const observe::EventRecord& report : reports) {
         m_wall = wallTime(report);
         m_instant = report.instant;
-        if (const auto* turned = std::get_if<observe::ViewpointChanged>(&report.event)) {
+        if (const auto* change = std::get_if<observe::ViewpointChanged>(&report.event)) {
             m_unread = addSaturating(m_unread, incoming.size());
             m_log.append(std::exchange(incoming, {}));
-            turn(*turned);
+            handleViewpointChange(*change);
         }
         if (report.observer != 0 && !m_inLab) {
             continue;
         }
         const auto* event = std::get_if<swim::Event>(&report.event);
-        if (const auto* outcome = event != nullptr ? std::get_if<swim::Outcome>(event) : nullptr) {
-            settle(*outcome);
-        } else if (auto row = read(report)) {
+        if (const auto* result =
+                event != nullptr ? std::get_if<swim::CommandResult>(event) : nullptr) {
+            handleResult(*result);
+        } else if (auto row = toMessage(report)) {
             incoming.push_back(*std::move(row));
         }
     }
@@ -232,13 +238,13 @@ void MessageLogModel::apply(const std::vector<observe::Report>& reports) {
     Q_EMIT unreadChanged();
 }
 
-void MessageLogModel::settleOpen() {
-    const auto open = std::exchange(m_open, {});
-    for (const std::uint64_t number : open) {
+void MessageLogModel::abandonPending() {
+    const auto pending = std::exchange(m_pending, {});
+    for (const std::uint64_t number : pending) {
         if (Message* message = m_log.find(number)) {
-            message->told = {};
+            message->resultPhrase = {};
             message->result = tr("unknown: the session ended before it was said");
-            announce(number);
+            emitRowChanged(number);
         }
     }
 }
@@ -248,7 +254,7 @@ void MessageLogModel::clear() {
     m_log.clear();
     m_inLab = false;
     m_simulated = false;
-    m_open.clear();
+    m_pending.clear();
     endResetModel();
     markRead();
 }
@@ -260,7 +266,7 @@ void MessageLogModel::setFilter(const QString& text) {
     }
     beginResetModel();
     m_filter = filter;
-    m_log.setFilter(filter.isEmpty() ? FilteredLog<Message>::Matches()
+    m_log.setFilter(filter.isEmpty() ? FilteredLog<Message>::Predicate()
                                      : [this, filter](const Message& message) {
                                            return matches(message, filter);
                                        });
@@ -271,16 +277,16 @@ int MessageLogModel::rowOf(quint64 number) const {
     return m_log.rowOf(number);
 }
 
-std::vector<PlainField<MessageLogModel::Message>> MessageLogModel::plainFields(bool simulated) {
-    const auto mannerName = [](Manner how) {
-        switch (how) {
-            case Manner::Packet:
+std::vector<ExportField<MessageLogModel::Message>> MessageLogModel::exportFields(bool simulated) {
+    const auto deliveryName = [](DeliveryKind delivery) {
+        switch (delivery) {
+            case DeliveryKind::Packet:
                 return "packet";
-            case Manner::Stream:
+            case DeliveryKind::Stream:
                 return "stream";
-            case Manner::Gossip:
+            case DeliveryKind::Gossip:
                 return "gossip";
-            case Manner::Event:
+            case DeliveryKind::Event:
                 break;
         }
         return "event";
@@ -288,21 +294,22 @@ std::vector<PlainField<MessageLogModel::Message>> MessageLogModel::plainFields(b
     return {
         {"at",
          [simulated](const Message& m) {
-             return simulated ? plainNumber(base::toSeconds(m.instant.time_since_epoch()))
-                              : plainTime(m.at);
+             return simulated ? exportNumber(base::toSeconds(m.instant.time_since_epoch()))
+                              : exportTime(m.at);
          }},
         {"direction", [](const Message& m) { return m.outgoing ? "out" : "in"; }},
-        {"from", [](const Message& m) { return m.outgoing ? QVariant() : plainText(m.peer); }},
-        {"to", [](const Message& m) { return plainText(m.outgoing ? m.peer : m.teller); }},
-        {"via", [mannerName](const Message& m) { return mannerName(m.how); }},
-        {"kind", [](const Message& m) { return plainText(m.title); }},
+        {"from", [](const Message& m) { return m.outgoing ? QVariant() : exportText(m.peer); }},
+        {"to", [](const Message& m) { return exportText(m.outgoing ? m.peer : m.receiver); }},
+        {"via", [deliveryName](const Message& m) { return deliveryName(m.delivery); }},
+        {"kind", [](const Message& m) { return exportText(m.title); }},
         {"bytes", [](const Message& m) { return m.size; }},
         {"result",
          [](const Message& m) {
-             return m.told.empty() ? plainText(m.result) : plainText(englishText(m.told));
+             return m.resultPhrase.empty() ? exportText(m.result)
+                                           : exportText(englishText(m.resultPhrase));
          }},
-        {"text", [](const Message& m) { return plainWords(viewOf(m.payload)); }},
-        {"hex", [](const Message& m) { return plainHex(viewOf(m.payload)); }},
+        {"text", [](const Message& m) { return exportPrintable(toBytesView(m.payload)); }},
+        {"hex", [](const Message& m) { return exportHex(toBytesView(m.payload)); }},
         {"omitted",
          [](const Message& m) {
              const qsizetype omitted = m.size - m.payload.size();
@@ -311,13 +318,14 @@ std::vector<PlainField<MessageLogModel::Message>> MessageLogModel::plainFields(b
     };
 }
 
-PlainTable MessageLogModel::plainRows(const QList<int>& rows) const {
+ExportTable MessageLogModel::exportRows(const QList<int>& rows) const {
     std::vector<Message> messages;
     messages.reserve(static_cast<std::size_t>(rows.size()));
     for (const int row : rows) {
         messages.push_back(m_log.at(row));
     }
-    return plainTable(QStringLiteral("messages"), plainFields(m_simulated), std::move(messages));
+    return makeExportTable(QStringLiteral("messages"), exportFields(m_simulated),
+                           std::move(messages));
 }
 
 int MessageLogModel::unreadCount() const {
@@ -340,29 +348,29 @@ QString MessageLogModel::displayText(const Message& message, int column) const {
             return message.outgoing ? tr("out") : tr("in");
         case Peer:
             return peerText(message);
-        case How:
-            return howText(message.how);
+        case Delivery:
+            return deliveryText(message.delivery);
         case Bytes:
             return TextFormat::number(message.size);
         case Result:
-            return message.told.empty() ? message.result : engineText(message.told);
+            return message.resultPhrase.empty() ? message.result : engineText(message.resultPhrase);
         case Preview: {
-            const QString text = TextFormat::preview(viewOf(message.payload), kPreviewChars);
+            const QString text = TextFormat::preview(toBytesView(message.payload), kPreviewChars);
             return message.title.isEmpty() ? text : tr("%1: %2").arg(message.title, text);
         }
     }
     return {};
 }
 
-QString MessageLogModel::howText(Manner how) const {
-    switch (how) {
-        case Manner::Packet:
+QString MessageLogModel::deliveryText(DeliveryKind delivery) const {
+    switch (delivery) {
+        case DeliveryKind::Packet:
             return tr("packet");
-        case Manner::Stream:
+        case DeliveryKind::Stream:
             return tr("stream");
-        case Manner::Gossip:
+        case DeliveryKind::Gossip:
             return tr("gossip");
-        case Manner::Event:
+        case DeliveryKind::Event:
             return tr("event");
     }
     return {};
@@ -377,32 +385,32 @@ bool MessageLogModel::matches(const Message& message, const QString& filter) con
     return false;
 }
 
-void MessageLogModel::settle(const swim::Outcome& outcome) {
-    const auto open = m_open.constFind(outcome.id);
-    if (open == m_open.constEnd()) {
+void MessageLogModel::handleResult(const swim::CommandResult& result) {
+    const auto pending = m_pending.constFind(result.id);
+    if (pending == m_pending.constEnd()) {
         return;
     }
-    const std::uint64_t number = *open;
-    if (outcome.final) {
-        m_open.erase(open);
+    const std::uint64_t number = *pending;
+    if (result.final) {
+        m_pending.erase(pending);
     }
-    Message* known = m_log.find(number);
-    if (known == nullptr) {
+    Message* stored = m_log.find(number);
+    if (stored == nullptr) {
         return;
     }
-    Message& message = *known;
-    message.failed = !outcome.ok;
-    if (!outcome.text.empty()) {
-        message.told = outcome.text.sentence();
-    } else if (!outcome.ok) {
+    Message& message = *stored;
+    message.failed = !result.ok;
+    if (!result.text.empty()) {
+        message.resultPhrase = result.text.phrase();
+    } else if (!result.ok) {
         message.result = tr("not sent");
-    } else if (outcome.final) {
+    } else if (result.final) {
         message.result = tr("sent, no receipt exists");
     }
-    announce(number);
+    emitRowChanged(number);
 }
 
-void MessageLogModel::announce(std::uint64_t number) {
+void MessageLogModel::emitRowChanged(std::uint64_t number) {
     const int row = m_log.rowOf(number);
     if (row >= 0) {
         Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1));

@@ -22,7 +22,7 @@ class MessageLogModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column { Time, Direction, Peer, How, Bytes, Result, Preview, ColumnCount };
+    enum Column { Time, Direction, Peer, Delivery, Bytes, Result, Preview, ColumnCount };
     enum Role {
         PayloadRole = Qt::UserRole + 1,
         OutgoingRole,
@@ -31,12 +31,12 @@ public:
         /// QString: a member's name, or an address; empty for everyone.
         PeerRole,
         /// QString: who got it, in a lab that everybody tells of.
-        TellerRole,
+        ReceiverRole,
         NumberRole,
         /// Of a Serf user event; empty for other messages.
         EventNameRole,
         /// Only the beginning of the payload was kept.
-        CutRole,
+        TruncatedRole,
     };
     static constexpr int kMaxRows = 20000;
     static constexpr std::size_t kMaxBytes = 64u << 20;
@@ -51,38 +51,38 @@ public:
 
     /// A message of ours was submitted under `id`; outcomes with that id move its result.
     /// `peer` empty is a broadcast.
-    void sent(swim::CommandId id, const QString& peer, bool reliable, const QByteArray& payload,
-              bool envelope = false);
+    void addSentMessage(swim::CommandId id, const QString& peer, bool reliable,
+                        const QByteArray& payload, bool envelope = false);
     /// A Serf user event of ours was submitted.
-    void sentEvent(swim::CommandId id, const QString& name, const QByteArray& payload);
+    void addSentEvent(swim::CommandId id, const QString& name, const QByteArray& payload);
     /// Who tells, by number, when everybody does; without it only our own member is heard.
     void setObserverNames(ObserverNames names);
-    void apply(const std::vector<observe::Report>& reports);
+    void apply(const std::vector<observe::EventRecord>& reports);
     /// The session is gone: what has no outcome by now will never have one.
-    void settleOpen();
+    void abandonPending();
     void clear();
     void setFilter(const QString& text);
     /// Older messages, ours too, had to make room.
-    bool lacksOldest() const { return m_log.lacksOldest(); }
+    bool hasDroppedLines() const { return m_log.hasDroppedLines(); }
     int unreadCount() const;
     void markRead();
     /// The row of a message by its NumberRole, which it keeps for life; -1 when it is not shown.
     int rowOf(quint64 number) const;
-    PlainTable plainRows(const QList<int>& rows) const;
+    ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:
     void unreadChanged();
 
 private:
-    enum class Manner { Packet, Stream, Gossip, Event };
+    enum class DeliveryKind { Packet, Stream, Gossip, Event };
     struct Message {
         qint64 at = 0;
         base::Instant instant{};
         bool outgoing = false;
         QString peer;
         /// Who got it, in a lab that everybody tells of.
-        QString teller;
-        Manner how = Manner::Packet;
+        QString receiver;
+        DeliveryKind delivery = DeliveryKind::Packet;
         /// At most kMaxPayload bytes of `size`.
         QByteArray payload;
         qsizetype size = 0;
@@ -90,32 +90,32 @@ private:
         QString title;
         QString result;
         /// What the engine said of it, instead of `result` when it has said anything.
-        base::Sentence told;
+        base::Phrase resultPhrase;
         bool failed = false;
 
         /// `omitted` bytes were already left out on the way here.
-        void setPayload(base::BytesView whole, std::size_t omitted = 0);
-        std::size_t bytes() const;
+        void setPayload(base::BytesView data, std::size_t omitted = 0);
+        std::size_t memoryUsage() const;
     };
 
     void addOutgoing(swim::CommandId id, Message message);
-    std::optional<Message> read(const observe::Report& report) const;
-    void turn(const observe::ViewpointChanged& turned);
-    static std::vector<PlainField<Message>> plainFields(bool simulated);
+    std::optional<Message> toMessage(const observe::EventRecord& report) const;
+    void handleViewpointChange(const observe::ViewpointChanged& change);
+    static std::vector<ExportField<Message>> exportFields(bool simulated);
     /// "n-02 → n-05" in a lab that everybody tells of.
     QString peerText(const Message& message) const;
     QString displayText(const Message& message, int column) const;
-    QString howText(Manner how) const;
+    QString deliveryText(DeliveryKind delivery) const;
     bool matches(const Message& message, const QString& filter) const;
-    void settle(const swim::Outcome& outcome);
-    void announce(std::uint64_t number);
+    void handleResult(const swim::CommandResult& result);
+    void emitRowChanged(std::uint64_t number);
 
     FilteredLog<Message> m_log;
     /// Numbers of sent messages whose outcome is not final.
-    QHash<swim::CommandId, std::uint64_t> m_open;
+    QHash<swim::CommandId, std::uint64_t> m_pending;
     QString m_filter;
     int m_unread = 0;
-    ObserverNames m_names;
+    ObserverNames m_observerNames;
     /// A lab: messages of ours carry its time, which the last report told.
     bool m_inLab = false;
     bool m_simulated = false;

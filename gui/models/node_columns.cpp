@@ -25,10 +25,10 @@ struct NodeColumns {
 };
 
 QString rttText(const Node& node, qint64) {
-    if (node.state() == MemberState::Dead && !node.self && !node.forgottenSince) {
+    if (node.state() == MemberState::Dead && !node.isLocal && !node.reapedAt) {
         return NodeColumns::tr("no answer");
     }
-    return TextFormat::rtt(shownRtt(node));
+    return TextFormat::rtt(displayedRtt(node));
 }
 
 QString rttToolTip(const Node& node, qint64 now) {
@@ -44,128 +44,128 @@ QString rttToolTip(const Node& node, qint64 now) {
 }
 
 QString lossText(const Node& node, qint64) {
-    const auto loss = shownLoss(node);
-    return loss ? TextFormat::percent(*loss) : TextFormat::none();
+    const auto loss = displayedLoss(node);
+    return loss ? TextFormat::percent(*loss) : TextFormat::placeholder();
 }
 
 QString agreeText(const Node& node, qint64) {
-    return node.observers() > 0
-               ? NodeColumns::tr("%1/%2", "observers that agree, of all")
-                     .arg(TextFormat::number(node.agreeing()), TextFormat::number(node.observers()))
-               : TextFormat::none();
+    return node.observerCount() > 0 ? NodeColumns::tr("%1/%2", "observers that agree, of all")
+                                          .arg(TextFormat::number(node.agreeingCount()),
+                                               TextFormat::number(node.observerCount()))
+                                    : TextFormat::placeholder();
 }
 
 QString agreeToolTip(const Node& node, qint64) {
-    if (node.observers() == 0) {
+    if (node.observerCount() == 0) {
         return NodeColumns::tr("Nobody who could tell has answered");
     }
     return NodeColumns::tr("%1 of %2 observers hold it %3")
-        .arg(TextFormat::number(node.agreeing()), TextFormat::number(node.observers()),
-             TextFormat::stateWord(memberState({node.judgement.verdict})));
+        .arg(TextFormat::number(node.agreeingCount()), TextFormat::number(node.observerCount()),
+             TextFormat::stateLabel(toMemberState({node.verdict.verdict})));
 }
 
-QString accusersToolTip(const Node& node, qint64) {
+QString suspectedByToolTip(const Node& node, qint64) {
     QStringList lines;
-    for (const Accuser& accuser : node.accusers) {
-        lines << accuserText(accuser);
+    for (const Suspecter& suspecter : node.suspectedBy) {
+        lines << describeSuspecter(suspecter);
     }
-    const auto unnamed = node.accuserCount - static_cast<int>(lines.size());
+    const auto unnamed = node.suspecterCount - static_cast<int>(lines.size());
     if (unnamed > 0) {
         lines << NodeColumns::tr("and %n more", nullptr, unnamed);
     }
     return lines.isEmpty() ? NodeColumns::tr("Nobody accuses it") : lines.join(QLatin1Char('\n'));
 }
 
-QString heardText(const Node& node, qint64 now) {
-    return node.lastHeard ? TextFormat::roughly(std::max<qint64>(0, now - *node.lastHeard))
-                          : TextFormat::none();
+QString lastSeenText(const Node& node, qint64 now) {
+    return node.lastSeen ? TextFormat::shortDuration(std::max<qint64>(0, now - *node.lastSeen))
+                         : TextFormat::placeholder();
 }
 
-QString heardToolTip(const Node& node, qint64) {
-    return node.lastHeard ? NodeColumns::tr("Last proved that it lives at %1")
-                                .arg(TextFormat::dateAndTime(*node.lastHeard))
-                          : NodeColumns::tr("Nothing of its own was heard yet");
+QString lastSeenToolTip(const Node& node, qint64) {
+    return node.lastSeen ? NodeColumns::tr("Last proved that it lives at %1")
+                               .arg(TextFormat::dateAndTime(*node.lastSeen))
+                         : NodeColumns::tr("Nothing of its own was heard yet");
 }
 
 /// Narrow; the tool tip has the words.
 QString ageText(const Node& node, qint64 now) {
-    return (node.sinceBefore ? QStringLiteral("> ") : QString()) +
+    return (node.sinceIsUpperBound ? QStringLiteral("> ") : QString()) +
            TextFormat::duration(std::max<qint64>(0, now - node.since));
 }
 
 QString ageToolTip(const Node& node, qint64) {
-    return (node.sinceBefore ? NodeColumns::tr("Since before %1, when we first looked")
-                             : NodeColumns::tr("Since %1"))
+    return (node.sinceIsUpperBound ? NodeColumns::tr("Since before %1, when we first looked")
+                                   : NodeColumns::tr("Since %1"))
         .arg(TextFormat::dateAndTime(node.since));
 }
 
-int flapsOf(const Node& node) {
-    return node.told ? static_cast<int>(node.told->flaps()) : 0;
+int flapCount(const Node& node) {
+    return node.memberStatus ? static_cast<int>(node.memberStatus->flaps()) : 0;
 }
 
 /// What the product's own list of members says; empty where the metadata does not.
 template <std::string dialect::MemberRole::*Part>
 QString roleText(const Node& node, qint64) {
-    return node.told ? TextFormat::text((*node.told->role()).*Part) : QString();
+    return node.memberStatus ? TextFormat::text((*node.memberStatus->role()).*Part) : QString();
 }
 
-QString equals(const char* field, const QString& value) {
-    return filterTerm(QLatin1String(field), QStringLiteral(":"), value);
+QString makeEqualsTerm(const char* field, const QString& value) {
+    return makeFilterTerm(QLatin1String(field), QStringLiteral(":"), value);
 }
 
 /// Cut and not rounded, or the cell's own node would not be among them.
-QString atLeast(const char* field, std::optional<double> value) {
-    return value ? filterTerm(QLatin1String(field), QStringLiteral(">="),
-                              QString::number(std::floor(*value * 10) / 10, 'f',
-                                              QLocale::FloatingPointShortest))
+QString makeAtLeastTerm(const char* field, std::optional<double> value) {
+    return value ? makeFilterTerm(QLatin1String(field), QStringLiteral(">="),
+                                  QString::number(std::floor(*value * 10) / 10, 'f',
+                                                  QLocale::FloatingPointShortest))
                  : QString();
 }
 
 /// These are read from the tags, and not always there.
 template <std::string dialect::MemberRole::*Part>
 QString roleFilter(const Node& node, qint64 now) {
-    return filterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));
+    return makeFilterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));
 }
 
 constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
     {.column = Model::StateColumn,
      .title = [] { return NodeColumns::tr("State"); },
      .width = 100,
-     .value = NodeStore::State,
+     .changeFlag = NodeStore::State,
      .text = [](const Node& node, qint64) { return stateText(node); },
-     .toolTip = &spokenText,
-     .spoken = &spokenText,
-     .order = [](const Node& node) -> double { return stateRank(node.state()); },
+     .toolTip = &accessibleSummary,
+     .accessibleText = &accessibleSummary,
+     .sortKey = [](const Node& node) -> double { return stateRank(node.state()); },
      .filter =
          [](const Node& node, qint64) {
-             return equals("state", QLatin1String(memberStateName(node.state())));
+             return makeEqualsTerm("state", QLatin1String(memberStateName(node.state())));
          }},
     {.column = Model::Name,
      .title = [] { return NodeColumns::tr("Name"); },
      .width = 116,
      .text = [](const Node& node, qint64) { return node.name; },
-     .filter = [](const Node& node, qint64) { return equals("name", node.name); }},
+     .filter = [](const Node& node, qint64) { return makeEqualsTerm("name", node.name); }},
     {.column = Model::Address,
      .title = [] { return NodeColumns::tr("Address"); },
      .width = 150,
-     .value = NodeStore::Address,
+     .changeFlag = NodeStore::Address,
      .text = [](const Node& node, qint64) { return node.address; },
-     .filter = [](const Node& node, qint64) { return equals("address", node.address); }},
+     .filter = [](const Node& node, qint64) { return makeEqualsTerm("address", node.address); }},
     {.column = Model::Type,
      .title = [] { return NodeColumns::tr("Type"); },
-     .explanation = [] { return NodeColumns::tr("Server or client, as the member's tags say"); },
+     .headerToolTip = [] { return NodeColumns::tr("Server or client, as the member's tags say"); },
      .width = 56,
      .text = &roleText<&dialect::MemberRole::role>,
      .filter = &roleFilter<&dialect::MemberRole::role>},
     {.column = Model::Build,
      .title = [] { return NodeColumns::tr("Build"); },
-     .explanation = [] { return NodeColumns::tr("The product's version"); },
+     .headerToolTip = [] { return NodeColumns::tr("The product's version"); },
      .width = 62,
      .text = &roleText<&dialect::MemberRole::version>,
      .filter = &roleFilter<&dialect::MemberRole::version>},
     {.column = Model::Datacenter,
      .title = [] { return NodeColumns::tr("DC", "short for datacenter"); },
-     .explanation = [] { return NodeColumns::tr("Datacenter"); },
+     .headerToolTip = [] { return NodeColumns::tr("Datacenter"); },
      .width = 62,
      .text = &roleText<&dialect::MemberRole::datacenter>,
      .filter = &roleFilter<&dialect::MemberRole::datacenter>},
@@ -176,61 +176,62 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .filter = &roleFilter<&dialect::MemberRole::segment>},
     {.column = Model::Rtt,
      .title = [] { return NodeColumns::tr("RTT"); },
-     .explanation = [] { return NodeColumns::tr("Round trip of our own pings"); },
+     .headerToolTip = [] { return NodeColumns::tr("Round trip of our own pings"); },
      .width = 112,
      .isNumber = true,
-     .value = NodeStore::Rtt,
+     .changeFlag = NodeStore::Rtt,
      .text = &rttText,
      .toolTip = &rttToolTip,
-     .order = [](const Node& node) { return shownRtt(node).value_or(kMissing); },
-     .filter = [](const Node& node, qint64) { return atLeast("rtt", shownRtt(node)); }},
+     .sortKey = [](const Node& node) { return displayedRtt(node).value_or(kMissing); },
+     .filter = [](const Node& node, qint64) { return makeAtLeastTerm("rtt", displayedRtt(node)); }},
     {.column = Model::Loss,
      .title = [] { return NodeColumns::tr("Loss %"); },
-     .explanation = [] { return NodeColumns::tr("Share of our own pings without an answer"); },
+     .headerToolTip = [] { return NodeColumns::tr("Share of our own pings without an answer"); },
      .width = 62,
      .isNumber = true,
      .text = &lossText,
      .toolTip = &rttToolTip,
-     .order = [](const Node& node) { return shownLoss(node).value_or(kMissing); },
-     .filter = [](const Node& node, qint64) { return atLeast("loss", shownLoss(node)); }},
-    {.column = Model::Agree,
+     .sortKey = [](const Node& node) { return displayedLoss(node).value_or(kMissing); },
+     .filter = [](const Node& node,
+                  qint64) { return makeAtLeastTerm("loss", displayedLoss(node)); }},
+    {.column = Model::Agreement,
      .title = [] { return NodeColumns::tr("Agree"); },
-     .explanation =
+     .headerToolTip =
          [] { return NodeColumns::tr("Observers that hold the state shown, of all that answer"); },
      .width = 66,
      .isNumber = true,
-     .value = NodeStore::Agreement,
+     .changeFlag = NodeStore::Agreement,
      .text = &agreeText,
      .toolTip = &agreeToolTip,
-     .spoken = &agreeToolTip,
-     .order = [](const Node& node) { return node.agreement().value_or(kMissing); },
+     .accessibleText = &agreeToolTip,
+     .sortKey = [](const Node& node) { return node.agreementPercent().value_or(kMissing); },
      .filter =
          [](const Node& node, qint64) {
-             return equals("agree",
-                           node.disagreed() ? QStringLiteral("split") : QStringLiteral("all"));
+             return makeEqualsTerm(
+                 "agree", node.hasDisagreement() ? QStringLiteral("split") : QStringLiteral("all"));
          }},
-    {.column = Model::Accusers,
+    {.column = Model::SuspectedBy,
      .title = [] { return NodeColumns::tr("Accusers"); },
-     .explanation =
+     .headerToolTip =
          [] { return NodeColumns::tr("Who suspects it or declared it dead, first hand first"); },
      .width = 92,
-     .value = NodeStore::Accusation,
-     .text = [](const Node& node, qint64) { return accusersText(node); },
-     .toolTip = &accusersToolTip,
-     .order = [](const Node& node) -> double { return -node.accuserCount; },
+     .changeFlag = NodeStore::Suspicion,
+     .text = [](const Node& node, qint64) { return suspectedByText(node); },
+     .toolTip = &suspectedByToolTip,
+     .sortKey = [](const Node& node) -> double { return -node.suspecterCount; },
      .filter = [](const Node& node,
-                  qint64) { return equals("accuser", node.accuserNames().value(0)); }},
-    {.column = Model::StateFor,
+                  qint64) { return makeEqualsTerm("accuser", node.suspecterNames().value(0)); }},
+    {.column = Model::TimeInState,
      .title = [] { return NodeColumns::tr("State for"); },
-     .explanation = [] { return NodeColumns::tr("How long this opinion has been held"); },
+     .headerToolTip = [] { return NodeColumns::tr("How long this opinion has been held"); },
      .width = 114,
      .isNumber = true,
      .text = &ageText,
      .toolTip = &ageToolTip,
-     .order = [](const Node& node) { return -static_cast<double>(node.since); }},
-    {.column = Model::LastHeard,
+     .sortKey = [](const Node& node) { return -static_cast<double>(node.since); }},
+    {.column = Model::LastSeen,
      .title = [] { return NodeColumns::tr("Heard", "how long ago; a narrow column"); },
-     .explanation =
+     .headerToolTip =
          [] {
              return NodeColumns::tr(
                  "Last heard: time since an ack, its table or its pulse proved "
@@ -238,55 +239,57 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
          },
      .width = 72,
      .isNumber = true,
-     .text = &heardText,
-     .toolTip = &heardToolTip,
-     .order =
+     .text = &lastSeenText,
+     .toolTip = &lastSeenToolTip,
+     .sortKey =
          [](const Node& node) {
-             return node.lastHeard ? -static_cast<double>(*node.lastHeard) : kMissing;
+             return node.lastSeen ? -static_cast<double>(*node.lastSeen) : kMissing;
          },
      .filter =
          [](const Node& node, qint64 now) {
-             return node.lastHeard
-                        ? atLeast("heard", static_cast<double>(now - *node.lastHeard) / 1000)
+             return node.lastSeen
+                        ? makeAtLeastTerm("heard", static_cast<double>(now - *node.lastSeen) / 1000)
                         : QString();
          }},
     {.column = Model::Flaps,
      .title = [] { return NodeColumns::tr("Flaps"); },
-     .explanation =
+     .headerToolTip =
          [] {
              return NodeColumns::tr("How often it came back from suspect or dead in this session");
          },
      .width = 52,
      .isNumber = true,
-     .text = [](const Node& node, qint64) { return TextFormat::number(flapsOf(node)); },
-     .order = [](const Node& node) -> double { return -flapsOf(node); },
-     .filter = [](const Node& node,
-                  qint64) { return node.told ? atLeast("flaps", flapsOf(node)) : QString(); }},
+     .text = [](const Node& node, qint64) { return TextFormat::number(flapCount(node)); },
+     .sortKey = [](const Node& node) -> double { return -flapCount(node); },
+     .filter =
+         [](const Node& node, qint64) {
+             return node.memberStatus ? makeAtLeastTerm("flaps", flapCount(node)) : QString();
+         }},
     {.column = Model::Incarnation,
      .title = [] { return NodeColumns::tr("Inc.", "short for incarnation"); },
-     .explanation =
+     .headerToolTip =
          [] {
              return NodeColumns::tr("Incarnation: grows when the node refutes or updates itself");
          },
      .width = 48,
      .isNumber = true,
-     .value = NodeStore::Incarnation,
+     .changeFlag = NodeStore::Incarnation,
      .text = [](const Node& node, qint64) { return TextFormat::number(node.incarnation); },
-     .order = [](const Node& node) -> double { return node.incarnation; },
+     .sortKey = [](const Node& node) -> double { return node.incarnation; },
      .filter = [](const Node& node,
-                  qint64) { return equals("inc", QString::number(node.incarnation)); }},
+                  qint64) { return makeEqualsTerm("inc", QString::number(node.incarnation)); }},
     {.column = Model::Tags,
      .title = [] { return NodeColumns::tr("Tags"); },
-     .explanation = [] { return NodeColumns::tr("Tags, or the metadata as it is"); },
+     .headerToolTip = [] { return NodeColumns::tr("Tags, or the metadata as it is"); },
      .width = 80,
-     .value = NodeStore::Metadata,
+     .changeFlag = NodeStore::Metadata,
      .text = [](const Node& node, qint64) { return tagsText(node); },
      .toolTip = [](const Node& node,
                    qint64) { return tagsText(node).replace(QLatin1Char(' '), QLatin1Char('\n')); },
-     .filter = [](const Node& node, qint64) { return equals("tags", tagsText(node)); }},
+     .filter = [](const Node& node, qint64) { return makeEqualsTerm("tags", tagsText(node)); }},
 }};
 
-constexpr bool standInOrder() {
+constexpr bool areColumnsInOrder() {
     for (std::size_t column = 0; column < kColumns.size(); ++column) {
         if (kColumns[column].column != static_cast<Model::Column>(column)) {
             return false;
@@ -294,9 +297,9 @@ constexpr bool standInOrder() {
     }
     return true;
 }
-static_assert(standInOrder());
+static_assert(areColumnsInOrder());
 
-int alignmentOf(const NodeColumn& column) {
+int columnAlignment(const NodeColumn& column) {
     return static_cast<int>(
         ((column.isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter).toInt());
 }
@@ -307,40 +310,40 @@ const NodeColumn& nodeColumn(int column) {
     return kColumns.at(static_cast<std::size_t>(column));
 }
 
-QVariant nodeCell(const NodeRecord& record, int column, int role, qint64 now) {
-    const NodeColumn& known = nodeColumn(column);
-    const auto told = [&](NodeColumn::Text text) {
-        return (text != nullptr ? text : known.text)(record, now);
+QVariant nodeCellData(const NodeRecord& record, int column, int role, qint64 now) {
+    const NodeColumn& spec = nodeColumn(column);
+    const auto textOrDefault = [&](NodeColumn::Text text) {
+        return (text != nullptr ? text : spec.text)(record, now);
     };
     switch (role) {
         case Qt::DisplayRole:
-            return known.text(record, now);
+            return spec.text(record, now);
         case Qt::ToolTipRole:
-            return TextFormat::toolTip(told(known.toolTip));
+            return TextFormat::toolTip(textOrDefault(spec.toolTip));
         case Qt::AccessibleTextRole:
-            return told(known.spoken);
+            return textOrDefault(spec.accessibleText);
         case Qt::TextAlignmentRole:
-            return alignmentOf(known);
+            return columnAlignment(spec);
         case NodeTableModel::StateRole:
             return static_cast<int>(record.state());
         case NodeTableModel::NodeNameRole:
             return record.name;
-        case NodeTableModel::SpokenRole:
-            return spokenText(record, now);
+        case NodeTableModel::AccessibleSummaryRole:
+            return accessibleSummary(record, now);
         default:
             return {};
     }
 }
 
-QVariant nodeHeader(int column, int role) {
-    const NodeColumn& known = nodeColumn(column);
+QVariant nodeHeaderData(int column, int role) {
+    const NodeColumn& spec = nodeColumn(column);
     switch (role) {
         case Qt::DisplayRole:
-            return known.title();
+            return spec.title();
         case Qt::ToolTipRole:
-            return (known.explanation != nullptr ? known.explanation : known.title)();
+            return (spec.headerToolTip != nullptr ? spec.headerToolTip : spec.title)();
         case Qt::TextAlignmentRole:
-            return alignmentOf(known);
+            return columnAlignment(spec);
         default:
             return {};
     }

@@ -15,20 +15,20 @@ struct NodeColumn {
     NodeTableModel::Column column;
     QString (*title)();
     /// The title.
-    QString (*explanation)() = nullptr;
+    QString (*headerToolTip)() = nullptr;
     /// Pixels at the design's body size; the last column stretches.
     int width;
     /// At the right, or else at the left.
     bool isNumber = false;
-    /// The NodeStore::Value that it shows; none when it only ages.
-    unsigned value = 0;
+    /// The NodeStore::Field that it shows; none when it only ages.
+    unsigned changeFlag = 0;
     Text text;
     /// The text.
     Text toolTip = nullptr;
     /// The text, for a screen reader.
-    Text spoken = nullptr;
+    Text accessibleText = nullptr;
     /// Smaller numbers first; else by the text, with the numbers in it as numbers.
-    double (*order)(const NodeRecord& record) = nullptr;
+    double (*sortKey)(const NodeRecord& record) = nullptr;
     /// What a filter says to find others like it; of what is measured, those that are no better.
     /// Nothing.
     Text filter = nullptr;
@@ -38,8 +38,8 @@ struct NodeColumn {
 const NodeColumn& nodeColumn(int column);
 
 /// One cell of the node table for a role of NodeTableModel, RecordRole aside.
-QVariant nodeCell(const NodeRecord& record, int column, int role, qint64 now);
+QVariant nodeCellData(const NodeRecord& record, int column, int role, qint64 now);
 /// Title, alignment or explanation of a column.
-QVariant nodeHeader(int column, int role);
+QVariant nodeHeaderData(int column, int role);
 
 }  // namespace swimscope::gui

@@ -23,12 +23,12 @@ constexpr qsizetype kVocabularyValues = 200;
 
 }  // namespace
 
-FilterVocabulary vocabularyOf(const NodeStore& store) {
-    FilterVocabulary seen;
+FilterVocabulary collectVocabulary(const NodeStore& store) {
+    FilterVocabulary vocabulary;
     QMap<QString, QSet<QString>> tags;
     for (int i = 0; i < store.size() && i < kVocabularyNodes; ++i) {
         const NodeRecord& record = store.at(i);
-        seen.names << record.name;
+        vocabulary.names << record.name;
         for (const auto& [key, value] : record.tags) {
             auto& values = tags[TextFormat::text(key)];
             if (values.size() < kVocabularyValues) {
@@ -36,21 +36,21 @@ FilterVocabulary vocabularyOf(const NodeStore& store) {
             }
         }
     }
-    const auto inOrder = [](QStringList& words) {
-        std::sort(words.begin(), words.end(),
+    const auto sortNaturally = [](QStringList& strings) {
+        std::sort(strings.begin(), strings.end(),
                   [](const QString& a, const QString& b) { return compareNatural(a, b) < 0; });
     };
-    inOrder(seen.names);
+    sortNaturally(vocabulary.names);
     for (auto tag = tags.begin(); tag != tags.end(); ++tag) {
-        seen.tags[tag.key()] = tag.value().values();
-        inOrder(seen.tags[tag.key()]);
+        vocabulary.tags[tag.key()] = tag.value().values();
+        sortNaturally(vocabulary.tags[tag.key()]);
     }
-    return seen;
+    return vocabulary;
 }
 
 QString fieldHint(const NodeStore& store, const QString& text, const NodeFilter& filter) {
     const FilterCompletion fields = completeFilter(text, {});
-    if (fields.words.isEmpty() || store.size() == 0) {
+    if (fields.candidates.isEmpty() || store.size() == 0) {
         return {};
     }
     for (int i = 0; i < store.size(); ++i) {
@@ -59,16 +59,18 @@ QString fieldHint(const NodeStore& store, const QString& text, const NodeFilter&
         }
     }
     return FilterText::tr("No node holds “%1”; as a field it goes on to %2")
-        .arg(text.mid(fields.from), fields.words.join(QStringLiteral(", ")));
+        .arg(text.mid(fields.from), fields.candidates.join(QStringLiteral(", ")));
 }
 
-std::optional<double> sparklineScaleOf(const NodeStore& store) {
+std::optional<double> computeSparklineScale(const NodeStore& store) {
     const auto nodes = static_cast<std::size_t>(std::max(1, store.size()));
-    const std::size_t share = std::clamp<std::size_t>(kScaleBudget / nodes, 1, kScaleSamples);
+    const std::size_t samplesPerNode =
+        std::clamp<std::size_t>(kScaleBudget / nodes, 1, kScaleSamples);
     std::vector<double> samples;
     for (int i = 0; i < store.size(); ++i) {
         const auto& rtt = store.at(i).rtt;
-        for (std::size_t k = rtt.size() - std::min(share, rtt.size()); k < rtt.size(); ++k) {
+        for (std::size_t k = rtt.size() - std::min(samplesPerNode, rtt.size()); k < rtt.size();
+             ++k) {
             if (rtt[k].rttMs >= 0) {
                 samples.push_back(rtt[k].rttMs);
             }
@@ -77,9 +79,9 @@ std::optional<double> sparklineScaleOf(const NodeStore& store) {
     if (samples.empty()) {
         return std::nullopt;
     }
-    const auto at = [&](double part) {
+    const auto at = [&](double quantile) {
         const auto rank =
-            static_cast<std::ptrdiff_t>(part * static_cast<double>(samples.size() - 1));
+            static_cast<std::ptrdiff_t>(quantile * static_cast<double>(samples.size() - 1));
         std::nth_element(samples.begin(), samples.begin() + rank, samples.end());
         return samples[static_cast<std::size_t>(rank)];
     };

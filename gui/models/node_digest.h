@@ -9,7 +9,7 @@
 namespace swimscope::gui {
 
 /// Names, tags and their values for completion; a few hundred of each at most.
-FilterVocabulary vocabularyOf(const NodeStore& store);
+FilterVocabulary collectVocabulary(const NodeStore& store);
 
 /// A filter that ends with the beginning of a field and matches nobody is one that is still being
 /// typed: how it may go on. Empty for every other.
@@ -18,6 +18,6 @@ QString fieldHint(const NodeStore& store, const QString& text, const NodeFilter&
 /// The scale that all sparklines share, in milliseconds: the 99th percentile of what was measured
 /// lately, and never less than twice the median, so that a calm node is a flat low line. Nothing
 /// before the first answer.
-std::optional<double> sparklineScaleOf(const NodeStore& store);
+std::optional<double> computeSparklineScale(const NodeStore& store);
 
 }  // namespace swimscope::gui

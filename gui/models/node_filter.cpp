@@ -20,21 +20,21 @@ constexpr int kMaxDepth = 50;
 
 using Predicate = NodeFilter::Predicate;
 
-bool contains(const QString& where, const QString& what) {
-    return where.contains(what, Qt::CaseInsensitive);
+bool contains(const QString& haystack, const QString& needle) {
+    return haystack.contains(needle, Qt::CaseInsensitive);
 }
 
-Predicate freeText(const QString& value) {
+Predicate makeFreeTextTerm(const QString& value) {
     return [value](const NodeRecord& record, qint64) {
         return contains(record.name, value) || contains(record.address, value) ||
-               contains(stateText(record), value) || contains(record.status, value) ||
+               contains(stateText(record), value) || contains(record.serfStatus, value) ||
                contains(tagsText(record), value);
     };
 }
 
 /// Empty when the comparison is none for texts.
-Predicate textTerm(const FilterToken& token,
-                   const std::function<QString(const NodeRecord&)>& read) {
+Predicate makeTextTerm(const FilterToken& token,
+                       const std::function<QString(const NodeRecord&)>& read) {
     const QString value = token.value;
     if (token.comparison == QLatin1String("~")) {
         return [=](const NodeRecord& record, qint64) { return contains(read(record), value); };
@@ -50,7 +50,7 @@ Predicate textTerm(const FilterToken& token,
 using NumberReader = std::function<std::optional<double>(const NodeRecord&, qint64)>;
 
 /// Empty when the comparison is none for numbers. A node without the number never matches.
-Predicate numberTerm(const QString& comparison, double value, NumberReader read) {
+Predicate makeNumberTerm(const QString& comparison, double value, NumberReader read) {
     const auto with = [&](auto compare) -> Predicate {
         return [=](const NodeRecord& record, qint64 now) {
             const auto number = read(record, now);
@@ -83,22 +83,23 @@ struct NumberField {
     const char* example;
 };
 
-std::optional<double> silence(const NodeRecord& record, qint64 now) {
-    return record.lastHeard ? std::optional<double>(now - *record.lastHeard) : std::nullopt;
+std::optional<double> timeSinceLastSeen(const NodeRecord& record, qint64 now) {
+    return record.lastSeen ? std::optional<double>(now - *record.lastSeen) : std::nullopt;
 }
 
 std::optional<double> flaps(const NodeRecord& record, qint64) {
-    return record.told ? std::optional<double>(record.told->flaps()) : std::nullopt;
+    return record.memberStatus ? std::optional<double>(record.memberStatus->flaps()) : std::nullopt;
 }
 
 const std::array<NumberField, 6>& numberFields() {
     static const std::array<NumberField, 6> fields{{
-        {"rtt", [](const NodeRecord& r, qint64) { return shownRtt(r); }, '>', "rtt>50"},
-        {"loss", [](const NodeRecord& r, qint64) { return shownLoss(r); }, '>', "loss>50"},
+        {"rtt", [](const NodeRecord& r, qint64) { return displayedRtt(r); }, '>', "rtt>50"},
+        {"loss", [](const NodeRecord& r, qint64) { return displayedLoss(r); }, '>', "loss>50"},
         {"inc", [](const NodeRecord& r, qint64) -> std::optional<double> { return r.incarnation; },
          '>', "inc>50"},
-        {"agree", [](const NodeRecord& r, qint64) { return r.agreement(); }, '<', "agree<100"},
-        {"heard", &silence, '>', "heard>10s"},
+        {"agree", [](const NodeRecord& r, qint64) { return r.agreementPercent(); }, '<',
+         "agree<100"},
+        {"heard", &timeSinceLastSeen, '>', "heard>10s"},
         {"flaps", &flaps, '>', "flaps>2"},
     }};
     return fields;
@@ -111,7 +112,7 @@ struct TextField {
 const std::array<TextField, 5> kTextFields{{
     {"name", [](const NodeRecord& r) { return r.name; }},
     {"address", [](const NodeRecord& r) { return r.address; }},
-    {"status", [](const NodeRecord& r) { return r.status; }},
+    {"status", [](const NodeRecord& r) { return r.serfStatus; }},
     {"tags", &tagsText},
     {"meta", [](const NodeRecord& r) { return TextFormat::metadata(r.meta, 2000); }},
 }};
@@ -122,24 +123,24 @@ public:
 
     Predicate run() {
         Predicate all = parseOr(0);
-        if (m_error.isEmpty() && m_at < m_tokens.size()) {
+        if (m_error.isEmpty() && m_pos < m_tokens.size()) {
             m_error = FilterText::tr("A closing bracket has no opening one");
         }
         return all;
     }
     const QString& error() const { return m_error; }
     bool incomplete() const { return m_incomplete; }
-    bool ages() const { return m_ages; }
+    bool isTimeDependent() const { return m_timeDependent; }
 
 private:
-    bool at(FilterToken::Kind kind) const {
-        return m_at < m_tokens.size() && m_tokens[m_at].kind == kind;
+    bool nextIs(FilterToken::Kind kind) const {
+        return m_pos < m_tokens.size() && m_tokens[m_pos].kind == kind;
     }
 
     Predicate parseOr(int depth) {
         Predicate left = parseAnd(depth);
-        while (m_error.isEmpty() && at(FilterToken::Kind::Or)) {
-            ++m_at;
+        while (m_error.isEmpty() && nextIs(FilterToken::Kind::Or)) {
+            ++m_pos;
             left = [a = std::move(left), b = parseAnd(depth)](const NodeRecord& record,
                                                               qint64 now) {
                 return a(record, now) || b(record, now);
@@ -150,8 +151,8 @@ private:
 
     Predicate parseAnd(int depth) {
         Predicate left = parseUnary(depth);
-        while (m_error.isEmpty() && m_at < m_tokens.size() && !at(FilterToken::Kind::Or) &&
-               !at(FilterToken::Kind::Close)) {
+        while (m_error.isEmpty() && m_pos < m_tokens.size() && !nextIs(FilterToken::Kind::Or) &&
+               !nextIs(FilterToken::Kind::Close)) {
             left = [a = std::move(left), b = parseUnary(depth)](const NodeRecord& record,
                                                                 qint64 now) {
                 return a(record, now) && b(record, now);
@@ -164,10 +165,11 @@ private:
         if (depth > kMaxDepth) {
             return fail(FilterText::tr("Too many brackets or signs inside each other"));
         }
-        if (m_at >= m_tokens.size() || at(FilterToken::Kind::Or) || at(FilterToken::Kind::Close)) {
-            return open(FilterText::tr("A term is missing before or after a sign"));
+        if (m_pos >= m_tokens.size() || nextIs(FilterToken::Kind::Or) ||
+            nextIs(FilterToken::Kind::Close)) {
+            return failIncomplete(FilterText::tr("A term is missing before or after a sign"));
         }
-        const FilterToken token = m_tokens[m_at++];
+        const FilterToken token = m_tokens[m_pos++];
         if (token.kind == FilterToken::Kind::Not) {
             return [inner = parseUnary(depth + 1)](const NodeRecord& record, qint64 now) {
                 return !inner(record, now);
@@ -175,10 +177,10 @@ private:
         }
         if (token.kind == FilterToken::Kind::Open) {
             Predicate inner = parseOr(depth + 1);
-            if (m_error.isEmpty() && !at(FilterToken::Kind::Close)) {
-                return open(FilterText::tr("A bracket is not closed"));
+            if (m_error.isEmpty() && !nextIs(FilterToken::Kind::Close)) {
+                return failIncomplete(FilterText::tr("A bracket is not closed"));
             }
-            ++m_at;
+            ++m_pos;
             return inner;
         }
         return parseTerm(token);
@@ -186,7 +188,7 @@ private:
 
     Predicate parseTerm(const FilterToken& token) {
         if (token.comparison.isEmpty()) {
-            return freeText(token.value);
+            return makeFreeTextTerm(token.value);
         }
         if (token.field == QLatin1String("state")) {
             return parseState(token);
@@ -200,20 +202,20 @@ private:
             return parseTag(tag);
         }
         if (token.field == QLatin1String("accuser")) {
-            return parseAccuser(token);
+            return parseSuspectedBy(token);
         }
         if (token.field == QLatin1String("agree") && !parseAgreement(token).isEmpty()) {
-            return agreementTerm(parseAgreement(token));
+            return makeAgreementTerm(parseAgreement(token));
         }
         for (const NumberField& field : numberFields()) {
             if (token.field == QLatin1String(field.name)) {
-                m_ages = m_ages || token.field == QLatin1String("heard");
-                return parseNumber(withoutColon(token), field);
+                m_timeDependent = m_timeDependent || token.field == QLatin1String("heard");
+                return parseNumber(normalizeComparison(token), field);
             }
         }
         for (const TextField& field : kTextFields) {
             if (token.field == QLatin1String(field.name)) {
-                return checked(token, textTerm(token, field.read));
+                return requireValid(token, makeTextTerm(token, field.read));
             }
         }
         return fail(FilterText::tr("“%1” is no field; there are %2")
@@ -222,7 +224,7 @@ private:
 
     Predicate parseState(const FilterToken& token) {
         if (token.comparison != QLatin1String(":") && token.comparison != QLatin1String("=")) {
-            return checked(token, {});
+            return requireValid(token, {});
         }
         // Names are English in every translation, so that filters can be passed on.
         for (const MemberState state : kMemberStates) {
@@ -231,89 +233,92 @@ private:
                 return [state](const NodeRecord& r, qint64) { return r.state() == state; };
             }
         }
-        const QString sentence =
+        const QString message =
             FilterText::tr("“%1” is no state; there are %2")
                 .arg(token.value, NodeFilter::states().join(QStringLiteral(", ")));
         const QStringList states = NodeFilter::states();
-        const bool begins = std::any_of(states.begin(), states.end(), [&](const QString& state) {
+        const bool isPrefix = std::any_of(states.begin(), states.end(), [&](const QString& state) {
             return state.startsWith(token.value, Qt::CaseInsensitive);
         });
-        return begins ? open(sentence) : fail(sentence);
+        return isPrefix ? failIncomplete(message) : fail(message);
     }
 
     Predicate parseTag(const FilterToken& token) {
         const QString key = token.field.mid(4);
-        return checked(token, textTerm(token, [key](const NodeRecord& record) {
-                           for (const auto& [name, value] : record.tags) {
-                               if (TextFormat::text(name).compare(key, Qt::CaseInsensitive) == 0) {
-                                   return TextFormat::text(value);
-                               }
-                           }
-                           return QString();
-                       }));
+        return requireValid(
+            token, makeTextTerm(token, [key](const NodeRecord& record) {
+                for (const auto& [name, value] : record.tags) {
+                    if (TextFormat::text(name).compare(key, Qt::CaseInsensitive) == 0) {
+                        return TextFormat::text(value);
+                    }
+                }
+                return QString();
+            }));
     }
 
     Predicate parseNumber(const FilterToken& token, const NumberField& field) {
-        const std::optional<double> value = filterValue(token);
+        const std::optional<double> value = parseFilterNumber(token);
         if (!value) {
-            const QString sentence = token.field == QLatin1String("heard")
-                                         ? FilterText::tr("%1 needs a time, such as %2")
-                                         : FilterText::tr("%1 needs a number, such as %2");
-            const QString error = sentence.arg(token.field, QLatin1String(field.example));
-            return begins(token) ? open(error) : fail(error);
+            const QString message = token.field == QLatin1String("heard")
+                                        ? FilterText::tr("%1 needs a time, such as %2")
+                                        : FilterText::tr("%1 needs a number, such as %2");
+            const QString error = message.arg(token.field, QLatin1String(field.example));
+            return isIncompleteValue(token) ? failIncomplete(error) : fail(error);
         }
-        return checked(token, numberTerm(token.comparison, *value, field.read));
+        return requireValid(token, makeNumberTerm(token.comparison, *value, field.read));
     }
 
     /// A value that may still become one: nothing yet behind a colon's sign, or a word's beginning.
-    static bool begins(const FilterToken& token) {
-        const QStringList words = NodeFilter::agreements();
+    static bool isIncompleteValue(const FilterToken& token) {
+        const QStringList keywords = NodeFilter::agreementKeywords();
         return token.value.isEmpty() ||
                (token.field == QLatin1String("agree") &&
-                std::any_of(words.begin(), words.end(), [&](const QString& word) {
-                    return word.startsWith(token.value, Qt::CaseInsensitive);
+                std::any_of(keywords.begin(), keywords.end(), [&](const QString& keyword) {
+                    return keyword.startsWith(token.value, Qt::CaseInsensitive);
                 }));
     }
 
     /// "all" or "split"; empty when a number is meant.
     static QString parseAgreement(const FilterToken& token) {
-        const bool compares =
+        const bool isEquality =
             token.comparison == QLatin1String(":") || token.comparison == QLatin1String("=");
-        const QString word = token.value.toLower();
-        return compares && NodeFilter::agreements().contains(word) ? word : QString();
+        const QString keyword = token.value.toLower();
+        return isEquality && NodeFilter::agreementKeywords().contains(keyword) ? keyword
+                                                                               : QString();
     }
 
-    static Predicate agreementTerm(const QString& word) {
-        return [split = word == QLatin1String("split")](const NodeRecord& record, qint64) {
-            return record.observers() > 0 && record.disagreed() == split;
+    static Predicate makeAgreementTerm(const QString& keyword) {
+        return [split = keyword == QLatin1String("split")](const NodeRecord& record, qint64) {
+            return record.observerCount() > 0 && record.hasDisagreement() == split;
         };
     }
 
-    Predicate parseAccuser(const FilterToken& token) {
+    Predicate parseSuspectedBy(const FilterToken& token) {
         const QString value = token.value;
-        const bool inside = token.comparison == QLatin1String("~");
-        if (!inside && token.comparison != QLatin1String(":") &&
+        const bool isSubstring = token.comparison == QLatin1String("~");
+        if (!isSubstring && token.comparison != QLatin1String(":") &&
             token.comparison != QLatin1String("=")) {
-            return checked(token, {});
+            return requireValid(token, {});
         }
         return [=](const NodeRecord& record, qint64) {
-            return std::any_of(
-                record.accusers.begin(), record.accusers.end(), [&](const Accuser& accuser) {
-                    return inside ? contains(accuser.name, value)
-                                  : accuser.name.compare(value, Qt::CaseInsensitive) == 0;
-                });
+            return std::any_of(record.suspectedBy.begin(), record.suspectedBy.end(),
+                               [&](const Suspecter& suspecter) {
+                                   return isSubstring ? contains(suspecter.name, value)
+                                                      : suspecter.name.compare(
+                                                            value, Qt::CaseInsensitive) == 0;
+                               });
         };
     }
 
-    Predicate checked(const FilterToken& token, const Predicate& predicate) {
+    Predicate requireValid(const FilterToken& token, const Predicate& predicate) {
         return predicate ? predicate
                          : fail(FilterText::tr("%1 cannot be compared with %2")
                                     .arg(token.field, token.comparison));
     }
 
     /// An error that the next letters may heal, when nothing follows.
-    Predicate open(const QString& error) {
-        m_incomplete = m_incomplete || (m_error.isEmpty() && m_at >= m_tokens.size());
+    Predicate failIncomplete(const QString& error) {
+        m_incomplete = m_incomplete || (m_error.isEmpty() && m_pos >= m_tokens.size());
         return fail(error);
     }
 
@@ -326,58 +331,59 @@ private:
     }
 
     std::vector<FilterToken> m_tokens;
-    std::size_t m_at = 0;
+    std::size_t m_pos = 0;
     QString m_error;
     bool m_incomplete = false;
-    bool m_ages = false;
+    bool m_timeDependent = false;
 };
 
 /// How a line that ends with a comparison may go on.
-QString hintFor(const FilterTokens& cut, const QString& text) {
-    const QString whole = text.trimmed().toLower();
-    const bool asksState =
-        whole.endsWith(QLatin1String("state:")) || whole.endsWith(QLatin1String("state="));
-    return cut.incomplete && asksState ? FilterText::tr("The state is one of %1")
-                                             .arg(NodeFilter::states().join(QStringLiteral(", ")))
-                                       : cut.error;
+QString errorOrHint(const FilterTokens& tokenized, const QString& text) {
+    const QString normalized = text.trimmed().toLower();
+    const bool expectsState = normalized.endsWith(QLatin1String("state:")) ||
+                              normalized.endsWith(QLatin1String("state="));
+    return tokenized.incomplete && expectsState
+               ? FilterText::tr("The state is one of %1")
+                     .arg(NodeFilter::states().join(QStringLiteral(", ")))
+               : tokenized.error;
 }
 
 }  // namespace
 
 NodeFilter::Parsed NodeFilter::parse(const QString& text) {
-    FilterTokens cut = cutFilter(text);
-    if (!cut.error.isEmpty() || cut.tokens.empty()) {
-        return {NodeFilter(), hintFor(cut, text), cut.incomplete};
+    FilterTokens tokenized = tokenizeFilter(text);
+    if (!tokenized.error.isEmpty() || tokenized.tokens.empty()) {
+        return {NodeFilter(), errorOrHint(tokenized, text), tokenized.incomplete};
     }
-    Parser parser(std::move(cut.tokens));
+    Parser parser(std::move(tokenized.tokens));
     NodeFilter filter;
     filter.m_predicate = parser.run();
-    filter.m_ages = parser.ages();
+    filter.m_timeDependent = parser.isTimeDependent();
     if (!parser.error().isEmpty()) {
         return {NodeFilter(), parser.error(), parser.incomplete()};
     }
     return {std::move(filter), {}, false};
 }
 
-QString NodeFilter::comparison(const QString& field) {
-    for (const NumberField& known : numberFields()) {
-        if (field == QLatin1String(known.name)) {
-            return QString(QLatin1Char(known.comparison));
+QString NodeFilter::defaultComparison(const QString& field) {
+    for (const NumberField& candidate : numberFields()) {
+        if (field == QLatin1String(candidate.name)) {
+            return QString(QLatin1Char(candidate.comparison));
         }
     }
     return QStringLiteral(":");
 }
 
-QStringList NodeFilter::agreements() {
+QStringList NodeFilter::agreementKeywords() {
     return {QStringLiteral("all"), QStringLiteral("split")};
 }
 
 QStringList NodeFilter::states() {
-    QStringList words;
+    QStringList keywords;
     for (const MemberState state : kMemberStates) {
-        words << QLatin1String(memberStateName(state));
+        keywords << QLatin1String(memberStateName(state));
     }
-    return words;
+    return keywords;
 }
 
 QStringList NodeFilter::fields() {

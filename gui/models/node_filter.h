@@ -30,21 +30,21 @@ public:
         return !m_predicate || m_predicate(record, now);
     }
     /// What matches depends on the time.
-    bool ages() const { return m_ages; }
+    bool isTimeDependent() const { return m_timeDependent; }
     bool isEmpty() const { return !m_predicate; }
     /// Names that may stand before a comparison, for completion and for errors.
     static QStringList fields();
     /// What likely stands behind the field: a colon, or a sign for a number.
-    static QString comparison(const QString& field);
+    static QString defaultComparison(const QString& field);
     /// Values of the field state.
     static QStringList states();
 
     /// Values of the field agree.
-    static QStringList agreements();
+    static QStringList agreementKeywords();
 
 private:
     Predicate m_predicate;
-    bool m_ages = false;
+    bool m_timeDependent = false;
 };
 
 struct NodeFilter::Parsed {

@@ -17,7 +17,7 @@ struct Key {
     int index = 0;
 };
 
-qsizetype digitsAt(QStringView text, qsizetype from) {
+qsizetype countDigitsAt(QStringView text, qsizetype from) {
     qsizetype end = from;
     while (end < text.size() && text[end].isDigit()) {
         ++end;
@@ -41,8 +41,8 @@ int compareNatural(QStringView a, QStringView b) {
     qsizetype i = 0;
     qsizetype j = 0;
     while (i < a.size() && j < b.size()) {
-        const qsizetype digitsA = digitsAt(a, i);
-        const qsizetype digitsB = digitsAt(b, j);
+        const qsizetype digitsA = countDigitsAt(a, i);
+        const qsizetype digitsB = countDigitsAt(b, j);
         int order = 0;
         if (digitsA > 0 && digitsB > 0) {
             order = compareDigits(a.mid(i, digitsA), b.mid(j, digitsB));
@@ -80,12 +80,12 @@ int stateRank(MemberState state) {
     return 5;
 }
 
-std::vector<int> sortedNodes(const NodeStore& store, std::vector<int> indexes, int column,
-                             Qt::SortOrder order) {
-    const bool down = order == Qt::DescendingOrder;
-    const NodeColumn& known = nodeColumn(column);
+std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int column,
+                           Qt::SortOrder order) {
+    const bool descending = order == Qt::DescendingOrder;
+    const NodeColumn& spec = nodeColumn(column);
     const bool byName = column == NodeTableModel::Name;
-    const bool byText = !byName && known.order == nullptr;
+    const bool byText = !byName && spec.sortKey == nullptr;
     const std::vector<int>& ranks = store.nameRanks();
     std::vector<Key> keys;
     std::vector<QString> texts(byText ? static_cast<std::size_t>(store.size()) : 0);
@@ -93,21 +93,21 @@ std::vector<int> sortedNodes(const NodeStore& store, std::vector<int> indexes, i
     for (const int index : indexes) {
         const NodeRecord& record = store.at(index);
         const int rank = ranks[static_cast<std::size_t>(index)];
-        const double number = byName ? rank : known.order != nullptr ? known.order(record) : 0;
+        const double number = byName ? rank : spec.sortKey != nullptr ? spec.sortKey(record) : 0;
         keys.push_back({number, rank, index});
         if (byText) {
-            texts[static_cast<std::size_t>(index)] = known.text(record, /*now=*/0);
+            texts[static_cast<std::size_t>(index)] = spec.text(record, /*now=*/0);
         }
     }
     std::sort(keys.begin(), keys.end(), [&](const Key& a, const Key& b) {
         if (a.number != b.number) {
-            return down ? a.number > b.number : a.number < b.number;
+            return descending ? a.number > b.number : a.number < b.number;
         }
         if (byText) {
             const int text = compareNatural(texts[static_cast<std::size_t>(a.index)],
                                             texts[static_cast<std::size_t>(b.index)]);
             if (text != 0) {
-                return down ? text > 0 : text < 0;
+                return descending ? text > 0 : text < 0;
             }
         }
         return a.rank < b.rank;

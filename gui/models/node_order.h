@@ -16,7 +16,7 @@ int stateRank(MemberState state);
 
 /// `indexes` of records in the order of a NodeTableModel column. Equal cells are ordered by name,
 /// ascending in both directions, so that the order never depends on what came before.
-std::vector<int> sortedNodes(const NodeStore& store, std::vector<int> indexes, int column,
-                             Qt::SortOrder order);
+std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int column,
+                           Qt::SortOrder order);
 
 }  // namespace swimscope::gui

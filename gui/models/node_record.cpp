@@ -9,9 +9,9 @@ namespace swimscope::gui {
 namespace {
 
 /// The smallest value that at least `share` of the sorted values do not exceed; nearest rank.
-double nearestRank(const std::vector<double>& sorted, double share) {
+double nearestRank(const std::vector<double>& sorted, double quantile) {
     const auto rank =
-        static_cast<std::size_t>(std::ceil(share * static_cast<double>(sorted.size())));
+        static_cast<std::size_t>(std::ceil(quantile * static_cast<double>(sorted.size())));
     return sorted[std::clamp<std::size_t>(rank, 1, sorted.size()) - 1];
 }
 
@@ -47,17 +47,17 @@ std::optional<double> NodeRecord::lastRtt() const {
     return found->rttMs;
 }
 
-std::optional<double> NodeRecord::presentRtt() const {
-    constexpr qsizetype kLostInARow = 3;
+std::optional<double> NodeRecord::currentRtt() const {
+    constexpr qsizetype kMaxConsecutiveLosses = 3;
     const auto lost = std::find_if(rtt.rbegin(), rtt.rend(),
                                    [](const RttSample& sample) { return sample.rttMs >= 0; }) -
                       rtt.rbegin();
-    return lost < kLostInARow ? lastRtt() : std::nullopt;
+    return lost < kMaxConsecutiveLosses ? lastRtt() : std::nullopt;
 }
 
 std::optional<double> NodeRecord::lossPercent() const {
-    if (told) {
-        return told->loss() ? std::optional(100 * *told->loss()) : std::nullopt;
+    if (memberStatus) {
+        return memberStatus->loss() ? std::optional(100 * *memberStatus->loss()) : std::nullopt;
     }
     if (rtt.empty()) {
         return std::nullopt;
@@ -67,47 +67,47 @@ std::optional<double> NodeRecord::lossPercent() const {
     return 100.0 * static_cast<double>(lost) / static_cast<double>(rtt.size());
 }
 
-std::optional<double> NodeRecord::agreement() const {
-    if (observers() == 0) {
+std::optional<double> NodeRecord::agreementPercent() const {
+    if (observerCount() == 0) {
         return std::nullopt;
     }
-    return 100.0 * agreeing() / observers();
+    return 100.0 * agreeingCount() / observerCount();
 }
 
-QStringList NodeRecord::accuserNames() const {
+QStringList NodeRecord::suspecterNames() const {
     QStringList names;
-    for (const Accuser& accuser : accusers) {
-        names << accuser.name;
+    for (const Suspecter& suspecter : suspectedBy) {
+        names << suspecter.name;
     }
     return names;
 }
 
-void NodeRecord::addAccuser(Accuser accuser) {
-    const auto known = std::find_if(accusers.begin(), accusers.end(), [&](const Accuser& other) {
-        return other.name == accuser.name;
-    });
-    if (known != accusers.end() && known->hand <= accuser.hand) {
-        known->dead = known->dead || accuser.dead;
+void NodeRecord::addSuspecter(Suspecter suspecter) {
+    const auto existing =
+        std::find_if(suspectedBy.begin(), suspectedBy.end(),
+                     [&](const Suspecter& other) { return other.name == suspecter.name; });
+    if (existing != suspectedBy.end() && existing->source <= suspecter.source) {
+        existing->declaredDead = existing->declaredDead || suspecter.declaredDead;
         return;
     }
-    if (known != accusers.end()) {
-        accuser.dead = accuser.dead || known->dead;
-        accusers.erase(known);
-        --accuserCount;
+    if (existing != suspectedBy.end()) {
+        suspecter.declaredDead = suspecter.declaredDead || existing->declaredDead;
+        suspectedBy.erase(existing);
+        --suspecterCount;
     }
-    ++accuserCount;
-    const auto place =
-        std::upper_bound(accusers.begin(), accusers.end(), accuser.hand,
-                         [](Accuser::Hand hand, const Accuser& b) { return hand < b.hand; });
-    accusers.insert(place, std::move(accuser));
-    if (accusers.size() > kMaxAccusers) {
-        accusers.pop_back();
+    ++suspecterCount;
+    const auto position = std::upper_bound(
+        suspectedBy.begin(), suspectedBy.end(), suspecter.source,
+        [](Suspecter::Source source, const Suspecter& b) { return source < b.source; });
+    suspectedBy.insert(position, std::move(suspecter));
+    if (suspectedBy.size() > kMaxSuspecters) {
+        suspectedBy.pop_back();
     }
 }
 
-void NodeRecord::clearAccusers() {
-    accusers.clear();
-    accuserCount = 0;
+void NodeRecord::clearSuspecters() {
+    suspectedBy.clear();
+    suspecterCount = 0;
 }
 
 void NodeRecord::addSample(RttSample sample) {
@@ -117,28 +117,28 @@ void NodeRecord::addSample(RttSample sample) {
     rtt.push_back(sample);
 }
 
-void NodeRecord::takeBack(qint64 at) {
+void NodeRecord::rewindTo(qint64 at) {
     std::erase_if(rtt, [at](const RttSample& sample) { return sample.at >= at; });
     std::erase_if(history, [at](const StateSpan& span) { return span.at >= at; });
     if (!history.empty()) {
-        judgement = history.back().judgement;
+        verdict = history.back().verdict;
         since = history.back().at;
     }
-    if (lastHeard && *lastHeard >= at) {
+    if (lastSeen && *lastSeen >= at) {
         const auto answered = std::find_if(
             rtt.rbegin(), rtt.rend(), [](const RttSample& sample) { return sample.rttMs >= 0; });
-        lastHeard = answered != rtt.rend() ? std::optional(answered->at) : std::nullopt;
+        lastSeen = answered != rtt.rend() ? std::optional(answered->at) : std::nullopt;
     }
-    clearAccusers();
-    deathAt.reset();
+    clearSuspecters();
+    suspicionDeadline.reset();
 }
 
-void NodeRecord::forgetObserver() {
+void NodeRecord::clearViewpointData() {
     rtt.clear();
     history.clear();
-    lastHeard.reset();
-    clearAccusers();
-    deathAt.reset();
+    lastSeen.reset();
+    clearSuspecters();
+    suspicionDeadline.reset();
 }
 
 void NodeRecord::addSpan(StateSpan span) {

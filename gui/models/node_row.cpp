@@ -15,46 +15,47 @@ struct NodeRow {
     Q_DECLARE_TR_FUNCTIONS(NodeRow)
 };
 
-qint64 ageOf(const NodeRecord& record, qint64 now) {
+qint64 timeInState(const NodeRecord& record, qint64 now) {
     return std::max<qint64>(0, now - record.since);
 }
 
-bool isGone(const NodeRecord& record) {
-    return record.state() == MemberState::Left || record.forgottenSince;
+bool hasLeftOrBeenReaped(const NodeRecord& record) {
+    return record.state() == MemberState::Left || record.reapedAt;
 }
 
 }  // namespace
 
 QString stateText(const NodeRecord& record) {
-    if (record.state() == MemberState::Alive && record.status == QLatin1String("leaving")) {
+    if (record.state() == MemberState::Alive && record.serfStatus == QLatin1String("leaving")) {
         return NodeRow::tr("leaving");
     }
-    return TextFormat::stateWord(record.state());
+    return TextFormat::stateLabel(record.state());
 }
 
-QString accuserText(const Accuser& accuser) {
-    QString how;
-    switch (accuser.hand) {
-        case Accuser::Hand::First:
-            how = NodeRow::tr("first hand");
+QString describeSuspecter(const Suspecter& suspecter) {
+    QString sourceText;
+    switch (suspecter.source) {
+        case Suspecter::Source::Direct:
+            sourceText = NodeRow::tr("first hand");
             break;
-        case Accuser::Hand::Retold:
-            how = NodeRow::tr("by gossip");
+        case Suspecter::Source::Gossip:
+            sourceText = NodeRow::tr("by gossip");
             break;
-        case Accuser::Hand::Table:
-            how = NodeRow::tr("by its table");
+        case Suspecter::Source::MemberList:
+            sourceText = NodeRow::tr("by its table");
             break;
-        case Accuser::Hand::Second:
-            how = NodeRow::tr("passed on");
+        case Suspecter::Source::SecondHand:
+            sourceText = NodeRow::tr("passed on");
             break;
     }
-    return accuser.dead ? NodeRow::tr("%1 declared it dead (%2)").arg(accuser.name, how)
-                        : NodeRow::tr("%1 suspects it (%2)").arg(accuser.name, how);
+    return suspecter.declaredDead
+               ? NodeRow::tr("%1 declared it dead (%2)").arg(suspecter.name, sourceText)
+               : NodeRow::tr("%1 suspects it (%2)").arg(suspecter.name, sourceText);
 }
 
-QString accusersText(const NodeRecord& record) {
-    const QStringList names = record.accuserNames();
-    const auto unnamed = record.accuserCount - static_cast<int>(names.size());
+QString suspectedByText(const NodeRecord& record) {
+    const QStringList names = record.suspecterNames();
+    const auto unnamed = record.suspecterCount - static_cast<int>(names.size());
     return names.join(QStringLiteral(", ")) +
            (unnamed > 0 ? QStringLiteral(" +%1").arg(unnamed) : QString());
 }
@@ -64,44 +65,43 @@ QString tagsText(const NodeRecord& record) {
                                : TextFormat::tags(record.tags);
 }
 
-std::optional<double> shownRtt(const NodeRecord& record) {
-    if (record.self || isGone(record) || record.state() == MemberState::Dead) {
+std::optional<double> displayedRtt(const NodeRecord& record) {
+    if (record.isLocal || hasLeftOrBeenReaped(record) || record.state() == MemberState::Dead) {
         return std::nullopt;
     }
-    return record.presentRtt();
+    return record.currentRtt();
 }
 
-std::optional<double> shownLoss(const NodeRecord& record) {
-    if (record.self || isGone(record)) {
+std::optional<double> displayedLoss(const NodeRecord& record) {
+    if (record.isLocal || hasLeftOrBeenReaped(record)) {
         return std::nullopt;
     }
     return record.state() == MemberState::Dead ? std::optional<double>(100) : record.lossPercent();
 }
 
-QString spokenText(const NodeRecord& record, qint64 now) {
+QString accessibleSummary(const NodeRecord& record, qint64 now) {
     QString text = NodeRow::tr("%1, %2 for %3")
                        .arg(record.name, stateText(record),
-                            TextFormat::age(ageOf(record, now), record.sinceBefore));
-    if (record.self) {
+                            TextFormat::age(timeInState(record, now), record.sinceIsUpperBound));
+    if (record.isLocal) {
         text += NodeRow::tr(", this is us");
     }
-    if (!record.accusers.empty()) {
-        text += NodeRow::tr(", accused by %1").arg(accusersText(record));
+    if (!record.suspectedBy.empty()) {
+        text += NodeRow::tr(", accused by %1").arg(suspectedByText(record));
     }
-    if (record.disagreed()) {
+    if (record.hasDisagreement()) {
         text += NodeRow::tr(", %1 of %2 observers agree")
-                    .arg(record.agreeing())
-                    .arg(record.observers());
+                    .arg(record.agreeingCount())
+                    .arg(record.observerCount());
     }
-    if (record.judgement.unread) {
+    if (record.verdict.indirect) {
         text += NodeRow::tr(", not asked or no answer");
     }
-    if (record.forgottenSince) {
-        text +=
-            record.told
-                ? NodeRow::tr(", forgotten by the cluster since %1")
-                      .arg(TextFormat::beginning(*record.forgottenSince, record.forgottenBefore))
-                : NodeRow::tr(", forgotten by our member");
+    if (record.reapedAt) {
+        text += record.memberStatus
+                    ? NodeRow::tr(", forgotten by the cluster since %1")
+                          .arg(TextFormat::startTime(*record.reapedAt, record.reapedAtIsUpperBound))
+                    : NodeRow::tr(", forgotten by our member");
     }
     if (record.isAcknowledged()) {
         text += NodeRow::tr(", acknowledged");

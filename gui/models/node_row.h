@@ -12,14 +12,14 @@ QString stateText(const NodeRecord& record);
 /// Tags as "k=v k=v"; other metadata as text where printable, else hexadecimal.
 QString tagsText(const NodeRecord& record);
 /// "db-1, db-2 +7": those that are known by name, and how many others there are.
-QString accusersText(const NodeRecord& record);
+QString suspectedByText(const NodeRecord& record);
 /// "db-1 suspects it (first hand)".
-QString accuserText(const Accuser& accuser);
+QString describeSuspecter(const Suspecter& suspecter);
 /// What the RTT column shows a number for: nothing for ourselves and for whoever is gone.
-std::optional<double> shownRtt(const NodeRecord& record);
+std::optional<double> displayedRtt(const NodeRecord& record);
 /// Percent; 100 for the dead.
-std::optional<double> shownLoss(const NodeRecord& record);
+std::optional<double> displayedLoss(const NodeRecord& record);
 /// A sentence for screen readers: "web-07, suspect for 3.2 s, accused by db-1".
-QString spokenText(const NodeRecord& record, qint64 now);
+QString accessibleSummary(const NodeRecord& record, qint64 now);
 
 }  // namespace swimscope::gui

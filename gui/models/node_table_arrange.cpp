@@ -7,17 +7,17 @@
 
 namespace swimscope::gui {
 
-void NodeTableModel::arrange(std::vector<int> wanted) {
-    removeOthers(wanted);
-    appendMissing(wanted);
-    if (m_order != wanted) {
-        relayout(std::move(wanted));
+void NodeTableModel::setRows(std::vector<int> target) {
+    removeUnlisted(target);
+    appendMissing(target);
+    if (m_order != target) {
+        relayout(std::move(target));
     }
 }
 
-void NodeTableModel::removeOthers(const std::vector<int>& wanted) {
+void NodeTableModel::removeUnlisted(const std::vector<int>& target) {
     std::vector<bool> keep(m_rows.size(), false);
-    for (const int record : wanted) {
+    for (const int record : target) {
         keep[static_cast<std::size_t>(record)] = true;
     }
     std::vector<int> order = m_order;
@@ -27,26 +27,26 @@ void NodeTableModel::removeOthers(const std::vector<int>& wanted) {
     if (middle == order.end()) {
         return;
     }
-    const auto kept = static_cast<std::size_t>(middle - order.begin());
+    const auto keptCount = static_cast<std::size_t>(middle - order.begin());
     if (order != m_order) {
         relayout(std::move(order));
     }
-    beginRemoveRows({}, static_cast<int>(kept), rowCount() - 1);
-    m_order.resize(kept);
-    renumber();
+    beginRemoveRows({}, static_cast<int>(keptCount), rowCount() - 1);
+    m_order.resize(keptCount);
+    rebuildRowIndex();
     endRemoveRows();
 }
 
-void NodeTableModel::appendMissing(const std::vector<int>& wanted) {
+void NodeTableModel::appendMissing(const std::vector<int>& target) {
     std::vector<int> missing;
-    std::copy_if(wanted.begin(), wanted.end(), std::back_inserter(missing),
+    std::copy_if(target.begin(), target.end(), std::back_inserter(missing),
                  [&](int record) { return m_rows[static_cast<std::size_t>(record)] < 0; });
     if (missing.empty()) {
         return;
     }
     beginInsertRows({}, rowCount(), rowCount() + static_cast<int>(missing.size()) - 1);
     m_order.insert(m_order.end(), missing.begin(), missing.end());
-    renumber();
+    rebuildRowIndex();
     endInsertRows();
 }
 
@@ -59,7 +59,7 @@ void NodeTableModel::relayout(std::vector<int> order) {
         records.push_back(m_order[static_cast<std::size_t>(old.row())]);
     }
     m_order = std::move(order);
-    renumber();
+    rebuildRowIndex();
     QModelIndexList after;
     after.reserve(before.size());
     for (qsizetype i = 0; i < before.size(); ++i) {
@@ -70,14 +70,14 @@ void NodeTableModel::relayout(std::vector<int> order) {
     Q_EMIT layoutChanged({}, VerticalSortHint);
 }
 
-void NodeTableModel::renumber() {
+void NodeTableModel::rebuildRowIndex() {
     m_rows.assign(static_cast<std::size_t>(m_store.size()), -1);
     for (std::size_t row = 0; row < m_order.size(); ++row) {
         m_rows[static_cast<std::size_t>(m_order[row])] = static_cast<int>(row);
     }
 }
 
-void NodeTableModel::announceRows(const std::vector<int>& touched) {
+void NodeTableModel::emitRowsChanged(const std::vector<int>& touched) {
     std::vector<int> rows;
     for (const int record : touched) {
         if (m_rows[static_cast<std::size_t>(record)] >= 0) {

@@ -25,21 +25,21 @@ QVariant NodeTableModel::data(const QModelIndex& index, int role) const {
     if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
         return {};
     }
-    const NodeRecord& shown = m_store.at(m_order[static_cast<std::size_t>(index.row())]);
-    if (role == FreshRole) {
+    const NodeRecord& node = m_store.at(m_order[static_cast<std::size_t>(index.row())]);
+    if (role == HighlightRole) {
         const int record = m_order[static_cast<std::size_t>(index.row())];
-        return ((m_fresh.value(record) | m_fading.value(record)) &
-                nodeColumn(index.column()).value) != 0;
+        return ((m_highlighted.value(record) | m_fading.value(record)) &
+                nodeColumn(index.column()).changeFlag) != 0;
     }
     if (role == RecordRole) {
-        return QVariant::fromValue(static_cast<void*>(const_cast<NodeRecord*>(&shown)));
+        return QVariant::fromValue(static_cast<void*>(const_cast<NodeRecord*>(&node)));
     }
-    return nodeCell(shown, index.column(), role, m_now);
+    return nodeCellData(node, index.column(), role, m_now);
 }
 
 QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, int role) const {
     return orientation == Qt::Horizontal && section >= 0 && section < ColumnCount
-               ? nodeHeader(section, role)
+               ? nodeHeaderData(section, role)
                : QVariant();
 }
 
@@ -47,24 +47,24 @@ void NodeTableModel::sort(int column, Qt::SortOrder order) {
     m_sortColumn = column >= 0 && column < ColumnCount ? column : StateColumn;
     m_sortOrder = column >= 0 ? order : Qt::AscendingOrder;
     m_orderStale = false;
-    arrange(sorted(m_order));
+    setRows(sorted(m_order));
 }
 
-void NodeTableModel::apply(const std::vector<observe::Report>& reports) {
-    for (const observe::Report& report : reports) {
+void NodeTableModel::apply(const std::vector<observe::EventRecord>& reports) {
+    for (const observe::EventRecord& report : reports) {
         m_store.apply(report);
     }
-    m_now = m_lab ? clock() : std::max(m_now, m_store.now());
+    m_now = m_labTime ? referenceTime() : std::max(m_now, m_store.now());
     flush();
 }
 
 void NodeTableModel::clear() {
     beginResetModel();
     m_store.clear();
-    m_lab.reset();
+    m_labTime.reset();
     m_order.clear();
     m_rows.clear();
-    m_fresh.clear();
+    m_highlighted.clear();
     m_fading.clear();
     endResetModel();
     m_scale = 1;
@@ -84,7 +84,7 @@ QString NodeTableModel::setFilter(const QString& text) {
     }
     m_filter = std::move(parsed.filter);
     m_filterText = text;
-    arrange(sorted(matching()));
+    setRows(sorted(matchingRecords()));
     Q_EMIT countsChanged();
     return {};
 }
@@ -94,61 +94,61 @@ QString NodeTableModel::filterText() const {
 }
 
 FilterVocabulary NodeTableModel::vocabulary() const {
-    return vocabularyOf(m_store);
+    return collectVocabulary(m_store);
 }
 
-void NodeTableModel::cool() {
-    const ChangedCells cooled = std::exchange(m_fading, std::exchange(m_fresh, {}));
-    announceCells(cooled);
+void NodeTableModel::fadeHighlights() {
+    const ChangedCells expired = std::exchange(m_fading, std::exchange(m_highlighted, {}));
+    emitHighlightsChanged(expired);
 }
 
-void NodeTableModel::warm(const ChangedCells& values) {
+void NodeTableModel::addHighlights(const ChangedCells& values) {
     for (auto value = values.begin(); value != values.end(); ++value) {
-        m_fresh[value.key()] |= value.value();
+        m_highlighted[value.key()] |= value.value();
     }
     if (!values.isEmpty()) {
-        Q_EMIT warmed();
+        Q_EMIT highlightsAdded();
     }
 }
 
-void NodeTableModel::announceCells(const ChangedCells& cells) {
+void NodeTableModel::emitHighlightsChanged(const ChangedCells& cells) {
     for (auto cell = cells.begin(); cell != cells.end(); ++cell) {
         const int row = m_rows[static_cast<std::size_t>(cell.key())];
         if (row >= 0) {
-            Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1), {FreshRole});
+            Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1), {HighlightRole});
         }
     }
 }
 
-void NodeTableModel::standAt(base::Instant instant) {
-    m_lab = m_store.wallOf(instant);
+void NodeTableModel::setLabTime(base::Instant instant) {
+    m_labTime = m_store.toWallTime(instant);
 }
 
-QString NodeTableModel::silentViewpoint() const {
-    return m_lab && totalCount() == 0 ? m_store.self() : QString();
+QString NodeTableModel::stoppedViewpoint() const {
+    return m_labTime && totalCount() == 0 ? m_store.localName() : QString();
 }
 
-qint64 NodeTableModel::clock() const {
-    return m_lab.value_or(m_now);
+qint64 NodeTableModel::referenceTime() const {
+    return m_labTime.value_or(m_now);
 }
 
 void NodeTableModel::tick(qint64 now) {
-    m_now = m_lab ? clock() : std::max(now, m_store.now());
+    m_now = m_labTime ? referenceTime() : std::max(now, m_store.now());
     if (std::exchange(m_scaleStale, false)) {
-        m_scale = sparklineScaleOf(m_store).value_or(m_scale);
+        m_scale = computeSparklineScale(m_store).value_or(m_scale);
     }
     if (m_orderStale && !m_frozen) {
         m_orderStale = false;
-        arrange(sorted(m_order));
+        setRows(sorted(m_order));
     }
-    if (m_filter.ages()) {
+    if (m_filter.isTimeDependent()) {
         // Whoever was not heard for some time comes to match, or does not any more.
-        arrange(m_frozen ? stillWanted(everybody()) : sorted(matching()));
+        setRows(m_frozen ? visibleRecords(allRecords()) : sorted(matchingRecords()));
     }
     if (!m_order.empty()) {
         // The two that age stand side by side; nothing else is painted again.
         const int last = rowCount() - 1;
-        Q_EMIT dataChanged(index(0, StateFor), index(last, LastHeard),
+        Q_EMIT dataChanged(index(0, TimeInState), index(last, LastSeen),
                            {Qt::DisplayRole, Qt::ToolTipRole, Qt::AccessibleTextRole});
     }
 }
@@ -157,21 +157,21 @@ void NodeTableModel::setOrderFrozen(bool frozen) {
     m_frozen = frozen;
     if (!frozen && m_orderStale) {
         m_orderStale = false;
-        arrange(sorted(m_order));
+        setRows(sorted(m_order));
     }
 }
 
-void NodeTableModel::remove(const std::vector<bool>& goes) {
-    std::vector<int> wanted = m_order;
-    std::erase_if(wanted, [&](int i) { return goes[static_cast<std::size_t>(i)]; });
-    arrange(std::move(wanted));
-    m_fresh.clear();
+void NodeTableModel::remove(const std::vector<bool>& marked) {
+    std::vector<int> target = m_order;
+    std::erase_if(target, [&](int i) { return marked[static_cast<std::size_t>(i)]; });
+    setRows(std::move(target));
+    m_highlighted.clear();
     m_fading.clear();
-    const std::vector<int> moved = m_store.remove(goes);
+    const std::vector<int> moved = m_store.remove(marked);
     for (int& record : m_order) {
         record = moved[static_cast<std::size_t>(record)];
     }
-    renumber();
+    rebuildRowIndex();
     recount();
     Q_EMIT countsChanged();
 }
@@ -180,7 +180,7 @@ int NodeTableModel::totalCount() const {
     return m_store.size();
 }
 
-int NodeTableModel::countOf(MemberState state) const {
+int NodeTableModel::countByState(MemberState state) const {
     return m_counts.states[static_cast<std::size_t>(state)];
 }
 
@@ -204,8 +204,8 @@ QStringList NodeTableModel::nodeNames() const {
     return names;
 }
 
-std::vector<WhoSays> NodeTableModel::whoSays(const QString& name) const {
-    return m_store.whoSays(name);
+std::vector<ReportedStateRow> NodeTableModel::reportedStates(const QString& name) const {
+    return m_store.reportedStates(name);
 }
 
 double NodeTableModel::sparklineScale() const {
@@ -214,23 +214,23 @@ double NodeTableModel::sparklineScale() const {
 
 void NodeTableModel::flush() {
     const NodeStore::Changes changes = m_store.takeChanges();
-    if (changes.touched.empty() && !changes.blind) {
+    if (changes.touched.empty() && !changes.connectionChanged) {
         return;
     }
     m_rows.resize(static_cast<std::size_t>(m_store.size()), -1);
     m_orderStale = true;
-    m_scaleStale = m_scaleStale || changes.rtts;
-    if (changes.states || visibilityChanged(changes.touched)) {
-        std::vector<int> wanted = stillWanted(changes.touched);
+    m_scaleStale = m_scaleStale || changes.rttsChanged;
+    if (changes.statesChanged || visibilityChanged(changes.touched)) {
+        std::vector<int> target = visibleRecords(changes.touched);
         if (!m_frozen) {
-            wanted = sorted(std::move(wanted));
+            target = sorted(std::move(target));
             m_orderStale = false;
         }
-        arrange(std::move(wanted));
+        setRows(std::move(target));
     }
-    warm(changes.values);
-    announceRows(changes.touched);
-    if (changes.blind && !m_order.empty()) {
+    addHighlights(changes.changedFields);
+    emitRowsChanged(changes.touched);
+    if (changes.connectionChanged && !m_order.empty()) {
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     }
     // By name, because a slot may lead to another change of the records.
@@ -238,16 +238,16 @@ void NodeTableModel::flush() {
     for (const int record : changes.touched) {
         names.append(m_store.at(record).name);
     }
-    if (changes.gone) {
-        remove(m_store.gone());
-    } else if (changes.states || changes.blind) {
+    if (changes.pendingRemovals) {
+        remove(m_store.pendingRemovals());
+    } else if (changes.statesChanged || changes.connectionChanged) {
         recount();
         Q_EMIT countsChanged();
     }
     // Peers of a lab invent names for nothing, and what is left of them must not pile up. A quarter
     // goes at once, or every further one would walk the whole table.
-    if (m_counts.forgotten > kMaxForgotten && !m_store.concludes()) {
-        remove(m_store.oldestForgotten(m_counts.forgotten - kMaxForgotten * 3 / 4));
+    if (m_counts.reaped > kMaxReaped && !m_store.hasClusterStatus()) {
+        remove(m_store.oldestReaped(m_counts.reaped - kMaxReaped * 3 / 4));
     }
     for (const QString& name : names) {
         Q_EMIT nodeChanged(name);
@@ -256,38 +256,39 @@ void NodeTableModel::flush() {
 
 bool NodeTableModel::visibilityChanged(const std::vector<int>& touched) const {
     return std::any_of(touched.begin(), touched.end(), [&](int i) {
-        return wants(i) != (m_rows[static_cast<std::size_t>(i)] >= 0);
+        return matchesFilter(i) != (m_rows[static_cast<std::size_t>(i)] >= 0);
     });
 }
 
-std::vector<int> NodeTableModel::stillWanted(const std::vector<int>& touched) const {
-    std::vector<int> wanted;
-    wanted.reserve(m_order.size() + touched.size());
-    std::copy_if(m_order.begin(), m_order.end(), std::back_inserter(wanted),
-                 [&](int i) { return wants(i); });
-    std::copy_if(touched.begin(), touched.end(), std::back_inserter(wanted),
-                 [&](int i) { return m_rows[static_cast<std::size_t>(i)] < 0 && wants(i); });
-    return wanted;
+std::vector<int> NodeTableModel::visibleRecords(const std::vector<int>& touched) const {
+    std::vector<int> target;
+    target.reserve(m_order.size() + touched.size());
+    std::copy_if(m_order.begin(), m_order.end(), std::back_inserter(target),
+                 [&](int i) { return matchesFilter(i); });
+    std::copy_if(touched.begin(), touched.end(), std::back_inserter(target), [&](int i) {
+        return m_rows[static_cast<std::size_t>(i)] < 0 && matchesFilter(i);
+    });
+    return target;
 }
 
-std::vector<int> NodeTableModel::everybody() const {
+std::vector<int> NodeTableModel::allRecords() const {
     std::vector<int> all(static_cast<std::size_t>(m_store.size()));
     std::iota(all.begin(), all.end(), 0);
     return all;
 }
 
-std::vector<int> NodeTableModel::matching() const {
-    std::vector<int> found = everybody();
-    std::erase_if(found, [this](int i) { return !wants(i); });
+std::vector<int> NodeTableModel::matchingRecords() const {
+    std::vector<int> found = allRecords();
+    std::erase_if(found, [this](int i) { return !matchesFilter(i); });
     return found;
 }
 
-bool NodeTableModel::wants(int record) const {
+bool NodeTableModel::matchesFilter(int record) const {
     return m_filter.matches(m_store.at(record), m_now);
 }
 
 std::vector<int> NodeTableModel::sorted(std::vector<int> indexes) const {
-    return sortedNodes(m_store, std::move(indexes), m_sortColumn, m_sortOrder);
+    return sortNodes(m_store, std::move(indexes), m_sortColumn, m_sortOrder);
 }
 
 void NodeTableModel::recount() {
@@ -295,12 +296,12 @@ void NodeTableModel::recount() {
     for (int i = 0; i < m_store.size(); ++i) {
         const NodeRecord& record = m_store.at(i);
         ++m_counts.states[static_cast<std::size_t>(record.state())];
-        m_counts.forgotten += record.forgottenSince ? 1 : 0;
-        if (record.told &&
-            (record.told->role()->product == "Consul" || record.told->role()->product == "Nomad")) {
-            m_counts.told << Type << Build << Datacenter;
-            if (!record.told->role()->segment.empty()) {
-                m_counts.told << Segment;
+        m_counts.reaped += record.reapedAt ? 1 : 0;
+        if (record.memberStatus && (record.memberStatus->role()->product == "Consul" ||
+                                    record.memberStatus->role()->product == "Nomad")) {
+            m_counts.populatedColumns << Type << Build << Datacenter;
+            if (!record.memberStatus->role()->segment.empty()) {
+                m_counts.populatedColumns << Segment;
             }
         }
     }

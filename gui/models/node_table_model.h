@@ -33,10 +33,10 @@ public:
         Segment,
         Rtt,
         Loss,
-        Agree,     ///< observers that hold the state shown
-        Accusers,  ///< who suspects it or declared it dead
-        StateFor,
-        LastHeard,
+        Agreement,    ///< observers that hold the state shown
+        SuspectedBy,  ///< who suspects it or declared it dead
+        TimeInState,
+        LastSeen,
         Flaps,
         Incarnation,
         Tags,
@@ -48,15 +48,15 @@ public:
         NodeNameRole,
         /// const NodeRecord* as void*; valid until the next change of the model.
         RecordRole,
-        /// bool: the value changed a moment ago; until cool() has been called twice.
-        FreshRole,
+        /// bool: the value changed a moment ago; until fadeHighlights() has been called twice.
+        HighlightRole,
         /// QString: what a screen reader says about the row's state.
-        SpokenRole,
+        AccessibleSummaryRole,
     };
 
     /// Members of a lab that are shown though its viewpoint has forgotten them, at most; the ones
     /// forgotten first go first.
-    static constexpr int kMaxForgotten = 5000;
+    static constexpr int kMaxReaped = 5000;
 
     explicit NodeTableModel(QObject* parent = nullptr);
 
@@ -67,7 +67,7 @@ public:
     void sort(int column, Qt::SortOrder order) override;
 
     /// All reports of one batch that concern nodes; one change signal per touched range.
-    void apply(const std::vector<observe::Report>& reports);
+    void apply(const std::vector<observe::EventRecord>& reports);
     void clear();
     /// Filter language of the window: `state:suspect name~web tag.role:db rtt>50 !state:left
     /// "text"`, blanks are AND, `|` is OR. A wrong filter keeps the last good result; returns the
@@ -83,40 +83,40 @@ public:
     /// time in milliseconds since the epoch.
     void tick(qint64 now);
     /// A lab stands at this instant of its own time, from which ages are counted until clear().
-    void standAt(base::Instant instant);
+    void setLabTime(base::Instant instant);
     /// From when ages are counted, milliseconds since the epoch: a lab's time, otherwise that of
     /// the last tick.
-    qint64 clock() const;
+    qint64 referenceTime() const;
     /// Who is seen through in a lab and knows nobody, because it does not run; empty otherwise.
-    QString silentViewpoint() const;
-    /// Time goes by for values that changed: called at a steady pace while isWarm().
-    void cool();
-    bool isWarm() const { return !m_fresh.isEmpty() || !m_fading.isEmpty(); }
+    QString stoppedViewpoint() const;
+    /// Time goes by for values that changed: called at a steady pace while hasHighlights().
+    void fadeHighlights();
+    bool hasHighlights() const { return !m_highlighted.isEmpty() || !m_fading.isEmpty(); }
     /// No re-sorting while the pointer is over the table.
     void setOrderFrozen(bool frozen);
 
     /// Since when nobody answers us: everything shown is as of then. Milliseconds since the epoch.
-    std::optional<qint64> blindSince() const { return m_store.blindSince(); }
+    std::optional<qint64> connectionLostSince() const { return m_store.connectionLostSince(); }
     /// Of the columns from Type to Segment: there are Consul or Nomad members that say it.
-    bool isTold(int column) const { return m_counts.told.contains(column); }
+    bool hasColumnData(int column) const { return m_counts.populatedColumns.contains(column); }
 
     /// All records, forgotten ones included, filtered out or not.
     int totalCount() const;
     /// Of all records: together they are totalCount().
-    int countOf(MemberState state) const;
+    int countByState(MemberState state) const;
     const NodeRecord* record(const QString& name) const;
     int rowOf(const QString& name) const;
     /// Of a watching session: each observer's word about the node, those that differ first. Costs a
     /// look at every observer.
-    std::vector<WhoSays> whoSays(const QString& name) const;
+    std::vector<ReportedStateRow> reportedStates(const QString& name) const;
     QStringList nodeNames() const;
     /// p99 scale shared by all sparklines, milliseconds.
     double sparklineScale() const;
 
 Q_SIGNALS:
     void countsChanged();
-    /// A value that is shown changed, and FreshRole says which.
-    void warmed();
+    /// A value that is shown changed, and HighlightRole says which.
+    void highlightsAdded();
     /// Any change of this node, also when it is filtered out.
     void nodeChanged(const QString& name);
 
@@ -124,25 +124,25 @@ private:
     using ChangedCells = QHash<int, unsigned>;
 
     void flush();
-    void warm(const ChangedCells& values);
-    void announceCells(const ChangedCells& cells);
+    void addHighlights(const ChangedCells& values);
+    void emitHighlightsChanged(const ChangedCells& cells);
     /// Visible rows of the present order, then records that have just become visible.
-    std::vector<int> stillWanted(const std::vector<int>& touched) const;
+    std::vector<int> visibleRecords(const std::vector<int>& touched) const;
     bool visibilityChanged(const std::vector<int>& touched) const;
-    std::vector<int> everybody() const;
-    std::vector<int> matching() const;
-    bool wants(int record) const;
+    std::vector<int> allRecords() const;
+    std::vector<int> matchingRecords() const;
+    bool matchesFilter(int record) const;
     std::vector<int> sorted(std::vector<int> indexes) const;
     /// Brings the rows to `wanted` in at most one removal, one insertion and two moves, so that
     /// selections survive and 10,000 rows cost no more signals than one.
-    void arrange(std::vector<int> wanted);
-    void removeOthers(const std::vector<int>& wanted);
-    void appendMissing(const std::vector<int>& wanted);
+    void setRows(std::vector<int> target);
+    void removeUnlisted(const std::vector<int>& target);
+    void appendMissing(const std::vector<int>& target);
     void relayout(std::vector<int> order);
-    void renumber();
-    void announceRows(const std::vector<int>& touched);
+    void rebuildRowIndex();
+    void emitRowsChanged(const std::vector<int>& touched);
     void recount();
-    void remove(const std::vector<bool>& goes);
+    void remove(const std::vector<bool>& marked);
 
     NodeStore m_store;
     NodeFilter m_filter;
@@ -158,16 +158,16 @@ private:
     bool m_orderStale = false;
     bool m_scaleStale = false;
     double m_scale = 1;
-    /// Bits of NodeStore::Value by record: changed in this and in the last stretch of time.
-    ChangedCells m_fresh;
+    /// Bits of NodeStore::Field by record: changed in this and in the last stretch of time.
+    ChangedCells m_highlighted;
     ChangedCells m_fading;
     qint64 m_now = 0;
-    std::optional<qint64> m_lab;
+    std::optional<qint64> m_labTime;
     struct Counts {
         std::array<int, kMemberStates.size()> states{};
-        int forgotten = 0;
+        int reaped = 0;
         /// Columns from Type to Segment that say something.
-        QSet<int> told;
+        QSet<int> populatedColumns;
     };
     Counts m_counts;
 };

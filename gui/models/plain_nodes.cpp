@@ -11,18 +11,18 @@ namespace {
 
 /// Of a node what is copied in no time, even for tens of thousands. The rest is worked out where
 /// the table is written.
-struct PlainNode {
+struct ExportNode {
     QString name;
     QString address;
-    diagnosis::Judgement judgement;
+    diagnosis::NodeVerdict verdict;
     qint64 since = 0;
-    bool sinceBefore = false;
-    std::optional<diagnosis::MemberStatus> told;
-    QStringList accusers;
+    bool sinceIsUpperBound = false;
+    std::optional<diagnosis::MemberStatus> memberStatus;
+    QStringList suspectedBy;
     std::optional<double> rtt;
     std::optional<double> loss;
-    std::optional<qint64> lastHeard;
-    std::optional<qint64> forgottenSince;
+    std::optional<qint64> lastSeen;
+    std::optional<qint64> reapedAt;
     std::uint32_t incarnation = 0;
     QString status;
     base::Bytes meta;
@@ -30,33 +30,44 @@ struct PlainNode {
     dialect::Tags tags = {};
 };
 
-using NodeField = PlainField<PlainNode>;
+using NodeField = ExportField<ExportNode>;
 
-PlainNode plainNode(const NodeRecord& node) {
-    return {node.name,        node.address,   node.judgement,      node.since,
-            node.sinceBefore, node.told,      node.accuserNames(), shownRtt(node),
-            shownLoss(node),  node.lastHeard, node.forgottenSince, node.incarnation,
-            node.status,      node.meta};
+ExportNode makeExportNode(const NodeRecord& node) {
+    return {node.name,
+            node.address,
+            node.verdict,
+            node.since,
+            node.sinceIsUpperBound,
+            node.memberStatus,
+            node.suspecterNames(),
+            displayedRtt(node),
+            displayedLoss(node),
+            node.lastSeen,
+            node.reapedAt,
+            node.incarnation,
+            node.serfStatus,
+            node.meta};
 }
 
 /// How many observers agree, and of how many; nothing where none has answered.
-NodeField countField(const char* name, std::uint32_t diagnosis::Assessment::*count) {
-    return {name, [count](const PlainNode& node) {
-                return node.told && node.told->of() > 0
-                           ? QVariant((*node.told->assessment()).*count)
+NodeField countField(const char* name, std::uint32_t diagnosis::NodeEvaluation::*count) {
+    return {name, [count](const ExportNode& node) {
+                return node.memberStatus && node.memberStatus->voters() > 0
+                           ? QVariant((*node.memberStatus->evaluation()).*count)
                            : QVariant();
             }};
 }
 
 /// What the product's own list of members says.
 NodeField roleField(const char* name, std::string dialect::MemberRole::*part) {
-    return {name, [part](const PlainNode& node) {
-                return node.told ? plainText(TextFormat::text((*node.told->role()).*part))
-                                 : QVariant();
+    return {name, [part](const ExportNode& node) {
+                return node.memberStatus
+                           ? exportText(TextFormat::text((*node.memberStatus->role()).*part))
+                           : QVariant();
             }};
 }
 
-QVariant plainTags(const dialect::Tags& tags) {
+QVariant exportTags(const dialect::Tags& tags) {
     QVariantMap plain;
     for (const auto& [key, value] : tags) {
         plain.insert(TextFormat::text(key), TextFormat::text(value));
@@ -65,57 +76,62 @@ QVariant plainTags(const dialect::Tags& tags) {
 }
 
 /// Metadata that is no tags.
-base::BytesView otherMeta(const PlainNode& node) {
-    return node.tags.empty() ? dialect::shownMeta(node.meta) : base::BytesView();
+base::BytesView nonTagMetadata(const ExportNode& node) {
+    return node.tags.empty() ? dialect::displayableMeta(node.meta) : base::BytesView();
 }
 
 std::vector<NodeField> nodeFields() {
     return {
-        {"node", [](const PlainNode& n) { return n.name; }},
-        {"address", [](const PlainNode& n) { return plainText(n.address); }},
-        {"verdict", [](const PlainNode& n) { return memberStateName(memberState(n.judgement)); }},
-        {"state", [](const PlainNode& n) { return verdictName(n.judgement.verdict); }},
-        {"unread", [](const PlainNode& n) { return n.judgement.unread; }},
-        {"since", [](const PlainNode& n) { return plainTime(n.since); }},
-        {"sinceBefore", [](const PlainNode& n) { return n.sinceBefore; }},
-        countField("agree", &diagnosis::Assessment::agree),
-        countField("of", &diagnosis::Assessment::of),
-        {"accusers", [](const PlainNode& n) { return n.accusers; }},
-        {"rttMs", [](const PlainNode& n) { return plainNumber(n.rtt); }},
-        {"lossPercent", [](const PlainNode& n) { return plainNumber(n.loss); }},
-        {"lastHeard", [](const PlainNode& n) { return plainTime(n.lastHeard.value_or(0)); }},
-        {"forgotten", [](const PlainNode& n) { return plainTime(n.forgottenSince.value_or(0)); }},
+        {"node", [](const ExportNode& n) { return n.name; }},
+        {"address", [](const ExportNode& n) { return exportText(n.address); }},
+        {"verdict", [](const ExportNode& n) { return memberStateName(toMemberState(n.verdict)); }},
+        {"state", [](const ExportNode& n) { return verdictName(n.verdict.verdict); }},
+        {"unread", [](const ExportNode& n) { return n.verdict.indirect; }},
+        {"since", [](const ExportNode& n) { return exportTime(n.since); }},
+        {"sinceBefore", [](const ExportNode& n) { return n.sinceIsUpperBound; }},
+        countField("agree", &diagnosis::NodeEvaluation::agreeing),
+        countField("of", &diagnosis::NodeEvaluation::voters),
+        {"accusers", [](const ExportNode& n) { return n.suspectedBy; }},
+        {"rttMs", [](const ExportNode& n) { return exportNumber(n.rtt); }},
+        {"lossPercent", [](const ExportNode& n) { return exportNumber(n.loss); }},
+        {"lastHeard", [](const ExportNode& n) { return exportTime(n.lastSeen.value_or(0)); }},
+        {"forgotten", [](const ExportNode& n) { return exportTime(n.reapedAt.value_or(0)); }},
         {"flaps",
-         [](const PlainNode& n) { return n.told ? QVariant(n.told->flaps()) : QVariant(); }},
-        {"incarnation", [](const PlainNode& n) { return n.incarnation; }},
-        {"status", [](const PlainNode& n) { return plainText(n.status); }},
+         [](const ExportNode& n) {
+             return n.memberStatus ? QVariant(n.memberStatus->flaps()) : QVariant();
+         }},
+        {"incarnation", [](const ExportNode& n) { return n.incarnation; }},
+        {"status", [](const ExportNode& n) { return exportText(n.status); }},
         roleField("product", &dialect::MemberRole::product),
         roleField("role", &dialect::MemberRole::role),
         roleField("version", &dialect::MemberRole::version),
         roleField("datacenter", &dialect::MemberRole::datacenter),
         roleField("segment", &dialect::MemberRole::segment),
-        {"tags", [](const PlainNode& n) { return plainTags(n.tags); }},
+        {"tags", [](const ExportNode& n) { return exportTags(n.tags); }},
         {"ring",
-         [](const PlainNode& n) { return n.told ? plainTags(n.told->ring()) : QVariant(); }},
-        {"meta", [](const PlainNode& n) { return plainWords(otherMeta(n)); }},
-        {"metaHex", [](const PlainNode& n) { return plainHex(otherMeta(n)); }},
+         [](const ExportNode& n) {
+             return n.memberStatus ? exportTags(n.memberStatus->ring()) : QVariant();
+         }},
+        {"meta", [](const ExportNode& n) { return exportPrintable(nonTagMetadata(n)); }},
+        {"metaHex", [](const ExportNode& n) { return exportHex(nonTagMetadata(n)); }},
     };
 }
 
 }  // namespace
 
-PlainTable plainNodes(const NodeTableModel& model, const QList<int>& rows) {
-    auto nodes = std::make_shared<std::vector<PlainNode>>();
+ExportTable exportNodes(const NodeTableModel& model, const QList<int>& rows) {
+    auto nodes = std::make_shared<std::vector<ExportNode>>();
     nodes->reserve(static_cast<std::size_t>(rows.size()));
     for (const int row : rows) {
         const QVariant record = model.index(row, 0).data(NodeTableModel::RecordRole);
-        nodes->push_back(plainNode(*static_cast<const NodeRecord*>(record.value<void*>())));
+        nodes->push_back(makeExportNode(*static_cast<const NodeRecord*>(record.value<void*>())));
     }
-    return plainTable(QStringLiteral("nodes"), nodeFields(), rows.size(), [nodes](qsizetype at) {
-        PlainNode node = (*nodes)[static_cast<std::size_t>(at)];
-        node.tags = dialect::readTags(node.meta);
-        return node;
-    });
+    return makeExportTable(QStringLiteral("nodes"), nodeFields(), rows.size(),
+                           [nodes](qsizetype at) {
+                               ExportNode node = (*nodes)[static_cast<std::size_t>(at)];
+                               node.tags = dialect::readTags(node.meta);
+                               return node;
+                           });
 }
 
 }  // namespace swimscope::gui

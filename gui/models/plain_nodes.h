@@ -7,6 +7,6 @@ namespace swimscope::gui {
 class NodeTableModel;
 
 /// These rows of the nodes' table.
-PlainTable plainNodes(const NodeTableModel& model, const QList<int>& rows);
+ExportTable exportNodes(const NodeTableModel& model, const QList<int>& rows);
 
 }  // namespace swimscope::gui

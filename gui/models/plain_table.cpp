@@ -14,7 +14,7 @@ namespace swimscope::gui {
 
 namespace {
 
-QJsonValue jsonOf(const QVariant& cell) {
+QJsonValue cellToJson(const QVariant& cell) {
     return cell.typeId() == QMetaType::QDateTime ? cell.toDateTime().toString(Qt::ISODateWithMs)
                                                  : QJsonValue::fromVariant(cell);
 }
@@ -26,7 +26,7 @@ bool isFormula(const QString& text) {
     return first != text.end() && QStringView(u"=+-@\uff1d\uff0b\uff0d\uff20").contains(*first);
 }
 
-QString textOf(const QVariant& cell) {
+QString cellToText(const QVariant& cell) {
     switch (cell.typeId()) {
         case QMetaType::QString: {
             const QString text = cell.toString();
@@ -37,19 +37,19 @@ QString textOf(const QVariant& cell) {
         case QMetaType::QStringList:
             return cell.toStringList().isEmpty()
                        ? QString()
-                       : QString::fromUtf8(
-                             QJsonDocument(jsonOf(cell).toArray()).toJson(QJsonDocument::Compact));
+                       : QString::fromUtf8(QJsonDocument(cellToJson(cell).toArray())
+                                               .toJson(QJsonDocument::Compact));
         case QMetaType::QVariantMap:
             return QString::fromUtf8(
-                QJsonDocument(jsonOf(cell).toObject()).toJson(QJsonDocument::Compact));
+                QJsonDocument(cellToJson(cell).toObject()).toJson(QJsonDocument::Compact));
         case QMetaType::QDateTime:
-            return jsonOf(cell).toString();
+            return cellToJson(cell).toString();
         default:
             return cell.toString();
     }
 }
 
-QString csvCell(QString text) {
+QString escapeCsv(QString text) {
     const bool plain = std::none_of(text.begin(), text.end(), [](QChar c) {
         return c == QLatin1Char(',') || c == QLatin1Char('"') || c == QLatin1Char('\n') ||
                c == QLatin1Char('\r');
@@ -59,70 +59,71 @@ QString csvCell(QString text) {
                        QLatin1Char('"');
 }
 
-QString tsvCell(QString text) {
-    for (const char breaking : {'\t', '\n', '\r'}) {
-        text.replace(QLatin1Char(breaking), QLatin1Char(' '));
+QString escapeTsv(QString text) {
+    for (const char special : {'\t', '\n', '\r'}) {
+        text.replace(QLatin1Char(special), QLatin1Char(' '));
     }
     return text;
 }
 
-QString asLine(const QVariantList& cells, QString (*form)(QString), QLatin1String between,
-               QLatin1String end) {
+QString formatLine(const QVariantList& cells, QString (*escape)(QString), QLatin1String separator,
+                   QLatin1String end) {
     QStringList texts;
     texts.reserve(cells.size());
     for (const QVariant& cell : cells) {
-        texts << form(textOf(cell));
+        texts << escape(cellToText(cell));
     }
-    return texts.join(between) + end;
+    return texts.join(separator) + end;
 }
 
-QVariantList headOf(const PlainTable& table) {
+QVariantList headerCells(const ExportTable& table) {
     return {table.fields.begin(), table.fields.end()};
 }
 
 }  // namespace
 
-QVariant plainText(const QString& text) {
+QVariant exportText(const QString& text) {
     return text.isEmpty() ? QVariant() : text;
 }
 
-QVariant plainTime(qint64 milliseconds) {
+QVariant exportTime(qint64 milliseconds) {
     return milliseconds == 0 ? QVariant() : QDateTime::fromMSecsSinceEpoch(milliseconds).toUTC();
 }
 
-QVariant plainNumber(std::optional<double> value) {
+QVariant exportNumber(std::optional<double> value) {
     return value ? QVariant(static_cast<double>(qRound64(*value * 1000)) / 1000) : QVariant();
 }
 
-QVariant plainWords(base::BytesView bytes) {
+QVariant exportPrintable(base::BytesView bytes) {
     return bytes.empty() || !base::isPrintableUtf8(bytes)
                ? QVariant()
                : TextFormat::text(std::string(base::asText(bytes)));
 }
 
-QVariant plainHex(base::BytesView bytes) {
+QVariant exportHex(base::BytesView bytes) {
     return base::isPrintableUtf8(bytes) ? QVariant()
-                                        : QString::fromLatin1(byteArrayOf(bytes).toHex());
+                                        : QString::fromLatin1(toByteArray(bytes).toHex());
 }
 
-void writeCsv(const PlainTable& table, QIODevice& out) {
+void writeCsv(const ExportTable& table, QIODevice& out) {
     const auto write = [&out](const QVariantList& cells) {
-        out.write(asLine(cells, &csvCell, QLatin1String(","), QLatin1String("\r\n")).toUtf8());
+        out.write(
+            formatLine(cells, &escapeCsv, QLatin1String(","), QLatin1String("\r\n")).toUtf8());
     };
-    write(headOf(table));
+    write(headerCells(table));
     for (qsizetype row = 0; row < table.count; ++row) {
         write(table.row(row));
     }
 }
 
-void writeJson(const PlainTable& table, QIODevice& out) {
+void writeJson(const ExportTable& table, QIODevice& out) {
     out.write("[");
     for (qsizetype row = 0; row < table.count; ++row) {
         const QVariantList cells = table.row(row);
         QJsonObject object;
         for (qsizetype field = 0; field < cells.size(); ++field) {
             if (cells[field].isValid()) {
-                object.insert(table.fields[field], jsonOf(cells[field]));
+                object.insert(table.fields[field], cellToJson(cells[field]));
             }
         }
         out.write(row == 0 ? "\n" : ",\n");
@@ -131,18 +132,18 @@ void writeJson(const PlainTable& table, QIODevice& out) {
     out.write("\n]\n");
 }
 
-QString asTsv(const PlainTable& table) {
+QString toTsv(const ExportTable& table) {
     const auto line = [](const QVariantList& cells) {
-        return asLine(cells, &tsvCell, QLatin1String("\t"), QLatin1String("\n"));
+        return formatLine(cells, &escapeTsv, QLatin1String("\t"), QLatin1String("\n"));
     };
-    QString text = table.count > 0 ? line(headOf(table)) : QString();
+    QString text = table.count > 0 ? line(headerCells(table)) : QString();
     for (qsizetype row = 0; row < table.count; ++row) {
         text += line(table.row(row));
     }
     return text;
 }
 
-QString asJson(const PlainTable& table) {
+QString toJson(const ExportTable& table) {
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
     if (table.count > 0) {
@@ -151,7 +152,7 @@ QString asJson(const PlainTable& table) {
     return QString::fromUtf8(buffer.data());
 }
 
-QString saveTable(const PlainTable& table, const QString& path) {
+QString saveTable(const ExportTable& table, const QString& path) {
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly)) {
         return file.errorString();

@@ -18,7 +18,7 @@ namespace swimscope::gui {
 /// Rows as files and the clipboard hold them: whole values without units, under the names that
 /// `swimscope-node --json` gives them. Needs its model no more, so that another thread can write it
 /// while the model goes on.
-struct PlainTable {
+struct ExportTable {
     /// What the rows are, as a file would be called: "nodes".
     QString name;
     QStringList fields;
@@ -30,24 +30,24 @@ struct PlainTable {
 
 /// A field and how its cell is read from a row of some model.
 template <typename Row>
-struct PlainField {
+struct ExportField {
     QString name;
     std::function<QVariant(const Row&)> cell;
 };
 
 /// A table of `fields`; `rowAt` gives a row by its number, on whatever thread asks.
 template <typename Row, typename RowAt>
-PlainTable plainTable(const QString& name, std::vector<PlainField<Row>> fields, qsizetype count,
-                      RowAt rowAt) {
-    PlainTable table{name, {}, count, {}};
-    for (const PlainField<Row>& field : fields) {
+ExportTable makeExportTable(const QString& name, std::vector<ExportField<Row>> fields,
+                            qsizetype count, RowAt rowAt) {
+    ExportTable table{name, {}, count, {}};
+    for (const ExportField<Row>& field : fields) {
         table.fields << field.name;
     }
     table.row = [fields = std::move(fields), rowAt = std::move(rowAt)](qsizetype at) {
         const Row& row = rowAt(at);
         QVariantList cells;
         cells.reserve(static_cast<qsizetype>(fields.size()));
-        for (const PlainField<Row>& field : fields) {
+        for (const ExportField<Row>& field : fields) {
             cells << field.cell(row);
         }
         return cells;
@@ -57,38 +57,38 @@ PlainTable plainTable(const QString& name, std::vector<PlainField<Row>> fields, 
 
 /// The same of rows that are kept for it.
 template <typename Row>
-PlainTable plainTable(const QString& name, std::vector<PlainField<Row>> fields,
-                      std::vector<Row> rows) {
+ExportTable makeExportTable(const QString& name, std::vector<ExportField<Row>> fields,
+                            std::vector<Row> rows) {
     const auto count = static_cast<qsizetype>(rows.size());
-    return plainTable(
+    return makeExportTable(
         name, std::move(fields), count,
-        [kept = std::make_shared<const std::vector<Row>>(std::move(rows))](
-            qsizetype at) -> const Row& { return (*kept)[static_cast<std::size_t>(at)]; });
+        [stored = std::make_shared<const std::vector<Row>>(std::move(rows))](
+            qsizetype at) -> const Row& { return (*stored)[static_cast<std::size_t>(at)]; });
 }
 
 /// Not known when it is empty.
-QVariant plainText(const QString& text);
+QVariant exportText(const QString& text);
 /// Milliseconds since the epoch; 0 is no time.
-QVariant plainTime(qint64 milliseconds);
+QVariant exportTime(qint64 milliseconds);
 /// At most three decimals.
-QVariant plainNumber(std::optional<double> value);
+QVariant exportNumber(std::optional<double> value);
 /// The bytes as text when all of them are printable, and as hexadecimal digits otherwise: each is
 /// not known where the other is.
-QVariant plainWords(base::BytesView bytes);
-QVariant plainHex(base::BytesView bytes);
+QVariant exportPrintable(base::BytesView bytes);
+QVariant exportHex(base::BytesView bytes);
 
 /// As RFC 4180 has it, in UTF-8. No cell runs as a formula in a spreadsheet: a text that would is
 /// preceded by an apostrophe. Lists and maps are JSON in their cell.
-void writeCsv(const PlainTable& table, QIODevice& out);
+void writeCsv(const ExportTable& table, QIODevice& out);
 /// An array with one object a line, without what is not known.
-void writeJson(const PlainTable& table, QIODevice& out);
+void writeJson(const ExportTable& table, QIODevice& out);
 /// The same for the clipboard; empty when there are no rows. Tabs part the cells, as spreadsheets
 /// and chats like it.
-QString asTsv(const PlainTable& table);
-QString asJson(const PlainTable& table);
+QString toTsv(const ExportTable& table);
+QString toJson(const ExportTable& table);
 
 /// JSON when the file's name ends in .json, otherwise CSV. Gives the reason when the file cannot be
 /// written, and leaves no half one behind.
-QString saveTable(const PlainTable& table, const QString& path);
+QString saveTable(const ExportTable& table, const QString& path);
 
 }  // namespace swimscope::gui

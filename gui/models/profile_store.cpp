@@ -29,23 +29,23 @@ public:
         : m_object(std::move(object)), m_error(error) {}
 
     QString text(const char* field) {
-        const QJsonValue value = take(field);
+        const QJsonValue value = lookup(field);
         return value.isUndefined() || expect(value.isString(), field) ? value.toString()
                                                                       : QString();
     }
     bool flag(const char* field) {
-        const QJsonValue value = take(field);
+        const QJsonValue value = lookup(field);
         return !value.isUndefined() && expect(value.isBool(), field) && value.toBool();
     }
-    QString oneOf(const char* field, const QStringList& words) {
-        const QString word = text(field);
-        if (word.isEmpty()) {
-            return words.first();
+    QString oneOf(const char* field, const QStringList& choices) {
+        const QString choice = text(field);
+        if (choice.isEmpty()) {
+            return choices.first();
         }
-        return expect(words.contains(word), field) ? word : words.first();
+        return expect(choices.contains(choice), field) ? choice : choices.first();
     }
     QStringList list(const char* field) {
-        const QJsonValue value = take(field);
+        const QJsonValue value = lookup(field);
         QStringList texts;
         if (value.isUndefined() || !expect(value.isArray(), field)) {
             return texts;
@@ -58,7 +58,7 @@ public:
         return texts;
     }
     QMap<QString, QString> map(const char* field) {
-        const QJsonValue value = take(field);
+        const QJsonValue value = lookup(field);
         QMap<QString, QString> texts;
         if (value.isUndefined() || !expect(value.isObject(), field)) {
             return texts;
@@ -71,16 +71,16 @@ public:
         }
         return texts;
     }
-    bool expect(bool right, const char* field) {
-        if (!right && m_error.isEmpty()) {
+    bool expect(bool valid, const char* field) {
+        if (!valid && m_error.isEmpty()) {
             m_error = ProfileStore::tr("“%1” does not hold what a profile has there")
                           .arg(QLatin1String(field));
         }
-        return right;
+        return valid;
     }
 
 private:
-    QJsonValue take(const char* field) const { return m_object.value(QLatin1String(field)); }
+    QJsonValue lookup(const char* field) const { return m_object.value(QLatin1String(field)); }
 
     QJsonObject m_object;
     QString& m_error;
@@ -111,20 +111,20 @@ bool sameName(const QString& a, const QString& b) {
 
 }  // namespace
 
-ClusterProfile newCluster() {
+ClusterProfile makeDefaultProfile() {
     ClusterProfile cluster;
-    cluster.settings.contact = ContactLevel::Peek;
+    cluster.settings.mode = AccessMode::ObserveTcp;
     return cluster;
 }
 
-QString nameOf(const ClusterProfile& cluster) {
+QString profileDisplayName(const ClusterProfile& cluster) {
     const ConnectionSettings& settings = cluster.settings;
     return !cluster.name.isEmpty()     ? cluster.name
            : !settings.label.isEmpty() ? settings.label
                                        : settings.seeds.value(0);
 }
 
-QByteArray profileAsJson(const ClusterProfile& profile) {
+QByteArray profileToJson(const ClusterProfile& profile) {
     const ConnectionSettings& s = profile.settings;
     QJsonObject tags;
     for (auto tag = s.tags.begin(); tag != s.tags.end(); ++tag) {
@@ -133,9 +133,9 @@ QByteArray profileAsJson(const ClusterProfile& profile) {
     const QJsonObject object{
         {"swimscopeProfile", kFormat},
         {"name", profile.name},
-        {"colour", profile.colour},
+        {"colour", profile.color},
         {"production", profile.production},
-        {"contact", QLatin1String(observe::levelName(s.contact))},
+        {"contact", QLatin1String(observe::accessModeName(s.mode))},
         {"seeds", QJsonArray::fromStringList(s.seeds)},
         {"nodeName", s.name},
         {"bind", s.bind},
@@ -143,7 +143,7 @@ QByteArray profileAsJson(const ClusterProfile& profile) {
         {"label", s.label},
         {"encrypted", s.encrypted || !s.keys.isEmpty()},
         {"timing", s.timing},
-        {"dialect", s.dialect},
+        {"dialect", s.app},
         {"tags", tags},
         {"metadata", s.meta},
     };
@@ -171,13 +171,12 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
     ClusterProfile profile;
     profile.name = read.text("name").simplified().left(kMaxNameChars);
     read.expect(!profile.name.isEmpty(), "name");
-    profile.colour = read.text("colour");
-    read.expect(profile.colour.isEmpty() || QColor::isValidColorName(profile.colour), "colour");
+    profile.color = read.text("colour");
+    read.expect(profile.color.isEmpty() || QColor::isValidColorName(profile.color), "colour");
     profile.production = read.flag("production");
     ConnectionSettings& s = profile.settings;
-    const QStringList contacts{QStringLiteral("peek"), QStringLiteral("tap"),
-                               QStringLiteral("join")};
-    s.contact = static_cast<ContactLevel>(contacts.indexOf(read.oneOf("contact", contacts)));
+    const QStringList modes{QStringLiteral("peek"), QStringLiteral("tap"), QStringLiteral("join")};
+    s.mode = static_cast<AccessMode>(modes.indexOf(read.oneOf("contact", modes)));
     s.seeds = read.list("seeds");
     s.name = read.text("nodeName");
     s.bind = read.text("bind");
@@ -186,8 +185,8 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
     s.encrypted = read.flag("encrypted");
     s.timing = read.oneOf("timing",
                           {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
-    s.dialect = read.oneOf("dialect", {QStringLiteral("auto"), QStringLiteral("plain"),
-                                       QStringLiteral("serf"), QStringLiteral("alertmanager")});
+    s.app = read.oneOf("dialect", {QStringLiteral("auto"), QStringLiteral("plain"),
+                                   QStringLiteral("serf"), QStringLiteral("alertmanager")});
     s.tags = read.map("tags");
     s.meta = read.text("metadata");
     return profile;
@@ -202,7 +201,7 @@ QString ProfileStore::defaultDirectory() {
     return QFileInfo(QSettings().fileName()).dir().filePath(QStringLiteral("profiles"));
 }
 
-QString ProfileStore::unheardDirectory() {
+QString ProfileStore::pendingLeaveDirectory() {
     return QFileInfo(QSettings().fileName()).dir().filePath(QStringLiteral("unheard"));
 }
 
@@ -215,7 +214,7 @@ const ClusterProfile* ProfileStore::find(const QString& id) const {
 
 void ProfileStore::reload() {
     m_profiles.clear();
-    m_problems.clear();
+    m_loadErrors.clear();
     const QFileInfoList files =
         QDir(m_directory).entryInfoList({QStringLiteral("*.json")}, QDir::Files, QDir::Name);
     for (const QFileInfo& file : files.mid(0, kMaxProfiles)) {
@@ -223,8 +222,8 @@ void ProfileStore::reload() {
         QString error = readAll(file.filePath(), text);
         ClusterProfile profile = error.isEmpty() ? profileFromJson(text, error) : ClusterProfile{};
         if (!error.isEmpty()) {
-            m_problems << tr("The profile %1 cannot be read: %2. The file is left as it is.")
-                              .arg(file.fileName(), error);
+            m_loadErrors << tr("The profile %1 cannot be read: %2. The file is left as it is.")
+                                .arg(file.fileName(), error);
             continue;
         }
         profile.id = file.completeBaseName();
@@ -257,9 +256,9 @@ QString ProfileStore::save(ClusterProfile& profile) {
     if (isNew) {
         profile.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     }
-    profile.settings.dropKeys();
+    profile.settings.clearKeys();
     profile.settings.demoNodes = 0;
-    QString error = writeAll(pathOf(profile.id), profileAsJson(profile));
+    QString error = writeAll(profilePath(profile.id), profileToJson(profile));
     if (!error.isEmpty()) {
         if (isNew) {
             profile.id.clear();
@@ -287,7 +286,7 @@ QString ProfileStore::copy(const QString& id, QString& newId) {
     }
     ClusterProfile profile = *found;
     profile.id.clear();
-    profile.name = freeName(profile.name);
+    profile.name = makeUniqueName(profile.name);
     QString error = save(profile);
     newId = profile.id;
     return error;
@@ -297,11 +296,11 @@ QString ProfileStore::remove(const QString& id) {
     if (!find(id)) {
         return tr("There is no such profile");
     }
-    QFile file(pathOf(id));
+    QFile file(profilePath(id));
     if (!file.remove()) {
         return tr("%1 cannot be deleted: %2").arg(file.fileName(), file.errorString());
     }
-    QFile::remove(recordFile(id));
+    QFile::remove(stateFile(id));
     reload();
     return {};
 }
@@ -313,7 +312,7 @@ QString ProfileStore::importFile(const QString& path, QString& newId) {
     if (!error.isEmpty()) {
         return tr("%1 cannot be imported: %2").arg(QFileInfo(path).fileName(), error);
     }
-    profile.name = freeName(profile.name);
+    profile.name = makeUniqueName(profile.name);
     error = save(profile);
     newId = profile.id;
     return error;
@@ -321,18 +320,18 @@ QString ProfileStore::importFile(const QString& path, QString& newId) {
 
 QString ProfileStore::exportFile(const QString& id, const QString& path) const {
     const ClusterProfile* profile = find(id);
-    return profile ? writeAll(path, profileAsJson(*profile)) : tr("There is no such profile");
+    return profile ? writeAll(path, profileToJson(*profile)) : tr("There is no such profile");
 }
 
-QString ProfileStore::pathOf(const QString& id) const {
+QString ProfileStore::profilePath(const QString& id) const {
     return QDir(m_directory).filePath(id + QStringLiteral(".json"));
 }
 
-QString ProfileStore::recordFile(const QString& id) const {
+QString ProfileStore::stateFile(const QString& id) const {
     return QDir(m_directory).filePath(id + QStringLiteral(".record"));
 }
 
-QString ProfileStore::freeName(const QString& request) const {
+QString ProfileStore::makeUniqueName(const QString& request) const {
     const auto taken = [this](const QString& name) {
         return std::any_of(
             m_profiles.begin(), m_profiles.end(),
@@ -345,7 +344,7 @@ QString ProfileStore::freeName(const QString& request) const {
     return name;
 }
 
-void adoptLastConnection(ProfileStore& store) {
+void migrateLastConnection(ProfileStore& store) {
     QSettings settings;
     const QString done = QStringLiteral("connection/adopted");
     const QStringList seeds = settings.value(QStringLiteral("connection/seeds")).toStringList();
@@ -359,12 +358,12 @@ void adoptLastConnection(ProfileStore& store) {
     ClusterProfile profile;
     ConnectionSettings& s = profile.settings;
     // What is read by default is joined by choice only, even where it used to be joined.
-    s.contact = ContactLevel::Peek;
+    s.mode = AccessMode::ObserveTcp;
     s.seeds = seeds;
     s.name = settings.value(QStringLiteral("connection/name")).toString();
     s.label = settings.value(QStringLiteral("connection/label")).toString();
     // What was read told its dialect by itself, whatever was chosen for joining.
-    s.dialect = QStringLiteral("auto");
+    s.app = QStringLiteral("auto");
     s.timing = settings.value(QStringLiteral("connection/timing"), s.timing).toString();
     profile.name = s.label.isEmpty() ? seeds.first() : s.label;
     // A profile of this name is the same cluster, saved by hand.

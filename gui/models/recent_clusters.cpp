@@ -11,7 +11,7 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr qsizetype kMostKept = 12;
+constexpr qsizetype kMaxRecent = 12;
 constexpr qint64 kAgoMinute = 60'000;
 constexpr qint64 kAgoHour = 60 * kAgoMinute;
 constexpr qint64 kAgoDay = 24 * kAgoHour;
@@ -22,7 +22,7 @@ QString field(const char* name) {
 
 void fillFrom(RecentCluster& recent, const ClusterProfile& profile) {
     recent.name = profile.name;
-    recent.colour = profile.colour;
+    recent.color = profile.color;
     recent.production = profile.production;
     recent.settings = profile.settings;
 }
@@ -38,7 +38,7 @@ RecentClusters::RecentClusters(const ProfileStore& store, QObject* parent)
     connect(&store, &ProfileStore::changed, this, &RecentClusters::changed);
 }
 
-QList<RecentCluster> RecentClusters::list(int most) const {
+QList<RecentCluster> RecentClusters::list(int maxCount) const {
     QList<RecentCluster> all;
     for (RecentCluster recent : m_recent) {
         if (!recent.profile.isEmpty()) {
@@ -50,11 +50,11 @@ QList<RecentCluster> RecentClusters::list(int most) const {
         }
         all << recent;
     }
-    return all.mid(0, most);
+    return all.mid(0, maxCount);
 }
 
 QList<RecentCluster> RecentClusters::saved() const {
-    QList<RecentCluster> all = list(kMostKept);
+    QList<RecentCluster> all = list(kMaxRecent);
     all.removeIf([](const RecentCluster& recent) { return recent.profile.isEmpty(); });
     for (const ClusterProfile& profile : m_store.profiles()) {
         RecentCluster unused;
@@ -70,19 +70,19 @@ QList<RecentCluster> RecentClusters::saved() const {
     return all;
 }
 
-void RecentClusters::note(const QString& profile, const ConnectionSettings& settings, qint64 now) {
+void RecentClusters::add(const QString& profile, const ConnectionSettings& settings, qint64 now) {
     RecentCluster recent;
     recent.profile = profile;
     recent.settings = settings;
-    recent.settings.dropKeys();
+    recent.settings.clearKeys();
     recent.name = settings.label.isEmpty() ? settings.seeds.value(0) : settings.label;
-    recent.at = now;
+    recent.lastUsedAt = now;
     m_recent.erase(
         std::remove_if(m_recent.begin(), m_recent.end(),
                        [&](const RecentCluster& other) { return sameCluster(other, recent); }),
         m_recent.end());
     m_recent.prepend(recent);
-    m_recent = m_recent.mid(0, kMostKept);
+    m_recent = m_recent.mid(0, kMaxRecent);
     Q_EMIT changed();
 }
 
@@ -90,17 +90,17 @@ void RecentClusters::restore() {
     m_recent.clear();
     QSettings settings;
     const int count = settings.beginReadArray(field("recent"));
-    for (int i = 0; i < std::min<int>(count, kMostKept); ++i) {
+    for (int i = 0; i < std::min<int>(count, kMaxRecent); ++i) {
         settings.setArrayIndex(i);
         RecentCluster recent;
         recent.profile = settings.value(field("profile")).toString();
-        recent.at = settings.value(field("at")).toLongLong();
-        QString unusable;
-        const ClusterProfile known =
-            profileFromJson(settings.value(field("settings")).toByteArray(), unusable);
-        recent.name = known.name;
-        recent.settings = known.settings;
-        if (unusable.isEmpty()) {
+        recent.lastUsedAt = settings.value(field("at")).toLongLong();
+        QString error;
+        const ClusterProfile stored =
+            profileFromJson(settings.value(field("settings")).toByteArray(), error);
+        recent.name = stored.name;
+        recent.settings = stored.settings;
+        if (error.isEmpty()) {
             m_recent << recent;
         }
     }
@@ -116,20 +116,20 @@ void RecentClusters::save() const {
         settings.setArrayIndex(i);
         const RecentCluster& recent = m_recent[i];
         settings.setValue(field("profile"), recent.profile);
-        settings.setValue(field("at"), recent.at);
-        ClusterProfile known;
-        known.name = recent.name;
-        known.settings = recent.settings;
-        settings.setValue(field("settings"), profileAsJson(known));
+        settings.setValue(field("at"), recent.lastUsedAt);
+        ClusterProfile stored;
+        stored.name = recent.name;
+        stored.settings = recent.settings;
+        settings.setValue(field("settings"), profileToJson(stored));
     }
     settings.endArray();
 }
 
-QString agoText(qint64 at, qint64 now) {
-    if (at == 0) {
+QString formatTimeAgo(qint64 time, qint64 now) {
+    if (time == 0) {
         return {};
     }
-    const qint64 age = std::max<qint64>(0, now - at);
+    const qint64 age = std::max<qint64>(0, now - time);
     if (age < kAgoMinute) {
         return RecentClusters::tr("just now");
     }
@@ -139,16 +139,16 @@ QString agoText(qint64 at, qint64 now) {
     if (age < kAgoDay) {
         return RecentClusters::tr("%1 h ago").arg(age / kAgoHour);
     }
-    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(at).date(), QLocale::ShortFormat);
+    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(time).date(), QLocale::ShortFormat);
 }
 
-QString contactWord(ContactLevel contact) {
-    switch (contact) {
-        case ContactLevel::Peek:
+QString accessModeLabel(AccessMode mode) {
+    switch (mode) {
+        case AccessMode::ObserveTcp:
             return RecentClusters::tr("Peek");
-        case ContactLevel::Tap:
+        case AccessMode::Observe:
             return RecentClusters::tr("Tap");
-        case ContactLevel::Join:
+        case AccessMode::Join:
             break;
     }
     return RecentClusters::tr("Join");

@@ -16,11 +16,11 @@ struct RecentCluster {
     QString profile;
     QString name;
     /// As in ClusterProfile.
-    QString colour;
+    QString color;
     bool production = false;
     ConnectionSettings settings;
     /// Milliseconds since the epoch; 0: never connected to.
-    qint64 at = 0;
+    qint64 lastUsedAt = 0;
 };
 
 /// Where one was lately, newest first.
@@ -30,10 +30,10 @@ class RecentClusters final : public QObject {
 public:
     explicit RecentClusters(const ProfileStore& store, QObject* parent = nullptr);
 
-    QList<RecentCluster> list(int most) const;
+    QList<RecentCluster> list(int maxCount) const;
     /// Every profile; those that have not been used lately come last.
     QList<RecentCluster> saved() const;
-    void note(const QString& profile, const ConnectionSettings& settings, qint64 now);
+    void add(const QString& profile, const ConnectionSettings& settings, qint64 now);
     /// From and to the settings; keys are never among them.
     void restore();
     void save() const;
@@ -47,8 +47,8 @@ private:
 };
 
 /// "just now", "5 min ago", "3 h ago", then the date; empty for never.
-QString agoText(qint64 at, qint64 now);
+QString formatTimeAgo(qint64 time, qint64 now);
 /// "Peek", "Tap" or "Join".
-QString contactWord(ContactLevel contact);
+QString accessModeLabel(AccessMode mode);
 
 }  // namespace swimscope::gui

@@ -9,8 +9,8 @@ namespace swimscope::gui {
 /// Returns `count + more`, at most INT_MAX. `count` is not negative. A counter that only the user
 /// resets would otherwise overflow after 25 days at 1,000 events per second.
 constexpr int addSaturating(int count, std::size_t more) {
-    const auto room = static_cast<std::size_t>(std::numeric_limits<int>::max() - count);
-    return count + static_cast<int>(std::min(more, room));
+    const auto available = static_cast<std::size_t>(std::numeric_limits<int>::max() - count);
+    return count + static_cast<int>(std::min(more, available));
 }
 static_assert(addSaturating(std::numeric_limits<int>::max() - 1, 2) ==
               std::numeric_limits<int>::max());

@@ -18,7 +18,7 @@ namespace {
 constexpr base::Duration kRateWindow = std::chrono::seconds(5);
 
 /// Milliseconds between an answer and the report of it, at most.
-constexpr qint64 kAnswerSlack = 500;
+constexpr qint64 kMaxEventDelayMs = 500;
 
 }  // namespace
 
@@ -29,8 +29,8 @@ SessionStatus::Phase SessionStatus::phase() const {
 }
 
 bool SessionStatus::isMember() const {
-    using Kind = observe::ContactState::Kind;
-    const Kind kind = m_contactState.kind;
+    using Kind = observe::ConnectionState::Kind;
+    const Kind kind = m_connectionState.kind;
     return m_phase == Phase::Joined &&
            (m_lab != LabKind::None || kind == Kind::Joined || kind == Kind::Alone);
 }
@@ -43,8 +43,8 @@ QString SessionStatus::address() const {
     return m_address;
 }
 
-QString SessionStatus::dialect() const {
-    return m_dialect;
+QString SessionStatus::app() const {
+    return m_app;
 }
 
 QString SessionStatus::label() const {
@@ -79,13 +79,13 @@ bool SessionStatus::noticeIsError() const {
     return m_notice.isError;
 }
 
-const diagnosis::ContactFinding* SessionStatus::failure() const {
+const diagnosis::EndpointDiagnosis* SessionStatus::failure() const {
     // Whom others list needs no seed any more.
-    const bool joined = m_contactState.kind == observe::ContactState::Kind::Joined;
+    const bool joined = m_connectionState.kind == observe::ConnectionState::Kind::Joined;
     return m_failures.empty() || joined ? nullptr : &m_failures.begin()->second;
 }
 
-void SessionStatus::setFailure(const diagnosis::ContactFinding& finding) {
+void SessionStatus::setFailure(const diagnosis::EndpointDiagnosis& finding) {
     m_failures[finding.address] = finding;
     Q_EMIT changed();
 }
@@ -95,22 +95,22 @@ void SessionStatus::clearFailures() {
     Q_EMIT changed();
 }
 
-void SessionStatus::starting(const QString& name, bool demo, ContactLevel contact, LabKind lab) {
+void SessionStatus::setStarting(const QString& name, bool demo, AccessMode mode, LabKind lab) {
     m_lab = lab;
     m_notice.persistent = {};
-    m_contactState = {};
-    m_contactState.level = contact;
-    if (!watches() && lab == LabKind::None) {
-        m_contactState.kind = observe::ContactState::Kind::Looking;
+    m_connectionState = {};
+    m_connectionState.mode = mode;
+    if (!isObserving() && lab == LabKind::None) {
+        m_connectionState.kind = observe::ConnectionState::Kind::Connecting;
     }
-    m_contactSince = 0;
-    m_silentSince = 0;
-    m_answers.clear();
+    m_connectionStateSince = 0;
+    m_connectionLostSince = 0;
+    m_responseTimes.clear();
     m_endedAt.reset();
     m_phase = Phase::Starting;
     m_name = name;
     m_address.clear();
-    m_dialect.clear();
+    m_app.clear();
     m_label.clear();
     m_encrypted = false;
     m_tcpOnly = false;
@@ -120,58 +120,58 @@ void SessionStatus::starting(const QString& name, bool demo, ContactLevel contac
     m_dropped = 0;
     m_rejected = 0;
     m_failures.clear();
-    say();
+    setNotice();
     Q_EMIT changed();
 }
 
-void SessionStatus::leaving() {
+void SessionStatus::setLeaving() {
     m_phase = Phase::Leaving;
     Q_EMIT changed();
 }
 
-qint64 SessionStatus::clock() const {
+qint64 SessionStatus::referenceTime() const {
     return m_endedAt.value_or(QDateTime::currentMSecsSinceEpoch());
 }
 
-void SessionStatus::ended(const QString& reason) {
+void SessionStatus::setEnded(const QString& reason) {
     m_phase = Phase::Ended;
     m_endedAt = QDateTime::currentMSecsSinceEpoch();
     m_traffic.clear();
     if (reason.isEmpty()) {
-        say();
+        setNotice();
     } else {
-        say([reason] { return reason; }, /*isError=*/true);
+        setNotice([reason] { return reason; }, /*isError=*/true);
     }
     Q_EMIT changed();
 }
 
-void SessionStatus::enter(Phase phase) {
+void SessionStatus::advancePhase(Phase phase) {
     if (m_phase != Phase::Leaving && m_phase != Phase::Ended) {
         m_phase = phase;
     }
 }
 
-void SessionStatus::apply(const std::vector<observe::Report>& reports) {
+void SessionStatus::apply(const std::vector<observe::EventRecord>& reports) {
     bool any = false;
-    for (const observe::Report& report : reports) {
-        const bool told =
+    for (const observe::EventRecord& report : reports) {
+        const bool handled =
             report.observer == 0 &&
-            std::visit([&](const auto& event) { return on(report, event); }, report.event);
-        any = any || told;
+            std::visit([&](const auto& event) { return handle(report, event); }, report.event);
+        any = any || handled;
     }
     if (any) {
         Q_EMIT changed();
     }
 }
 
-bool SessionStatus::on(const observe::Report&, const observe::Started& event) {
+bool SessionStatus::handle(const observe::EventRecord&, const observe::SessionStarted& event) {
     // A watcher has not been let in by its start: it is in touch once somebody has answered.
-    enter(watches() ? Phase::Starting : Phase::Joined);
+    advancePhase(isObserving() ? Phase::Starting : Phase::Joined);
     m_name = TextFormat::nodeName(event.name);
     m_address = TextFormat::text(event.address.toString());
     // What was found out while we joined still holds when we only read again.
-    if (event.dialect != "auto" || m_dialect.isEmpty()) {
-        m_dialect = TextFormat::text(event.dialect);
+    if (event.app != "auto" || m_app.isEmpty()) {
+        m_app = TextFormat::text(event.app);
     }
     m_label = TextFormat::text(event.label);
     m_encrypted = event.encrypted;
@@ -179,45 +179,46 @@ bool SessionStatus::on(const observe::Report&, const observe::Started& event) {
     return true;
 }
 
-bool SessionStatus::on(const observe::Report& report, const observe::ContactState& event) {
+bool SessionStatus::handle(const observe::EventRecord& report,
+                           const observe::ConnectionState& event) {
     const auto age =
         std::chrono::duration_cast<std::chrono::milliseconds>(report.instant - event.since);
-    m_contactSince = wallTime(report) - age.count();
-    const bool lowered = !watches() && event.level != ContactLevel::Join;
-    if (watches() && event.level == ContactLevel::Join) {
+    m_connectionStateSince = wallTime(report) - age.count();
+    const bool downgraded = !isObserving() && event.mode != AccessMode::Join;
+    if (isObserving() && event.mode == AccessMode::Join) {
         m_traffic.clear();
     }
-    m_contactState = event;
-    if (event.kind == observe::ContactState::Kind::Joined) {
+    m_connectionState = event;
+    if (event.kind == observe::ConnectionState::Kind::Joined) {
         // Whatever kept us out does so no longer.
-        say();
+        setNotice();
     }
-    if (event.level == ContactLevel::Join) {
-        enter(Phase::Joined);
-    } else if (lowered) {
-        enter(Phase::Starting);
-        m_answers.clear();
+    if (event.mode == AccessMode::Join) {
+        advancePhase(Phase::Joined);
+    } else if (downgraded) {
+        advancePhase(Phase::Starting);
+        m_responseTimes.clear();
         m_traffic.clear();
     }
     return true;
 }
 
-bool SessionStatus::on(const observe::Report&, const observe::Notice& event) {
+bool SessionStatus::handle(const observe::EventRecord&, const observe::SessionNotice& event) {
     if (event.persistent) {
         m_notice.persistent = event.text;
-    } else if (event.severity == observe::Notice::Severity::Info) {
+    } else if (event.severity == observe::SessionNotice::Severity::Info) {
         // Good news ends a warning; an error stays until we have joined, or the next session.
         if (!m_notice.isError) {
-            say();
+            setNotice();
         }
     } else {
-        say([text = event.text] { return engineText(text); },
-            event.severity == observe::Notice::Severity::Error);
+        setNotice([text = event.text] { return engineText(text); },
+                  event.severity == observe::SessionNotice::Severity::Error);
     }
     return true;
 }
 
-bool SessionStatus::on(const observe::Report&, const observe::ViewpointChanged& event) {
+bool SessionStatus::handle(const observe::EventRecord&, const observe::ViewpointChanged& event) {
     m_name = event.name.empty() ? QString() : TextFormat::nodeName(event.name);
     m_address = event.name.empty() ? QString() : TextFormat::text(event.address.toString());
     m_traffic.clear();
@@ -225,8 +226,8 @@ bool SessionStatus::on(const observe::Report&, const observe::ViewpointChanged& 
     return true;
 }
 
-bool SessionStatus::on(const observe::Report& report, const observe::NodeFigures& event) {
-    noteTraffic({report.instant, event.counters->packetsIn, event.counters->packetsOut});
+bool SessionStatus::handle(const observe::EventRecord& report, const observe::NodeMetrics& event) {
+    addTrafficSample({report.instant, event.counters->packetsIn, event.counters->packetsOut});
     m_dropped = event.dropped;
     m_encrypted = event.encrypted;
     m_payloadLimits = event.payloadLimits;
@@ -235,7 +236,7 @@ bool SessionStatus::on(const observe::Report& report, const observe::NodeFigures
     return true;
 }
 
-bool SessionStatus::on(const observe::Report&, const observe::Ended& event) {
+bool SessionStatus::handle(const observe::EventRecord&, const observe::SessionEnded& event) {
     // A leave that was asked for ends when the bridge says so, and is no news then.
     if (m_phase == Phase::Leaving) {
         return false;
@@ -243,32 +244,32 @@ bool SessionStatus::on(const observe::Report&, const observe::Ended& event) {
     m_phase = Phase::Ended;
     m_endedAt = QDateTime::currentMSecsSinceEpoch();
     m_traffic.clear();
-    say([reason = event.reason] { return engineText(reason); }, /*isError=*/false);
+    setNotice([reason = event.reason] { return engineText(reason); }, /*isError=*/false);
     return true;
 }
 
-bool SessionStatus::on(const observe::Report&, const swim::HealthChanged& event) {
+bool SessionStatus::handle(const observe::EventRecord&, const swim::HealthChanged& event) {
     m_health = event.score;
     return true;
 }
 
-bool SessionStatus::on(const observe::Report&, const swim::PushPullDone& event) {
+bool SessionStatus::handle(const observe::EventRecord&, const swim::PushPullDone& event) {
     if (!event.join || (!m_notice.text && m_failures.empty())) {
         return false;
     }
     m_failures.clear();
     if (!m_notice.isError) {
-        say();
+        setNotice();
     }
     return true;
 }
 
-bool SessionStatus::on(const observe::Report&, const swim::NameTaken& event) {
+bool SessionStatus::handle(const observe::EventRecord&, const swim::NameTaken& event) {
     if (event.holder == base::Endpoint{}) {
-        say();
+        setNotice();
         return true;
     }
-    say(
+    setNotice(
         [holder = TextFormat::text(event.holder.toString())] {
             return tr("Peers still hold our name for %1; they must forget it before we are in")
                 .arg(holder);
@@ -277,83 +278,87 @@ bool SessionStatus::on(const observe::Report&, const swim::NameTaken& event) {
     return true;
 }
 
-bool SessionStatus::on(const observe::Report& report, const watch::Answered& event) {
+bool SessionStatus::handle(const observe::EventRecord& report, const watch::FetchSucceeded& event) {
     // Whom nobody takes in reads the cluster as well.
-    enter(watches() ? Phase::Watching : m_phase);
+    advancePhase(isObserving() ? Phase::Observing : m_phase);
     m_encrypted = event.view->encrypted;
     m_tcpOnly = event.view->tcpOnly;
-    const bool ours = TextFormat::nodeName(event.view->observer) == m_name;
-    if (m_dialect == QLatin1String("auto") && !event.view->partial && !ours) {
-        const auto found = dialect::peekStateName(dialect::readPeekState(event.view->userState));
-        m_dialect = found.empty() ? QStringLiteral("plain")
-                                  : QString::fromLatin1(found.data(), qsizetype(found.size()));
+    const bool isLocal = TextFormat::nodeName(event.view->observer) == m_name;
+    if (m_app == QLatin1String("auto") && !event.view->partial && !isLocal) {
+        const auto found = dialect::userStateName(dialect::decodeUserState(event.view->userState));
+        m_app = found.empty() ? QStringLiteral("plain")
+                              : QString::fromLatin1(found.data(), qsizetype(found.size()));
     }
     const std::string& name = event.view->observer;
-    m_answers[name.empty() ? event.view->asked.toString() : name] = wallTime(report);
-    m_failures.erase(event.view->asked);
+    m_responseTimes[name.empty() ? event.view->address.toString() : name] = wallTime(report);
+    m_failures.erase(event.view->address);
     m_failures.erase(base::Endpoint{});
     if (!m_notice.isError) {
-        say();
+        setNotice();
     }
     return true;
 }
 
-bool SessionStatus::on(const observe::Report& report, const observe::Concluded& event) {
-    std::erase_if(m_answers, [&event](const auto& item) {
+bool SessionStatus::handle(const observe::EventRecord& report,
+                           const observe::StatusUpdated& event) {
+    std::erase_if(m_responseTimes, [&event](const auto& item) {
         const diagnosis::MemberStatus* member = event.status->find(item.first);
         return member != nullptr && member->verdict() == diagnosis::Verdict::Left;
     });
-    const auto& blind = event.status->blindSince;
-    const qint64 since = blind ? WallClock::of(report).at(*blind) : 0;
-    return std::exchange(m_silentSince, since) != since;
+    const auto& lostSince = event.status->connectionLostSince;
+    const qint64 since = lostSince ? WallClock::fromEvent(report).toWallTime(*lostSince) : 0;
+    return std::exchange(m_connectionLostSince, since) != since;
 }
 
-bool SessionStatus::on(const observe::Report&, const observe::Diagnosed& event) {
-    if (event.finding->healthy() || event.mended) {
+bool SessionStatus::handle(const observe::EventRecord&, const observe::EndpointDiagnosed& event) {
+    if (event.finding->healthy() || event.autoFixed) {
         return false;
     }
     m_failures[event.finding->address] = *event.finding;
     return true;
 }
 
-bool SessionStatus::on(const observe::Report& report, const watch::SweepProgress& event) {
+bool SessionStatus::handle(const observe::EventRecord& report, const watch::PollProgress& event) {
     if (!event.done || event.answered == 0) {
         return false;
     }
     // Who did not answer in this round is no observer of it.
-    const auto took = std::chrono::duration_cast<std::chrono::milliseconds>(event.took).count();
-    const qint64 begin = wallTime(report) - took - kAnswerSlack;
-    return std::erase_if(m_answers, [&](const auto& item) { return item.second < begin; }) > 0;
+    const auto durationMs =
+        std::chrono::duration_cast<std::chrono::milliseconds>(event.elapsed).count();
+    const qint64 begin = wallTime(report) - durationMs - kMaxEventDelayMs;
+    return std::erase_if(m_responseTimes, [&](const auto& item) { return item.second < begin; }) >
+           0;
 }
 
-bool SessionStatus::on(const observe::Report& report, const observe::WatchCost& event) {
-    if (!watches()) {
+bool SessionStatus::handle(const observe::EventRecord& report,
+                           const observe::PollerMetrics& event) {
+    if (!isObserving()) {
         return false;
     }
     m_rejected = event.rejected;
-    noteTraffic({report.instant, event.bytesReceived, event.bytesSent});
+    addTrafficSample({report.instant, event.bytesReceived, event.bytesSent});
     return true;
 }
 
-qint64 SessionStatus::oldestAnswer() const {
+qint64 SessionStatus::oldestResponseTime() const {
     qint64 oldest = 0;
-    for (const auto& [observer, at] : m_answers) {
+    for (const auto& [observer, at] : m_responseTimes) {
         oldest = oldest == 0 ? at : std::min(oldest, at);
     }
     return oldest;
 }
 
-PayloadLimits SessionStatus::roomOf(const swim::PayloadLimits& room) const {
-    return {static_cast<int>(room.reliable), static_cast<int>(room.bestEffort),
-            static_cast<int>(room.broadcast), m_dialect == QLatin1String("serf")};
+MessageSizeLimits SessionStatus::toMessageSizeLimits(const swim::PayloadLimits& limits) const {
+    return {static_cast<int>(limits.reliable), static_cast<int>(limits.bestEffort),
+            static_cast<int>(limits.broadcast), m_app == QLatin1String("serf")};
 }
 
-void SessionStatus::say(std::function<QString()> notice, bool isError) {
+void SessionStatus::setNotice(std::function<QString()> notice, bool isError) {
     m_notice.text = std::move(notice);
     m_notice.isError = isError && m_notice.text;
 }
 
-void SessionStatus::noteTraffic(TrafficPoint point) {
+void SessionStatus::addTrafficSample(TrafficSample point) {
     // Another life of the node counts from nothing.
     if (!m_traffic.empty() && (point.at < m_traffic.back().at || point.in < m_traffic.back().in ||
                                point.out < m_traffic.back().out)) {
@@ -365,16 +370,16 @@ void SessionStatus::noteTraffic(TrafficPoint point) {
     }
 }
 
-SessionStatus::Flow SessionStatus::flow() const {
+SessionStatus::TrafficRate SessionStatus::trafficRate() const {
     if (m_traffic.size() < 2) {
         return {};
     }
-    const TrafficPoint& first = m_traffic.front();
-    const TrafficPoint& last = m_traffic.back();
+    const TrafficSample& first = m_traffic.front();
+    const TrafficSample& last = m_traffic.back();
     const double seconds = base::toSeconds(last.at - first.at);
-    return seconds > 0 ? Flow{static_cast<double>(last.in - first.in) / seconds,
-                              static_cast<double>(last.out - first.out) / seconds}
-                       : Flow();
+    return seconds > 0 ? TrafficRate{static_cast<double>(last.in - first.in) / seconds,
+                                     static_cast<double>(last.out - first.out) / seconds}
+                       : TrafficRate();
 }
 
 }  // namespace swimscope::gui

@@ -23,7 +23,7 @@ QString twoDigits(qint64 value) {
 }
 
 /// Milliseconds. A round trip takes time, and 0.0 would say that it does not.
-constexpr double kLeastRtt = 0.1;
+constexpr double kMinDisplayedRttMs = 0.1;
 
 QString oneDecimal(double value) {
     return QLocale().toString(value, 'f', 1);
@@ -49,7 +49,7 @@ QString TextFormat::duration(qint64 milliseconds) {
              twoDigits(age % kHour / kMinute));
 }
 
-QString TextFormat::roughly(qint64 milliseconds) {
+QString TextFormat::shortDuration(qint64 milliseconds) {
     return milliseconds < kMinute ? duration(milliseconds)
            : milliseconds < kHour ? tr("%1 min").arg(milliseconds / kMinute)
            : milliseconds < kDay  ? tr("%1 h").arg(milliseconds / kHour)
@@ -58,15 +58,16 @@ QString TextFormat::roughly(qint64 milliseconds) {
 
 QString TextFormat::rtt(std::optional<double> milliseconds) {
     if (!milliseconds) {
-        return none();
+        return placeholder();
     }
-    const bool least = *milliseconds < kLeastRtt;
-    return (least ? tr("< %1 ms") : tr("%1 ms")).arg(oneDecimal(least ? kLeastRtt : *milliseconds));
+    const bool belowMinimum = *milliseconds < kMinDisplayedRttMs;
+    return (belowMinimum ? tr("< %1 ms") : tr("%1 ms"))
+        .arg(oneDecimal(belowMinimum ? kMinDisplayedRttMs : *milliseconds));
 }
 
 QString TextFormat::percent(std::optional<double> percent) {
     if (!percent) {
-        return none();
+        return placeholder();
     }
     const double rounded = static_cast<double>(qRound64(*percent * 10)) / 10;
     const bool whole = qFuzzyCompare(rounded + 1, static_cast<double>(qRound64(rounded)) + 1);
@@ -98,7 +99,7 @@ QString TextFormat::dateAndTime(qint64 millisecondsSinceEpoch) {
                               QLocale::LongFormat);
 }
 
-QString TextFormat::dayBefore(qint64 millisecondsSinceEpoch) {
+QString TextFormat::dayPrefix(qint64 millisecondsSinceEpoch) {
     constexpr qint64 kWeek = 7;
     const QDate day = QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).date();
     const qint64 ago = day.daysTo(QDate::currentDate());
@@ -111,26 +112,26 @@ QString TextFormat::dayBefore(qint64 millisecondsSinceEpoch) {
            QLatin1Char(' ');
 }
 
-QString TextFormat::moment(qint64 millisecondsSinceEpoch) {
+QString TextFormat::shortTime(qint64 millisecondsSinceEpoch) {
     const QTime time = QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).time();
-    return dayBefore(millisecondsSinceEpoch) + time.toString(QStringLiteral("HH:mm"));
+    return dayPrefix(millisecondsSinceEpoch) + time.toString(QStringLiteral("HH:mm"));
 }
 
-QString TextFormat::beginning(qint64 millisecondsSinceEpoch, bool before) {
-    const QString at = moment(millisecondsSinceEpoch);
-    return before ? tr("before %1", "a time of day").arg(at) : at;
+QString TextFormat::startTime(qint64 millisecondsSinceEpoch, bool isBound) {
+    const QString at = shortTime(millisecondsSinceEpoch);
+    return isBound ? tr("before %1", "a time of day").arg(at) : at;
 }
 
-QString TextFormat::age(qint64 milliseconds, bool before) {
+QString TextFormat::age(qint64 milliseconds, bool isBound) {
     const QString least = duration(std::max<qint64>(0, milliseconds));
-    return before ? tr("more than %1", "a duration").arg(least) : least;
+    return isBound ? tr("more than %1", "a duration").arg(least) : least;
 }
 
 QString TextFormat::hex(base::BytesView bytes, int maxBytes) {
-    const auto shown = std::min<qsizetype>(static_cast<qsizetype>(bytes.size()), maxBytes);
+    const auto visible = std::min<qsizetype>(static_cast<qsizetype>(bytes.size()), maxBytes);
     QString line =
-        QString::fromLatin1(byteArrayOf(bytes.first(static_cast<std::size_t>(shown))).toHex(' '));
-    if (shown < static_cast<qsizetype>(bytes.size())) {
+        QString::fromLatin1(toByteArray(bytes.first(static_cast<std::size_t>(visible))).toHex(' '));
+    if (visible < static_cast<qsizetype>(bytes.size())) {
         line += QStringLiteral(" …");
     }
     return line;
@@ -141,8 +142,9 @@ QString TextFormat::preview(base::BytesView bytes, int maxChars) {
         return hex(bytes, maxChars / 3);
     }
     // Four bytes hold at least one character, so this much is enough to cut from.
-    const std::size_t enough = std::min(bytes.size(), static_cast<std::size_t>(maxChars) * 4 + 4);
-    QString line = QString::fromUtf8(byteArrayOf(bytes.first(enough)));
+    const std::size_t prefixSize =
+        std::min(bytes.size(), static_cast<std::size_t>(maxChars) * 4 + 4);
+    QString line = QString::fromUtf8(toByteArray(bytes.first(prefixSize)));
     line.replace(QLatin1Char('\n'), QLatin1Char(' ')).replace(QLatin1Char('\t'), QLatin1Char(' '));
     if (line.size() > maxChars) {
         line.truncate(maxChars);
@@ -157,17 +159,17 @@ QString TextFormat::seconds(base::Instant instant) {
 }
 
 QString TextFormat::metadata(base::BytesView meta, int maxChars) {
-    return preview(dialect::shownMeta(meta), maxChars);
+    return preview(dialect::displayableMeta(meta), maxChars);
 }
 
 QString TextFormat::text(const std::string& raw) {
-    std::string shown;
+    std::string visible;
     for (std::size_t at = 0; at <= raw.size();) {
         const std::size_t end = std::min(raw.find('\n', at), raw.size());
-        shown += (at == 0 ? "" : "\n") + base::printable(raw.substr(at, end - at));
+        visible += (at == 0 ? "" : "\n") + base::printable(raw.substr(at, end - at));
         at = end + 1;
     }
-    return QString::fromStdString(shown);
+    return QString::fromStdString(visible);
 }
 
 QString TextFormat::nodeName(std::string_view raw) {
@@ -175,16 +177,16 @@ QString TextFormat::nodeName(std::string_view raw) {
         return {};
     }
     // A name that holds "\\xff" in letters is another than one with that byte.
-    std::string unlike(raw);
-    for (std::size_t at = unlike.find("\\x"); at != std::string::npos;
-         at = unlike.find("\\x", at + 4)) {
-        unlike.replace(at, 1, "\\x5c");
+    std::string escaped(raw);
+    for (std::size_t at = escaped.find("\\x"); at != std::string::npos;
+         at = escaped.find("\\x", at + 4)) {
+        escaped.replace(at, 1, "\\x5c");
     }
-    return QString::fromStdString(base::printableName(unlike));
+    return QString::fromStdString(base::printableName(escaped));
 }
 
-std::string TextFormat::rawName(const QString& shown) {
-    const std::string text = shown.toStdString();
+std::string TextFormat::rawName(const QString& visible) {
+    const std::string text = visible.toStdString();
     std::string raw;
     for (std::size_t i = 0; i < text.size(); ++i) {
         const bool isEscape = text.compare(i, 2, "\\x") == 0 && i + 3 < text.size() &&
@@ -202,27 +204,27 @@ std::string TextFormat::rawName(const QString& shown) {
 
 namespace {
 
-constexpr QLatin1String kRich("<qt>");
+constexpr QLatin1String kRichTextTag("<qt>");
 
-QString asRich(const QString& text) {
-    return kRich + text.toHtmlEscaped().replace(QLatin1Char('\n'), QLatin1String("<br>")) +
+QString toRichText(const QString& text) {
+    return kRichTextTag + text.toHtmlEscaped().replace(QLatin1Char('\n'), QLatin1String("<br>")) +
            QLatin1String("</qt>");
 }
 
 }  // namespace
 
 QString TextFormat::toolTip(const QString& text) {
-    return Qt::mightBeRichText(text) ? asRich(text) : text;
+    return Qt::mightBeRichText(text) ? toRichText(text) : text;
 }
 
 QString TextFormat::toolTip(const QString& first, const QString& tip) {
-    if (!tip.startsWith(kRich)) {
+    if (!tip.startsWith(kRichTextTag)) {
         return toolTip(tip.isEmpty() ? first : first + QLatin1Char('\n') + tip);
     }
-    return asRich(first + QLatin1Char('\n')).chopped(5) + tip.sliced(kRich.size());
+    return toRichText(first + QLatin1Char('\n')).chopped(5) + tip.sliced(kRichTextTag.size());
 }
 
-QString TextFormat::stateWord(MemberState state) {
+QString TextFormat::stateLabel(MemberState state) {
     switch (state) {
         case MemberState::Alive:
             return tr("alive");
@@ -240,8 +242,8 @@ QString TextFormat::stateWord(MemberState state) {
     return tr("unknown");
 }
 
-QString TextFormat::stateWord(swim::State state) {
-    return stateWord(memberState(state));
+QString TextFormat::stateLabel(swim::State state) {
+    return stateLabel(toMemberState(state));
 }
 
 QString TextFormat::tags(const dialect::Tags& tags) {
@@ -255,20 +257,20 @@ QString TextFormat::tags(const dialect::Tags& tags) {
     return line;
 }
 
-QString TextFormat::list(const QStringList& words) {
-    return words.join(tr(", "));
+QString TextFormat::list(const QStringList& items) {
+    return items.join(tr(", "));
 }
 
-QString TextFormat::none() {
+QString TextFormat::placeholder() {
     return QStringLiteral("–");
 }
 
-base::BytesView viewOf(const QByteArray& bytes) {
+base::BytesView toBytesView(const QByteArray& bytes) {
     return {reinterpret_cast<const std::uint8_t*>(bytes.constData()),
             static_cast<std::size_t>(bytes.size())};
 }
 
-QByteArray byteArrayOf(base::BytesView bytes) {
+QByteArray toByteArray(base::BytesView bytes) {
     return {reinterpret_cast<const char*>(bytes.data()), static_cast<qsizetype>(bytes.size())};
 }
 

@@ -11,72 +11,72 @@ namespace swimscope::gui {
 namespace {
 
 /// Lanes of a window in which nobody took part.
-constexpr std::size_t kQuietLanes = 12;
+constexpr std::size_t kFallbackLanes = 12;
 
-bool isDoubt(std::optional<swim::State> state) {
+bool isNotAlive(std::optional<swim::State> state) {
     return state && *state != swim::State::Alive;
 }
 
 /// Gossip about others comes to the subject as well.
-bool isOfProbe(sim::MessageKind kind) {
+bool isProbeMessage(sim::MessageKind kind) {
     return kind == sim::MessageKind::Ping || kind == sim::MessageKind::IndirectPing ||
            kind == sim::MessageKind::Ack || kind == sim::MessageKind::Nack;
 }
 
 /// What there is to know of a host before it has a lane.
-struct Part {
-    bool takes = false;
+struct HostActivity {
+    bool participates = false;
     bool probes = false;
     bool helps = false;
-    std::optional<base::Instant> doubted;
-    std::optional<base::Instant> spoke;
+    std::optional<base::Instant> firstSuspicionAt;
+    std::optional<base::Instant> firstMessageAt;
 };
 
-class Digesting {
+class TraceLayoutBuilder {
 public:
-    Digesting(const sim::MessageTrace& trace, LaneChoice choice)
-        : m_trace(trace), m_choice(choice) {}
+    TraceLayoutBuilder(const sim::MessageTrace& trace, LaneFilter filter)
+        : m_trace(trace), m_filter(filter) {}
 
-    TraceDigest run() {
-        readBeliefs();
-        readMessages();
+    TraceLayout run() {
+        scanStates();
+        scanMessages();
         chooseLanes();
         fillLanes();
-        drawArrows();
-        takeNotes();
-        countDoubts();
+        buildArrows();
+        buildAnnotations();
+        countSuspicions();
         findProbe();
-        return std::move(m_digest);
+        return std::move(m_layout);
     }
 
 private:
     sim::HostId subject() const { return m_trace.window.subject; }
     base::Instant begin() const { return m_trace.window.from; }
 
-    void readBeliefs() {
+    void scanStates() {
         std::map<sim::HostId, std::optional<swim::State>> before;
-        for (const sim::TraceBelief& belief : m_trace.beliefs) {
-            Part& part = m_parts[belief.observer];
-            const auto known = before.find(belief.observer);
-            const bool changed = known != before.end() && known->second != belief.state;
-            part.takes = part.takes || changed || isDoubt(belief.state);
-            if (isDoubt(belief.state) && !part.doubted) {
-                part.doubted = belief.at;
-                notice(belief);
+        for (const sim::TraceStateChange& report : m_trace.stateChanges) {
+            HostActivity& activity = m_activity[report.observer];
+            const auto known = before.find(report.observer);
+            const bool changed = known != before.end() && known->second != report.state;
+            activity.participates = activity.participates || changed || isNotAlive(report.state);
+            if (isNotAlive(report.state) && !activity.firstSuspicionAt) {
+                activity.firstSuspicionAt = report.at;
+                recordSuspicion(report);
             }
-            before[belief.observer] = belief.state;
+            before[report.observer] = report.state;
         }
-        m_digest.hosts = static_cast<int>(m_parts.size());
+        m_layout.hosts = static_cast<int>(m_activity.size());
     }
 
-    void notice(const sim::TraceBelief& belief) {
-        m_digest.quiet = false;
-        if (m_first == sim::kNoHost && belief.observer != subject()) {
-            m_first = belief.observer;
+    void recordSuspicion(const sim::TraceStateChange& report) {
+        m_layout.quiet = false;
+        if (m_firstSuspecter == sim::kNoHost && report.observer != subject()) {
+            m_firstSuspecter = report.observer;
         }
     }
 
-    void readMessages() {
+    void scanMessages() {
         for (const sim::TraceMessage& message : m_trace.messages) {
             if (message.arrival && !message.lost) {
                 m_delays.push_back(*message.arrival - message.sent);
@@ -85,9 +85,10 @@ private:
                 continue;
             }
             for (const sim::HostId host : {message.from, message.to}) {
-                if (const auto part = m_parts.find(host); part != m_parts.end()) {
-                    part->second.takes = true;
-                    part->second.spoke = part->second.spoke.value_or(message.sent);
+                if (const auto activity = m_activity.find(host); activity != m_activity.end()) {
+                    activity->second.participates = true;
+                    activity->second.firstMessageAt =
+                        activity->second.firstMessageAt.value_or(message.sent);
                 }
             }
             if (message.kind == sim::MessageKind::IndirectPing && message.from != subject()) {
@@ -97,31 +98,31 @@ private:
         std::nth_element(m_delays.begin(),
                          m_delays.begin() + static_cast<std::ptrdiff_t>(m_delays.size() / 2),
                          m_delays.end());
-        m_usual =
+        m_medianDelay =
             m_delays.empty() ? (m_trace.window.to - begin()) / 100 : m_delays[m_delays.size() / 2];
     }
 
     /// Who noticed first, its helpers, the subject, the others as they came to doubt or to speak.
     auto rank(sim::HostId host) const {
-        const Part& part = m_parts.at(host);
-        const auto helpers = m_helpers.find(m_first);
+        const HostActivity& activity = m_activity.at(host);
+        const auto helpers = m_helpers.find(m_firstSuspecter);
         const bool helps = helpers != m_helpers.end() && helpers->second.contains(host);
-        const int group = host == m_first ? 0 : host == subject() ? 2 : helps ? 1 : 3;
-        return std::tuple(group, part.doubted.value_or(base::Instant::max()),
-                          part.spoke.value_or(base::Instant::max()), host);
+        const int group = host == m_firstSuspecter ? 0 : host == subject() ? 2 : helps ? 1 : 3;
+        return std::tuple(group, activity.firstSuspicionAt.value_or(base::Instant::max()),
+                          activity.firstMessageAt.value_or(base::Instant::max()), host);
     }
 
     void chooseLanes() {
         std::vector<sim::HostId> hosts;
-        for (const auto& [host, part] : m_parts) {
-            if (m_choice == LaneChoice::All || part.takes || host == subject()) {
+        for (const auto& [host, activity] : m_activity) {
+            if (m_filter == LaneFilter::All || activity.participates || host == subject()) {
                 hosts.push_back(host);
             }
         }
         if (hosts.size() < 2) {
             hosts.clear();
-            for (const auto& [host, part] : m_parts) {
-                if (hosts.size() < kQuietLanes || host == subject()) {
+            for (const auto& [host, activity] : m_activity) {
+                if (hosts.size() < kFallbackLanes || host == subject()) {
                     hosts.push_back(host);
                 }
             }
@@ -129,228 +130,231 @@ private:
         std::sort(hosts.begin(), hosts.end(),
                   [this](sim::HostId a, sim::HostId b) { return rank(a) < rank(b); });
         for (const sim::HostId host : hosts) {
-            m_laneOf[host] = static_cast<int>(m_digest.lanes.size());
-            m_digest.lanes.push_back({host, {}, {}});
+            m_laneByHost[host] = static_cast<int>(m_layout.lanes.size());
+            m_layout.lanes.push_back({host, {}, {}});
         }
-        m_digest.subjectLane = laneOf(subject());
+        m_layout.subjectLane = laneIndex(subject());
     }
 
-    int laneOf(sim::HostId host) const {
-        const auto found = m_laneOf.find(host);
-        return found == m_laneOf.end() ? -1 : found->second;
+    int laneIndex(sim::HostId host) const {
+        const auto found = m_laneByHost.find(host);
+        return found == m_laneByHost.end() ? -1 : found->second;
     }
 
     void fillLanes() {
         const base::Instant until = m_trace.until;
-        for (const sim::TraceBelief& belief : m_trace.beliefs) {
-            if (const int lane = laneOf(belief.observer); lane >= 0) {
-                auto& spans = m_digest.lanes[static_cast<std::size_t>(lane)].beliefs;
+        for (const sim::TraceStateChange& report : m_trace.stateChanges) {
+            if (const int lane = laneIndex(report.observer); lane >= 0) {
+                auto& spans = m_layout.lanes[static_cast<std::size_t>(lane)].reportedStates;
                 if (!spans.empty()) {
-                    spans.back().to = belief.at;
+                    spans.back().to = report.at;
                 }
-                spans.push_back({belief.at, until, belief.state, belief.incarnation});
+                spans.push_back({report.at, until, report.state, report.incarnation});
             }
         }
-        for (const sim::TraceTruth& truth : m_trace.truths) {
-            if (const int lane = laneOf(truth.host); lane >= 0) {
-                auto& spans = m_digest.lanes[static_cast<std::size_t>(lane)].truths;
+        for (const sim::TraceStatusChange& actualState : m_trace.statusChanges) {
+            if (const int lane = laneIndex(actualState.host); lane >= 0) {
+                auto& spans = m_layout.lanes[static_cast<std::size_t>(lane)].actualStates;
                 if (!spans.empty()) {
-                    spans.back().to = truth.at;
+                    spans.back().to = actualState.at;
                 }
-                spans.push_back({truth.at, until, truth.truth});
+                spans.push_back({actualState.at, until, actualState.status});
             }
         }
     }
 
-    static ArrowTale taleOf(const sim::TraceMessage& message) {
-        if (message.says) {
-            return isDoubt(message.says->state) ? ArrowTale::Doubt : ArrowTale::Trust;
+    static ArrowRole classifyArrow(const sim::TraceMessage& message) {
+        if (message.update) {
+            return isNotAlive(message.update->state) ? ArrowRole::Suspicion : ArrowRole::Alive;
         }
-        return message.aboutSubject ? ArrowTale::Probe : ArrowTale::Other;
+        return message.aboutSubject ? ArrowRole::Probe : ArrowRole::Unrelated;
     }
 
-    void drawArrows() {
+    void buildArrows() {
         for (std::size_t i = 0; i < m_trace.messages.size(); ++i) {
             const sim::TraceMessage& message = m_trace.messages[i];
-            TraceArrow arrow{i,  laneOf(message.from), laneOf(message.to), message.sent,
-                             {}, taleOf(message)};
-            m_digest.quiet = m_digest.quiet && !isDoubt(saidOf(message));
+            TraceArrow arrow{i,  laneIndex(message.from), laneIndex(message.to), message.sent,
+                             {}, classifyArrow(message)};
+            m_layout.quiet = m_layout.quiet && !isNotAlive(gossipedState(message));
             if (arrow.from < 0 || arrow.to < 0 || arrow.from == arrow.to) {
                 continue;
             }
-            arrow.end = message.arrival.value_or(message.sent + m_usual);
-            arrow.leads = arrow.tale == ArrowTale::Probe && isOfProbe(message.kind);
-            m_digest.arrows.push_back(arrow);
+            arrow.end = message.arrival.value_or(message.sent + m_medianDelay);
+            arrow.isPrimary = arrow.role == ArrowRole::Probe && isProbeMessage(message.kind);
+            m_layout.arrows.push_back(arrow);
         }
-        findFirstTellings();
+        markFirstDeliveries();
         const auto depth = [](const TraceArrow& arrow) {
-            return arrow.tale == ArrowTale::Other ? 0 : arrow.leads ? 2 : 1;
+            return arrow.role == ArrowRole::Unrelated ? 0 : arrow.isPrimary ? 2 : 1;
         };
         std::stable_sort(
-            m_digest.arrows.begin(), m_digest.arrows.end(),
+            m_layout.arrows.begin(), m_layout.arrows.end(),
             [depth](const TraceArrow& a, const TraceArrow& b) { return depth(a) < depth(b); });
-        leaveOut();
+        limitArrows();
     }
 
     /// Of all that told a node the same, what came first, unless the node believed it before.
-    void findFirstTellings() {
-        using Telling = std::tuple<sim::HostId, swim::State, std::uint32_t>;
-        std::map<Telling, TraceArrow*> first;
-        std::set<Telling> known;
-        std::set<sim::HostId> met;
-        for (const sim::TraceBelief& belief : m_trace.beliefs) {
-            if (met.insert(belief.observer).second && belief.state) {
-                known.emplace(belief.observer, *belief.state, belief.incarnation);
+    void markFirstDeliveries() {
+        using Delivery = std::tuple<sim::HostId, swim::State, std::uint32_t>;
+        std::map<Delivery, TraceArrow*> first;
+        std::set<Delivery> known;
+        std::set<sim::HostId> seen;
+        for (const sim::TraceStateChange& report : m_trace.stateChanges) {
+            if (seen.insert(report.observer).second && report.state) {
+                known.emplace(report.observer, *report.state, report.incarnation);
             }
         }
-        for (TraceArrow& arrow : m_digest.arrows) {
+        for (TraceArrow& arrow : m_layout.arrows) {
             const sim::TraceMessage& message = m_trace.messages[arrow.message];
-            if (!message.says || message.lost || !message.arrival) {
+            if (!message.update || message.lost || !message.arrival) {
                 continue;
             }
-            const Telling telling(message.to, message.says->state, message.says->incarnation);
-            TraceArrow*& before = first[telling];
-            if (!known.contains(telling) && (before == nullptr || arrow.end < before->end)) {
+            const Delivery delivery(message.to, message.update->state, message.update->incarnation);
+            TraceArrow*& before = first[delivery];
+            if (!known.contains(delivery) && (before == nullptr || arrow.end < before->end)) {
                 before = &arrow;
             }
         }
-        for (const auto& [telling, arrow] : first) {
+        for (const auto& [delivery, arrow] : first) {
             if (arrow != nullptr) {
-                arrow->leads = true;
+                arrow->isPrimary = true;
             }
         }
     }
 
-    void leaveOut() {
-        auto& arrows = m_digest.arrows;
-        if (arrows.size() <= kMostArrows) {
+    void limitArrows() {
+        auto& arrows = m_layout.arrows;
+        if (arrows.size() <= kMaxArrows) {
             return;
         }
-        const auto told = std::find_if(arrows.begin(), arrows.end(), [](const TraceArrow& arrow) {
-            return arrow.tale != ArrowTale::Other;
-        });
+        const auto firstRelated = std::find_if(
+            arrows.begin(), arrows.end(),
+            [](const TraceArrow& arrow) { return arrow.role != ArrowRole::Unrelated; });
         const std::size_t before = arrows.size();
-        arrows.erase(arrows.begin(), told);
-        arrows.resize(std::min(arrows.size(), kMostArrows));
-        m_digest.arrowsLeftOut = before - arrows.size();
+        arrows.erase(arrows.begin(), firstRelated);
+        arrows.resize(std::min(arrows.size(), kMaxArrows));
+        m_layout.omittedArrows = before - arrows.size();
     }
 
-    static std::optional<swim::State> saidOf(const sim::TraceMessage& message) {
-        return message.says ? std::optional(message.says->state) : std::nullopt;
+    static std::optional<swim::State> gossipedState(const sim::TraceMessage& message) {
+        return message.update ? std::optional(message.update->state) : std::nullopt;
     }
 
-    void takeNotes() {
-        for (const TraceArrow& arrow : m_digest.arrows) {
+    void buildAnnotations() {
+        for (const TraceArrow& arrow : m_layout.arrows) {
             const sim::TraceMessage& message = m_trace.messages[arrow.message];
             const bool probe = message.kind == sim::MessageKind::Ping ||
                                message.kind == sim::MessageKind::IndirectPing;
             if (message.lost && message.aboutSubject && probe) {
-                m_digest.notes.push_back({TraceNote::Kind::LostProbe,
-                                          arrow.from,
-                                          message.sent,
-                                          message.probe,
-                                          {},
-                                          arrow.message});
+                m_layout.annotations.push_back({TraceAnnotation::Kind::LostProbe,
+                                                arrow.from,
+                                                message.sent,
+                                                message.probeSeqNo,
+                                                {},
+                                                arrow.message});
             }
         }
-        noteBeliefs();
-        noteTruths();
-        std::stable_sort(m_digest.notes.begin(), m_digest.notes.end(),
-                         [](const TraceNote& a, const TraceNote& b) { return a.at < b.at; });
+        annotateStateChanges();
+        annotateActualStates();
+        std::stable_sort(
+            m_layout.annotations.begin(), m_layout.annotations.end(),
+            [](const TraceAnnotation& a, const TraceAnnotation& b) { return a.at < b.at; });
     }
 
     /// The first of each kind, and every answer of the subject.
-    void noteBeliefs() {
-        std::set<swim::State> told;
-        std::optional<std::uint32_t> own;
-        for (const sim::TraceBelief& belief : m_trace.beliefs) {
-            const int lane = laneOf(belief.observer);
-            if (belief.observer == subject()) {
-                if (belief.state && own && belief.incarnation > *own) {
-                    note(TraceNote::Kind::Refutes, lane, belief.at, belief.incarnation);
+    void annotateStateChanges() {
+        std::set<swim::State> annotated;
+        std::optional<std::uint32_t> ownIncarnation;
+        for (const sim::TraceStateChange& report : m_trace.stateChanges) {
+            const int lane = laneIndex(report.observer);
+            if (report.observer == subject()) {
+                if (report.state && ownIncarnation && report.incarnation > *ownIncarnation) {
+                    annotate(TraceAnnotation::Kind::Refutes, lane, report.at, report.incarnation);
                 }
-                own = belief.state ? std::optional(belief.incarnation) : own;
-            } else if (isDoubt(belief.state) && belief.at > begin() &&
-                       told.insert(*belief.state).second) {
-                note(*belief.state == swim::State::Suspect ? TraceNote::Kind::Suspects
-                     : *belief.state == swim::State::Dead  ? TraceNote::Kind::Dies
-                                                           : TraceNote::Kind::Leaves,
-                     lane, belief.at, 0);
+                ownIncarnation = report.state ? std::optional(report.incarnation) : ownIncarnation;
+            } else if (isNotAlive(report.state) && report.at > begin() &&
+                       annotated.insert(*report.state).second) {
+                annotate(*report.state == swim::State::Suspect ? TraceAnnotation::Kind::Suspects
+                         : *report.state == swim::State::Dead  ? TraceAnnotation::Kind::Dies
+                                                               : TraceAnnotation::Kind::Leaves,
+                         lane, report.at, 0);
             }
         }
     }
 
-    void note(TraceNote::Kind kind, int lane, base::Instant at, std::uint32_t number) {
-        m_digest.notes.push_back({kind, lane, at, number, {}, 0});
+    void annotate(TraceAnnotation::Kind kind, int lane, base::Instant at, std::uint32_t number) {
+        m_layout.annotations.push_back({kind, lane, at, number, {}, 0});
     }
 
-    void noteTruths() {
-        for (std::size_t lane = 0; lane < m_digest.lanes.size(); ++lane) {
-            for (const TruthSpan& span : m_digest.lanes[lane].truths) {
-                const bool dull =
-                    span.truth == sim::LabTruth::Running || span.truth == sim::LabTruth::NotStarted;
-                if (!dull) {
-                    m_digest.notes.push_back({TraceNote::Kind::Truth, static_cast<int>(lane),
-                                              span.from, 0, span.truth, 0});
+    void annotateActualStates() {
+        for (std::size_t lane = 0; lane < m_layout.lanes.size(); ++lane) {
+            for (const ActualStateSpan& span : m_layout.lanes[lane].actualStates) {
+                const bool isNormal = span.actualState == sim::HostStatus::Running ||
+                                      span.actualState == sim::HostStatus::NotStarted;
+                if (!isNormal) {
+                    m_layout.annotations.push_back({TraceAnnotation::Kind::ActualState,
+                                                    static_cast<int>(lane), span.from, 0,
+                                                    span.actualState, 0});
                 }
             }
         }
     }
 
-    void countDoubts() {
-        std::map<sim::HostId, std::optional<swim::State>> held;
-        DoubtCount count{begin(), 0, 0};
+    void countSuspicions() {
+        std::map<sim::HostId, std::optional<swim::State>> lastStates;
+        SuspicionCount count{begin(), 0, 0};
         const auto add = [&count](std::optional<swim::State> state, int by) {
             count.suspect += state == swim::State::Suspect ? by : 0;
             count.dead += state == swim::State::Dead ? by : 0;
         };
-        for (const sim::TraceBelief& belief : m_trace.beliefs) {
-            if (belief.observer == subject()) {
+        for (const sim::TraceStateChange& report : m_trace.stateChanges) {
+            if (report.observer == subject()) {
                 continue;
             }
-            auto& before = held[belief.observer];
+            auto& before = lastStates[report.observer];
             add(before, -1);
-            add(belief.state, 1);
-            before = belief.state;
-            count.at = belief.at;
-            if (!m_digest.doubts.empty() && m_digest.doubts.back().at == count.at) {
-                m_digest.doubts.back() = count;
+            add(report.state, 1);
+            before = report.state;
+            count.at = report.at;
+            if (!m_layout.suspicionCounts.empty() &&
+                m_layout.suspicionCounts.back().at == count.at) {
+                m_layout.suspicionCounts.back() = count;
             } else {
-                m_digest.doubts.push_back(count);
+                m_layout.suspicionCounts.push_back(count);
             }
         }
     }
 
     /// The last ping of who noticed first, before it did.
     void findProbe() {
-        const auto part = m_parts.find(m_first);
-        if (part == m_parts.end() || *part->second.doubted <= begin()) {
+        const auto activity = m_activity.find(m_firstSuspecter);
+        if (activity == m_activity.end() || *activity->second.firstSuspicionAt <= begin()) {
             return;
         }
-        const base::Instant doubted = *part->second.doubted;
+        const base::Instant firstSuspicionAt = *activity->second.firstSuspicionAt;
         for (const sim::TraceMessage& message : m_trace.messages) {
-            if (message.kind == sim::MessageKind::Ping && message.from == m_first &&
-                message.to == subject() && message.sent < doubted) {
-                m_digest.probe = ProbeBand{m_first, message.sent, doubted};
+            if (message.kind == sim::MessageKind::Ping && message.from == m_firstSuspecter &&
+                message.to == subject() && message.sent < firstSuspicionAt) {
+                m_layout.probe = ProbeBand{m_firstSuspecter, message.sent, firstSuspicionAt};
             }
         }
     }
 
     const sim::MessageTrace& m_trace;
-    LaneChoice m_choice;
-    TraceDigest m_digest;
-    std::map<sim::HostId, Part> m_parts;
+    LaneFilter m_filter;
+    TraceLayout m_layout;
+    std::map<sim::HostId, HostActivity> m_activity;
     std::map<sim::HostId, std::set<sim::HostId>> m_helpers;
-    std::map<sim::HostId, int> m_laneOf;
+    std::map<sim::HostId, int> m_laneByHost;
     std::vector<base::Duration> m_delays;
-    base::Duration m_usual{};
-    sim::HostId m_first = sim::kNoHost;
+    base::Duration m_medianDelay{};
+    sim::HostId m_firstSuspecter = sim::kNoHost;
 };
 
 }  // namespace
 
-TraceDigest digestTrace(const sim::MessageTrace& trace, LaneChoice choice) {
-    return Digesting(trace, choice).run();
+TraceLayout layoutTrace(const sim::MessageTrace& trace, LaneFilter filter) {
+    return TraceLayoutBuilder(trace, filter).run();
 }
 
 }  // namespace swimscope::gui

@@ -10,33 +10,33 @@
 namespace swimscope::gui {
 
 /// What a lane's owner believes of the subject for a while.
-struct BeliefSpan {
+struct ReportedStateSpan {
     base::Instant from{};
     base::Instant to{};
     std::optional<swim::State> state;
     std::uint32_t incarnation = 0;
 };
-struct TruthSpan {
+struct ActualStateSpan {
     base::Instant from{};
     base::Instant to{};
-    sim::LabTruth truth = sim::LabTruth::Running;
+    sim::HostStatus actualState = sim::HostStatus::Running;
 };
 struct TraceLane {
     sim::HostId host = sim::kNoHost;
-    std::vector<BeliefSpan> beliefs;
-    std::vector<TruthSpan> truths;
+    std::vector<ReportedStateSpan> reportedStates;
+    std::vector<ActualStateSpan> actualStates;
 };
 
 /// What an arrow is to the subject.
-enum class ArrowTale : std::uint8_t {
+enum class ArrowRole : std::uint8_t {
     /// Nothing to do with it.
-    Other,
+    Unrelated,
     /// Part of its being probed.
     Probe,
     /// Says that it is suspect, dead or gone.
-    Doubt,
+    Suspicion,
     /// Says that it is alive.
-    Trust,
+    Alive,
 };
 struct TraceArrow {
     /// Of the trace's messages.
@@ -46,32 +46,32 @@ struct TraceArrow {
     base::Instant sent{};
     /// Where what was lost on the way would have come to in the usual time.
     base::Instant end{};
-    ArrowTale tale = ArrowTale::Other;
+    ArrowRole role = ArrowRole::Unrelated;
     /// Part of the story: a probe of the subject, or what first told a node something about it.
     /// What only tells it again is not.
-    bool leads = false;
+    bool isPrimary = false;
 };
 
 /// A moment that is told at its lane.
-struct TraceNote {
-    enum class Kind : std::uint8_t { LostProbe, Suspects, Dies, Leaves, Refutes, Truth };
-    Kind kind = Kind::Truth;
+struct TraceAnnotation {
+    enum class Kind : std::uint8_t { LostProbe, Suspects, Dies, Leaves, Refutes, ActualState };
+    Kind kind = Kind::ActualState;
     int lane = 0;
     base::Instant at{};
     /// LostProbe: which; Refutes: the incarnation.
     std::uint32_t number = 0;
-    sim::LabTruth truth = sim::LabTruth::Running;
+    sim::HostStatus actualState = sim::HostStatus::Running;
     /// LostProbe: of the trace's messages.
     std::size_t message = 0;
 };
 
 /// How many nodes held the subject suspect and dead from then on.
-struct DoubtCount {
+struct SuspicionCount {
     base::Instant at{};
     int suspect = 0;
     int dead = 0;
 
-    bool operator==(const DoubtCount&) const = default;
+    bool operator==(const SuspicionCount&) const = default;
 };
 
 /// From the ping that was not answered to the suspicion that came of it.
@@ -82,7 +82,7 @@ struct ProbeBand {
 };
 
 /// A trace in the order of the screen.
-struct TraceDigest {
+struct TraceLayout {
     std::vector<TraceLane> lanes;
     /// Lanes that there could be.
     int hosts = 0;
@@ -92,19 +92,19 @@ struct TraceDigest {
     /// below the story.
     std::vector<TraceArrow> arrows;
     /// Arrows beyond what can be told apart, those with nothing to do with the subject first.
-    std::size_t arrowsLeftOut = 0;
-    std::vector<TraceNote> notes;
-    std::vector<DoubtCount> doubts;
+    std::size_t omittedArrows = 0;
+    std::vector<TraceAnnotation> annotations;
+    std::vector<SuspicionCount> suspicionCounts;
     std::optional<ProbeBand> probe;
     /// Nobody doubts the subject in this window, and nothing is said of it.
     bool quiet = true;
 };
 
 /// Of a digest.
-inline constexpr std::size_t kMostArrows = 3000;
+inline constexpr std::size_t kMaxArrows = 3000;
 
-enum class LaneChoice : std::uint8_t { TookPart, All };
+enum class LaneFilter : std::uint8_t { Participants, All };
 
-TraceDigest digestTrace(const sim::MessageTrace& trace, LaneChoice choice);
+TraceLayout layoutTrace(const sim::MessageTrace& trace, LaneFilter filter);
 
 }  // namespace swimscope::gui

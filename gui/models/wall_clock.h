@@ -13,14 +13,14 @@ struct WallClock {
     base::Instant instant{};
     qint64 wall = 0;
 
-    static WallClock of(const observe::Report& report) {
+    static WallClock fromEvent(const observe::EventRecord& report) {
         using std::chrono::milliseconds;
-        return {report.instant,
-                std::chrono::duration_cast<milliseconds>(report.wall.time_since_epoch()).count()};
+        return {
+            report.instant,
+            std::chrono::duration_cast<milliseconds>(report.wallTime.time_since_epoch()).count()};
     }
-    qint64 at(base::Instant moment) const {
-        return wall +
-               std::chrono::duration_cast<std::chrono::milliseconds>(moment - instant).count();
+    qint64 toWallTime(base::Instant time) const {
+        return wall + std::chrono::duration_cast<std::chrono::milliseconds>(time - instant).count();
     }
 };
 

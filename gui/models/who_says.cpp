@@ -14,189 +14,195 @@ namespace swimscope::gui {
 namespace {
 
 /// What an observer holds; all that do not list the node hold the same.
-using Stand = std::pair<bool, watch::Belief>;
+using StateKey = std::pair<bool, watch::ReportedState>;
 
-Stand standOf(const WhoSays& word) {
-    return word.listed ? Stand{true, word.belief} : Stand{};
+StateKey makeStateKey(const ReportedStateRow& entry) {
+    return entry.listed ? StateKey{true, entry.state} : StateKey{};
 }
 
-bool isGone(const Stand& stand) {
-    return !stand.first || stand.second == watch::Belief::Dead ||
-           stand.second == watch::Belief::Left;
+bool isDown(const StateKey& key) {
+    return !key.first || key.second == watch::ReportedState::Dead ||
+           key.second == watch::ReportedState::Left;
 }
 
-/// What most hold, as MemberStatus::agree counts them: who does not list a node agrees with whoever
-/// holds it gone.
-Stand mostOf(const std::map<Stand, int>& groups) {
-    const auto forgotten = groups.find(Stand{});
+/// What most hold, as MemberStatus::agreeing counts them: who does not list a node agrees with
+/// whoever holds it gone.
+StateKey findMajority(const std::map<StateKey, int>& groups) {
+    const auto unlisted = groups.find(StateKey{});
     const auto size = [&](const auto& group) {
-        const bool joined = group.first.first && isGone(group.first) && forgotten != groups.end();
-        return group.second + (joined ? forgotten->second : 0);
+        const bool joined = group.first.first && isDown(group.first) && unlisted != groups.end();
+        return group.second + (joined ? unlisted->second : 0);
     };
     return std::max_element(groups.begin(), groups.end(),
                             [&](const auto& a, const auto& b) { return size(a) < size(b); })
         ->first;
 }
 
-std::optional<Accuser::Hand> handAmong(const WhoSays& word, const NodeRecord& record) {
-    const bool accuses = word.listed && (word.belief == watch::Belief::Suspect ||
-                                         word.belief == watch::Belief::Dead);
-    if (!accuses) {
+std::optional<Suspecter::Source> findSuspicionSource(const ReportedStateRow& entry,
+                                                     const NodeRecord& record) {
+    const bool suspects = entry.listed && (entry.state == watch::ReportedState::Suspect ||
+                                           entry.state == watch::ReportedState::Dead);
+    if (!suspects) {
         return std::nullopt;
     }
     const auto named =
-        std::find_if(record.accusers.begin(), record.accusers.end(),
-                     [&](const Accuser& accuser) { return accuser.name == word.observer; });
-    return named == record.accusers.end() ? Accuser::Hand::Table : named->hand;
+        std::find_if(record.suspectedBy.begin(), record.suspectedBy.end(),
+                     [&](const Suspecter& suspecter) { return suspecter.name == entry.observer; });
+    return named == record.suspectedBy.end() ? Suspecter::Source::MemberList : named->source;
 }
 
 }  // namespace
 
-std::vector<WhoSays> whoSaysWhat(const diagnosis::OpinionTable& opinions, std::size_t member,
-                                 const NodeRecord& record,
-                                 const std::function<qint64(base::Instant)>& wallOf) {
-    std::vector<WhoSays> words;
-    std::map<Stand, int> groups;
+std::vector<ReportedStateRow> collectReportedStates(
+    const diagnosis::ViewMatrix& matrix, std::size_t member, const NodeRecord& record,
+    const std::function<qint64(base::Instant)>& toWallTime) {
+    std::vector<ReportedStateRow> entries;
+    std::map<StateKey, int> groups;
     std::uint32_t newest = 0;
-    for (std::size_t observer = 0; observer < opinions.observers().size(); ++observer) {
-        const diagnosis::Opinion opinion = opinions.opinion(member, observer);
-        WhoSays word;
-        word.observer = TextFormat::nodeName(opinions.observers()[observer]);
-        word.self = word.observer == record.name;
-        word.present = opinions.isPresent(observer);
-        word.listed = opinion.listed;
-        word.belief = opinion.belief;
-        word.incarnation = opinion.incarnation;
-        word.otherMeta = opinion.otherMeta;
-        word.since = wallOf(opinion.since);
-        word.sinceBefore = opinion.sinceBefore;
-        word.answered = wallOf(opinions.view(observer)->answeredAt);
-        word.hand = handAmong(word, record);
-        groups[standOf(word)] += word.present ? 1 : 0;
-        newest = std::max(newest, word.incarnation);
-        words.push_back(std::move(word));
+    for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
+        const diagnosis::ViewCell cell = matrix.cell(member, observer);
+        ReportedStateRow entry;
+        entry.observer = TextFormat::nodeName(matrix.observers()[observer]);
+        entry.isSelf = entry.observer == record.name;
+        entry.isResponding = matrix.isResponding(observer);
+        entry.listed = cell.listed;
+        entry.state = cell.state;
+        entry.incarnation = cell.incarnation;
+        entry.metadataDiffers = cell.hasMinorityMeta;
+        entry.since = toWallTime(cell.since);
+        entry.sinceIsUpperBound = cell.sinceIsUpperBound;
+        entry.answeredAt = toWallTime(matrix.view(observer)->receivedAt);
+        entry.suspicionSource = findSuspicionSource(entry, record);
+        groups[makeStateKey(entry)] += entry.isResponding ? 1 : 0;
+        newest = std::max(newest, entry.incarnation);
+        entries.push_back(std::move(entry));
     }
-    if (words.empty()) {
-        return words;
+    if (entries.empty()) {
+        return entries;
     }
-    const Stand most = mostOf(groups);
-    for (WhoSays& word : words) {
-        const bool agrees = standOf(word) == most || (!word.listed && isGone(most));
-        word.dissents = word.present && !agrees;
-        word.behind = word.listed && word.incarnation < newest;
+    const StateKey majority = findMajority(groups);
+    for (ReportedStateRow& entry : entries) {
+        const bool agrees = makeStateKey(entry) == majority || (!entry.listed && isDown(majority));
+        entry.dissents = entry.isResponding && !agrees;
+        entry.hasOldIncarnation = entry.listed && entry.incarnation < newest;
     }
-    const auto place = [&groups](const WhoSays& word) {
-        const int group = word.dissents                   ? groups.at(standOf(word))
-                          : word.otherMeta || word.behind ? std::numeric_limits<int>::max() - 1
-                                                          : std::numeric_limits<int>::max();
-        return std::tuple(!word.present, group, -static_cast<int>(word.belief), word.since);
+    const auto sortKey = [&groups](const ReportedStateRow& entry) {
+        const int group = entry.dissents ? groups.at(makeStateKey(entry))
+                          : entry.metadataDiffers || entry.hasOldIncarnation
+                              ? std::numeric_limits<int>::max() - 1
+                              : std::numeric_limits<int>::max();
+        return std::tuple(!entry.isResponding, group, -static_cast<int>(entry.state), entry.since);
     };
-    std::stable_sort(words.begin(), words.end(),
-                     [&place](const WhoSays& a, const WhoSays& b) { return place(a) < place(b); });
-    return words;
+    std::stable_sort(entries.begin(), entries.end(),
+                     [&sortKey](const ReportedStateRow& a, const ReportedStateRow& b) {
+                         return sortKey(a) < sortKey(b);
+                     });
+    return entries;
 }
 
-WhoSaysModel::WhoSaysModel(QObject* parent) : QAbstractListModel(parent) {}
+ReportedStateModel::ReportedStateModel(QObject* parent) : QAbstractListModel(parent) {}
 
-int WhoSaysModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_words.size());
+int ReportedStateModel::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_entries.size());
 }
 
-void WhoSaysModel::setWords(std::vector<WhoSays> words, qint64 now) {
+void ReportedStateModel::setEntries(std::vector<ReportedStateRow> entries, qint64 now) {
     const bool aged = std::exchange(m_now, now) / 1000 != now / 1000;
-    if (words.size() != m_words.size()) {
+    if (entries.size() != m_entries.size()) {
         beginResetModel();
-        m_words = std::move(words);
+        m_entries = std::move(entries);
         endResetModel();
         return;
     }
-    const bool other = words != m_words;
-    m_words = std::move(words);
-    if (!m_words.empty() && (other || aged)) {
+    const bool differs = entries != m_entries;
+    m_entries = std::move(entries);
+    if (!m_entries.empty() && (differs || aged)) {
         Q_EMIT dataChanged(index(0), index(rowCount() - 1));
     }
 }
 
-int WhoSaysModel::dissenters() const {
-    return static_cast<int>(
-        std::count_if(m_words.begin(), m_words.end(), [](const WhoSays& w) { return w.dissents; }));
+int ReportedStateModel::dissenterCount() const {
+    return static_cast<int>(std::count_if(m_entries.begin(), m_entries.end(),
+                                          [](const ReportedStateRow& w) { return w.dissents; }));
 }
 
 namespace {
 
-QString remarkOf(const WhoSays& word) {
-    if (!word.present) {
-        return WhoSaysModel::tr("earlier", "said before it stopped to answer");
+QString remarkText(const ReportedStateRow& entry) {
+    if (!entry.isResponding) {
+        return ReportedStateModel::tr("earlier", "said before it stopped to answer");
     }
-    if (word.otherMeta) {
-        return WhoSaysModel::tr("other metadata");
+    if (entry.metadataDiffers) {
+        return ReportedStateModel::tr("other metadata");
     }
-    if (word.self) {
-        return WhoSaysModel::tr("itself");
+    if (entry.isSelf) {
+        return ReportedStateModel::tr("itself");
     }
-    if (word.hand) {
-        switch (*word.hand) {
-            case Accuser::Hand::First:
-                return WhoSaysModel::tr("first hand");
-            case Accuser::Hand::Retold:
-                return WhoSaysModel::tr("by gossip");
-            case Accuser::Hand::Table:
-                return WhoSaysModel::tr("by table");
-            case Accuser::Hand::Second:
+    if (entry.suspicionSource) {
+        switch (*entry.suspicionSource) {
+            case Suspecter::Source::Direct:
+                return ReportedStateModel::tr("first hand");
+            case Suspecter::Source::Gossip:
+                return ReportedStateModel::tr("by gossip");
+            case Suspecter::Source::MemberList:
+                return ReportedStateModel::tr("by table");
+            case Suspecter::Source::SecondHand:
                 break;
         }
-        return WhoSaysModel::tr("passed on");
+        return ReportedStateModel::tr("passed on");
     }
-    return word.behind ? WhoSaysModel::tr("not heard yet") : QString();
+    return entry.hasOldIncarnation ? ReportedStateModel::tr("not heard yet") : QString();
 }
 
-QString beliefOf(const WhoSays& word) {
-    return word.listed ? WhoSaysModel::tr("%1 (%2)", "a state at an incarnation")
-                             .arg(BeliefText::word(word.belief))
-                             .arg(word.incarnation)
-                       : WhoSaysModel::tr("not listed");
+QString reportedStateText(const ReportedStateRow& entry) {
+    return entry.listed ? ReportedStateModel::tr("%1 (%2)", "a state at an incarnation")
+                              .arg(MemberViewsText::stateLabel(entry.state))
+                              .arg(entry.incarnation)
+                        : ReportedStateModel::tr("not listed");
 }
 
 }  // namespace
 
-QString WhoSaysModel::spoken(const WhoSays& word) const {
-    QString text = word.listed ? tr("%1: %2 for %3")
-                                     .arg(word.observer, beliefOf(word),
-                                          TextFormat::age(m_now - word.since, word.sinceBefore))
-                               : tr("%1: %2").arg(word.observer, beliefOf(word));
-    if (const QString remark = remarkOf(word); !remark.isEmpty()) {
+QString ReportedStateModel::accessibleText(const ReportedStateRow& entry) const {
+    QString text = entry.listed
+                       ? tr("%1: %2 for %3")
+                             .arg(entry.observer, reportedStateText(entry),
+                                  TextFormat::age(m_now - entry.since, entry.sinceIsUpperBound))
+                       : tr("%1: %2").arg(entry.observer, reportedStateText(entry));
+    if (const QString remark = remarkText(entry); !remark.isEmpty()) {
         text += tr(", %1").arg(remark);
     }
     return text;
 }
 
-QVariant WhoSaysModel::data(const QModelIndex& index, int role) const {
+QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
     if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
         return {};
     }
-    const WhoSays& word = m_words[static_cast<std::size_t>(index.row())];
+    const ReportedStateRow& entry = m_entries[static_cast<std::size_t>(index.row())];
     switch (role) {
         case Qt::DisplayRole:
         case ObserverRole:
-            return word.observer;
-        case BeliefRole:
-            return beliefOf(word);
+            return entry.observer;
+        case StateTextRole:
+            return reportedStateText(entry);
         case RemarkRole:
-            return remarkOf(word);
+            return remarkText(entry);
         case AgeRole:
             // Since when somebody does not list it nobody saw.
-            return word.listed ? (word.sinceBefore ? QStringLiteral("> ") : QString()) +
-                                     TextFormat::roughly(std::max<qint64>(0, m_now - word.since))
-                               : QString();
-        case WordRole:
-            return QVariant::fromValue(static_cast<void*>(const_cast<WhoSays*>(&word)));
+            return entry.listed
+                       ? (entry.sinceIsUpperBound ? QStringLiteral("> ") : QString()) +
+                             TextFormat::shortDuration(std::max<qint64>(0, m_now - entry.since))
+                       : QString();
+        case EntryRole:
+            return QVariant::fromValue(static_cast<void*>(const_cast<ReportedStateRow*>(&entry)));
         case Qt::AccessibleTextRole:
-            return spoken(word);
+            return accessibleText(entry);
         case Qt::ToolTipRole:
             return TextFormat::toolTip(
-                spoken(word) + QLatin1Char('\n') +
+                accessibleText(entry) + QLatin1Char('\n') +
                 tr("Its table was read %1 ago")
-                    .arg(TextFormat::duration(std::max<qint64>(0, m_now - word.answered))));
+                    .arg(TextFormat::duration(std::max<qint64>(0, m_now - entry.answeredAt))));
         default:
             return {};
     }

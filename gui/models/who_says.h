@@ -10,62 +10,62 @@
 namespace swimscope::gui {
 
 /// One observer's word about a node; times are milliseconds since the epoch.
-struct WhoSays {
+struct ReportedStateRow {
     QString observer;
     /// The observer is the node itself.
-    bool self = false;
+    bool isSelf = false;
     /// False: it has fallen silent since, and does not count any more.
-    bool present = true;
+    bool isResponding = true;
     bool listed = false;
-    watch::Belief belief = watch::Belief::Unknown;
+    watch::ReportedState state = watch::ReportedState::Unknown;
     std::uint32_t incarnation = 0;
-    bool otherMeta = false;
+    bool metadataDiffers = false;
     /// Not the belief that most observers hold.
     bool dissents = false;
     /// Its word is older than the newest.
-    bool behind = false;
+    bool hasOldIncarnation = false;
     qint64 since = 0;
-    bool sinceBefore = false;
-    qint64 answered = 0;
+    bool sinceIsUpperBound = false;
+    qint64 answeredAt = 0;
     /// How it accuses, when it does.
-    std::optional<Accuser::Hand> hand;
+    std::optional<Suspecter::Source> suspicionSource;
 
-    bool operator==(const WhoSays&) const = default;
+    bool operator==(const ReportedStateRow&) const = default;
 };
 
 /// Orders what observers say of a node for a reader: the smaller the group that says the same, the
 /// earlier; in a group who came to it first. Whoever has fallen silent stands at the end.
-std::vector<WhoSays> whoSaysWhat(const diagnosis::OpinionTable& opinions, std::size_t member,
-                                 const NodeRecord& record,
-                                 const std::function<qint64(base::Instant)>& wallOf);
+std::vector<ReportedStateRow> collectReportedStates(
+    const diagnosis::ViewMatrix& matrix, std::size_t member, const NodeRecord& record,
+    const std::function<qint64(base::Instant)>& toWallTime);
 
 /// Who says what about one node, a row an observer.
-class WhoSaysModel final : public QAbstractListModel {
+class ReportedStateModel final : public QAbstractListModel {
     Q_OBJECT
 
 public:
     enum Role {
-        /// const WhoSays* as void*; valid until the next change of the model.
-        WordRole = Qt::UserRole + 1,
+        /// const ReportedStateRow* as void*; valid until the next change of the model.
+        EntryRole = Qt::UserRole + 1,
         ObserverRole,
         /// "suspect at 14", "first hand", "3.2 s": what stands beside the observer's name.
-        BeliefRole,
+        StateTextRole,
         RemarkRole,
         AgeRole,
     };
 
-    explicit WhoSaysModel(QObject* parent = nullptr);
+    explicit ReportedStateModel(QObject* parent = nullptr);
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
 
     /// Rows that only age do not count as changed.
-    void setWords(std::vector<WhoSays> words, qint64 now);
-    int dissenters() const;
+    void setEntries(std::vector<ReportedStateRow> entries, qint64 now);
+    int dissenterCount() const;
 
 private:
-    QString spoken(const WhoSays& word) const;
+    QString accessibleText(const ReportedStateRow& entry) const;
 
-    std::vector<WhoSays> m_words;
+    std::vector<ReportedStateRow> m_entries;
     qint64 m_now = 0;
 };
 

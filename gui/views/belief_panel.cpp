@@ -19,14 +19,14 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kBeliefPanelWidth = 292;
+constexpr int kDetailsPanelWidth = 292;
 constexpr int kPanelTitleHeight = 32;
 
 /// The marks of the matrix that are no state.
-class KeyMark final : public QWidget {
+class LegendMark final : public QWidget {
 public:
     enum Kind { Dot, Self, Box, Absent, Missing, Changed };
-    KeyMark(Kind kind, QWidget* parent) : QWidget(parent), m_kind(kind) {
+    LegendMark(Kind kind, QWidget* parent) : QWidget(parent), m_kind(kind) {
         setObjectName(QStringLiteral("keyMark"));
         setFixedSize(14, 14);
     }
@@ -35,7 +35,7 @@ protected:
     void paintEvent(QPaintEvent*) override {
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
-        const QPointF centre(7, 7);
+        const QPointF center(7, 7);
         if (m_kind == Box) {
             painter.setPen(QPen(theme().text, 2));
             painter.drawRoundedRect(QRectF(1, 1, 12, 12), 3, 3);
@@ -51,11 +51,11 @@ protected:
         } else {
             if (m_kind == Self) {
                 painter.setPen(QPen(theme().aliveO, 1.2));
-                painter.drawEllipse(centre, 5.5, 5.5);
+                painter.drawEllipse(center, 5.5, 5.5);
             }
             painter.setPen(Qt::NoPen);
             painter.setBrush(theme().aliveF);
-            painter.drawEllipse(centre, 2.6, 2.6);
+            painter.drawEllipse(center, 2.6, 2.6);
         }
     }
 
@@ -65,12 +65,12 @@ private:
 
 }  // namespace
 
-BeliefPanel::BeliefPanel(QWidget* parent) : QFrame(parent) {
+CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("beliefPanel"));
     setProperty("panel", QStringLiteral("side"));
-    setFixedWidth(kBeliefPanelWidth);
+    setFixedWidth(kDetailsPanelWidth);
     auto* bar = makePanel(this, QStringLiteral("beliefPanelBar"), "dockTitle");
-    fixHeight(*bar, kPanelTitleHeight);
+    setScaledHeight(*bar, kPanelTitleHeight);
     m_title = makeLabel(bar, QStringLiteral("beliefPanelTitle"), TypeRole::Heading);
     auto* barRow = new QHBoxLayout(bar);
     barRow->setContentsMargins(12, 0, 12, 0);
@@ -86,38 +86,38 @@ BeliefPanel::BeliefPanel(QWidget* parent) : QFrame(parent) {
     m_cell = makeCell();
     column->addWidget(m_cell);
     column->addWidget(makeHairline(body));
-    column->addWidget(makeKey());
+    column->addWidget(makeLegend());
     column->addStretch(1);
-    QScrollArea* scroll = makeScroll(this, QStringLiteral("beliefPanelScroll"), body);
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(1, 0, 0, 0);
-    all->setSpacing(0);
-    all->addWidget(bar);
-    all->addWidget(scroll, 1);
-    followLanguage(*this, [this] { retranslate(); });
+    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("beliefPanelScroll"), body);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(1, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(bar);
+    layout->addWidget(scroll, 1);
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* BeliefPanel::makeCell() {
+QWidget* CellDetailsPanel::makeCell() {
     auto* cell = new QWidget(this);
     cell->setObjectName(QStringLiteral("beliefCell"));
     m_pair = makeLabel(cell, QStringLiteral("beliefPair"), TypeRole::Title);
     m_pair->setWordWrap(true);
     m_pair->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_glyph = new GlyphLabel(Glyph::Unknown, 14, cell);
-    m_belief = makeLabel(cell, QStringLiteral("beliefWord"));
-    m_grid = new FactGrid(cell, QStringLiteral("beliefFacts"),
-                          {QStringLiteral("beliefSince"), QStringLiteral("beliefAnswered"),
-                           QStringLiteral("beliefItself"), QStringLiteral("beliefFirst"),
-                           QStringLiteral("beliefAccusers"), QStringLiteral("beliefAgree"),
-                           QStringLiteral("beliefPartial")});
+    m_state = makeLabel(cell, QStringLiteral("beliefWord"));
+    m_grid = new PropertyGrid(cell, QStringLiteral("beliefFacts"),
+                              {QStringLiteral("beliefSince"), QStringLiteral("beliefAnswered"),
+                               QStringLiteral("beliefItself"), QStringLiteral("beliefFirst"),
+                               QStringLiteral("beliefAccusers"), QStringLiteral("beliefAgree"),
+                               QStringLiteral("beliefPartial")});
     m_banner = new QFrame(cell);
     m_banner->setObjectName(QStringLiteral("beliefBanner"));
     m_banner->setProperty("banner", QStringLiteral("info"));
-    m_meaning = makeLabel(m_banner, QStringLiteral("beliefMeaning"));
-    m_meaning->setWordWrap(true);
+    m_explanation = makeLabel(m_banner, QStringLiteral("beliefMeaning"));
+    m_explanation->setWordWrap(true);
     auto* inside = new QVBoxLayout(m_banner);
     inside->setContentsMargins(10, 8, 10, 8);
-    inside->addWidget(m_meaning);
+    inside->addWidget(m_explanation);
     m_showNode =
         makeButton(cell, QStringLiteral("beliefShowNode"), nullptr, QStringLiteral("nodes"));
     connect(m_showNode, &QPushButton::clicked, this, [this] {
@@ -129,7 +129,7 @@ QWidget* BeliefPanel::makeCell() {
     auto* line = new QHBoxLayout;
     line->setSpacing(8);
     line->addWidget(m_glyph);
-    line->addWidget(m_belief, 1);
+    line->addWidget(m_state, 1);
     auto* column = new QVBoxLayout(cell);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(10);
@@ -141,85 +141,89 @@ QWidget* BeliefPanel::makeCell() {
     return cell;
 }
 
-QWidget* BeliefPanel::makeKey() {
-    auto* key = new QWidget(this);
-    key->setObjectName(QStringLiteral("beliefKey"));
-    m_keyTitle = makeLabel(key, QStringLiteral("beliefKeyTitle"), TypeRole::Heading);
-    auto* column = new QVBoxLayout(key);
+QWidget* CellDetailsPanel::makeLegend() {
+    auto* legend = new QWidget(this);
+    legend->setObjectName(QStringLiteral("beliefKey"));
+    m_legendTitle = makeLabel(legend, QStringLiteral("beliefKeyTitle"), TypeRole::Heading);
+    auto* column = new QVBoxLayout(legend);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
-    column->addWidget(m_keyTitle);
+    column->addWidget(m_legendTitle);
     const QList<QWidget*> marks{
-        new KeyMark(KeyMark::Dot, key),       new GlyphLabel(Glyph::Suspect, 14, key),
-        new GlyphLabel(Glyph::Dead, 14, key), new GlyphLabel(Glyph::Left, 14, key),
-        new KeyMark(KeyMark::Self, key),      new KeyMark(KeyMark::Absent, key),
-        new KeyMark(KeyMark::Missing, key),   new KeyMark(KeyMark::Changed, key),
-        new KeyMark(KeyMark::Box, key)};
+        new LegendMark(LegendMark::Dot, legend),     new GlyphLabel(Glyph::Suspect, 14, legend),
+        new GlyphLabel(Glyph::Dead, 14, legend),     new GlyphLabel(Glyph::Left, 14, legend),
+        new LegendMark(LegendMark::Self, legend),    new LegendMark(LegendMark::Absent, legend),
+        new LegendMark(LegendMark::Missing, legend), new LegendMark(LegendMark::Changed, legend),
+        new LegendMark(LegendMark::Box, legend)};
     for (QWidget* mark : marks) {
-        m_keys << makeLabel(key, QStringLiteral("beliefKeyWord"));
-        m_keys.last()->setWordWrap(true);
+        m_legendLabels << makeLabel(legend, QStringLiteral("beliefKeyWord"));
+        m_legendLabels.last()->setWordWrap(true);
         auto* row = new QHBoxLayout;
         row->setSpacing(12);
         row->addWidget(mark);
-        row->addWidget(m_keys.last(), 1);
+        row->addWidget(m_legendLabels.last(), 1);
         column->addLayout(row);
     }
-    return key;
+    return legend;
 }
 
-void BeliefPanel::setFacts(const std::optional<BeliefFacts>& facts, qint64 now) {
+void CellDetailsPanel::setFacts(const std::optional<ViewCellDetails>& facts, qint64 now) {
     m_facts = facts;
     m_now = now;
     showFacts();
 }
 
-void BeliefPanel::showFacts() {
+void CellDetailsPanel::showFacts() {
     m_hint->setVisible(!m_facts);
     m_cell->setVisible(m_facts.has_value());
     if (!m_facts) {
         return;
     }
-    const BeliefFacts& facts = *m_facts;
+    const ViewCellDetails& facts = *m_facts;
     const auto ago = [this](qint64 at) {
         return tr("%1, %2 ago").arg(TextFormat::timeOfDay(at), TextFormat::duration(m_now - at));
     };
-    m_pair->setText(facts.self ? tr("%1 about itself").arg(facts.observer)
-                               : tr("%1 about %2").arg(facts.observer, facts.node));
-    m_glyph->setGlyph(facts.cell.listed ? glyphOf(memberState(facts.cell.belief)) : Glyph::Unknown);
-    m_belief->setText(BeliefText::belief(facts.cell));
-    m_grid->setFact(Since, tr("Since"),
-                    !facts.cell.listed       ? QString()
-                    : facts.cell.sinceBefore ? TextFormat::beginning(facts.since, /*before=*/true)
-                                             : ago(facts.since));
-    m_grid->setFact(Answered, tr("Answered"), ago(facts.answered));
-    m_grid->setFact(Itself, tr("Itself says"),
-                    facts.own && !facts.self ? BeliefText::belief(*facts.own) : QString());
-    m_grid->setFact(First, tr("Noticed first"), BeliefText::firstNotice(facts));
-    m_grid->setFact(Accusers, tr("Accused by"), TextFormat::list(facts.accusers));
-    m_grid->setFact(Agree, tr("Agree"), tr("%1 of %2").arg(facts.agreeing).arg(facts.observers));
-    m_grid->setFact(Partial, tr("Partial"), facts.partial);
-    m_meaning->setText(BeliefText::meaning(facts));
-    m_banner->setVisible(!m_meaning->text().isEmpty());
+    m_pair->setText(facts.isSelf ? tr("%1 about itself").arg(facts.observer)
+                                 : tr("%1 about %2").arg(facts.observer, facts.node));
+    m_glyph->setGlyph(facts.cell.listed ? glyphOf(toMemberState(facts.cell.state))
+                                        : Glyph::Unknown);
+    m_state->setText(MemberViewsText::describeCell(facts.cell));
+    m_grid->setRow(Since, tr("Since"),
+                   !facts.cell.listed ? QString()
+                   : facts.cell.sinceIsUpperBound
+                       ? TextFormat::startTime(facts.since, /*isBound=*/true)
+                       : ago(facts.since));
+    m_grid->setRow(LastResponse, tr("Answered"), ago(facts.answeredAt));
+    m_grid->setRow(SelfReported, tr("Itself says"),
+                   facts.selfReported && !facts.isSelf
+                       ? MemberViewsText::describeCell(*facts.selfReported)
+                       : QString());
+    m_grid->setRow(FirstReported, tr("Noticed first"), MemberViewsText::describeFirstReport(facts));
+    m_grid->setRow(SuspectedBy, tr("Accused by"), TextFormat::list(facts.suspectedBy));
+    m_grid->setRow(Agree, tr("Agree"), tr("%1 of %2").arg(facts.agreeing).arg(facts.observers));
+    m_grid->setRow(Partial, tr("Partial"), facts.partialReason);
+    m_explanation->setText(MemberViewsText::explainCell(facts));
+    m_banner->setVisible(!m_explanation->text().isEmpty());
 }
 
-void BeliefPanel::retranslate() {
+void CellDetailsPanel::retranslate() {
     setAccessibleName(tr("The chosen belief"));
     m_title->setText(tr("Cell"));
     m_hint->setText(tr("Choose a cell to read who believes what of whom."));
     m_showNode->setText(tr("Show the node"));
     m_showNode->setAccessibleName(tr("Show the observed node among the nodes"));
-    m_keyTitle->setText(tr("Key"));
-    const QStringList words{tr("alive, quiet on purpose"),
-                            BeliefText::word(watch::Belief::Suspect),
-                            BeliefText::word(watch::Belief::Dead),
-                            BeliefText::word(watch::Belief::Left),
-                            tr("the observer itself"),
-                            tr("not listed"),
-                            tr("missing from a partial answer (*)"),
-                            tr("changed since the answer before"),
-                            tr("island: observers that agree")};
-    for (int i = 0; i < m_keys.size(); ++i) {
-        m_keys[i]->setText(words[i]);
+    m_legendTitle->setText(tr("Key"));
+    const QStringList labels{tr("alive, quiet on purpose"),
+                             MemberViewsText::stateLabel(watch::ReportedState::Suspect),
+                             MemberViewsText::stateLabel(watch::ReportedState::Dead),
+                             MemberViewsText::stateLabel(watch::ReportedState::Left),
+                             tr("the observer itself"),
+                             tr("not listed"),
+                             tr("missing from a partial answer (*)"),
+                             tr("changed since the answer before"),
+                             tr("island: observers that agree")};
+    for (int i = 0; i < m_legendLabels.size(); ++i) {
+        m_legendLabels[i]->setText(labels[i]);
     }
     showFacts();
 }

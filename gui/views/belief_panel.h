@@ -10,42 +10,42 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-class FactGrid;
+class PropertyGrid;
 class GlyphLabel;
 
 /// The chosen cell in words, and the key to the matrix.
-class BeliefPanel final : public QFrame {
+class CellDetailsPanel final : public QFrame {
     Q_OBJECT
 
 public:
-    explicit BeliefPanel(QWidget* parent = nullptr);
-    void setFacts(const std::optional<BeliefFacts>& facts, qint64 now);
+    explicit CellDetailsPanel(QWidget* parent = nullptr);
+    void setFacts(const std::optional<ViewCellDetails>& facts, qint64 now);
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
 
 private:
-    enum Fact { Since, Answered, Itself, First, Accusers, Agree, Partial };
+    enum Fact { Since, LastResponse, SelfReported, FirstReported, SuspectedBy, Agree, Partial };
 
     QWidget* makeCell();
-    QWidget* makeKey();
+    QWidget* makeLegend();
     void showFacts();
     void retranslate();
 
-    std::optional<BeliefFacts> m_facts;
+    std::optional<ViewCellDetails> m_facts;
     qint64 m_now = 0;
     QLabel* m_title;
     QLabel* m_hint;
     QWidget* m_cell;
     QLabel* m_pair;
     GlyphLabel* m_glyph;
-    QLabel* m_belief;
-    FactGrid* m_grid;
+    QLabel* m_state;
+    PropertyGrid* m_grid;
     QFrame* m_banner;
-    QLabel* m_meaning;
+    QLabel* m_explanation;
     QPushButton* m_showNode;
-    QLabel* m_keyTitle;
-    QList<QLabel*> m_keys;
+    QLabel* m_legendTitle;
+    QList<QLabel*> m_legendLabels;
 };
 
 }  // namespace swimscope::gui

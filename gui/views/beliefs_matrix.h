@@ -11,19 +11,19 @@ namespace swimscope::gui {
 
 /// The matrix of beliefs: rows are observed, columns observe. Right of a row stands what is
 /// concluded of its member.
-class BeliefsMatrix final : public MatrixView {
+class MemberViewsMatrix final : public MatrixView {
     Q_OBJECT
 
 public:
     enum Mode { State, Incarnation, Metadata };
 
-    explicit BeliefsMatrix(const BeliefsModel& model, QWidget* parent = nullptr);
+    explicit MemberViewsMatrix(const MemberViewsModel& model, QWidget* parent = nullptr);
     void setMode(Mode mode);
     Mode mode() const { return m_mode; }
     /// What ages is told at `now`, milliseconds since the epoch.
     void tick(qint64 now);
     /// Takes the model's new order; the selected pair stays selected.
-    void follow();
+    void syncWithModel();
     QString cellText(int row, int column) const override;
 
 protected:
@@ -34,27 +34,27 @@ protected:
     void paintCell(QPainter& painter, const QRect& cell, int row, int column) override;
     QString rowNote(int row) const override;
     QString columnNote(int column) const override;
-    QColor rowNoteColour(int row) const override;
+    QColor rowNoteColor(int row) const override;
     QString rowNoteTitle() const override { return tr("verdict"); }
     QString columnNoteTitle() const override { return tr("answer age, s"); }
-    void paintOver(QPainter& painter) override;
+    void paintOverlay(QPainter& painter) override;
     /// Room for a mark and an incarnation.
-    QSize largestCell() const override { return {72, 30}; }
+    QSize maxCellSize() const override { return {72, 30}; }
 
 private:
-    void paintBelief(QPainter& painter, const QRect& cell, int row, int column);
-    void paintState(QPainter& painter, const QRect& cell, const watch::Row& belief, bool self,
+    void paintEntry(QPainter& painter, const QRect& cell, int row, int column);
+    void paintState(QPainter& painter, const QRect& cell, const watch::ViewRow& reported, bool self,
                     bool changed);
-    void paintMetadata(QPainter& painter, const QRect& cell, bool other);
+    void paintMetadata(QPainter& painter, const QRect& cell, bool differs);
     /// Shapes are drawn once and then copied.
-    const QPixmap& stamp(watch::Belief belief, bool self);
+    const QPixmap& cachedMark(watch::ReportedState reported, bool self);
 
-    const BeliefsModel& m_model;
+    const MemberViewsModel& m_model;
     Mode m_mode = State;
     qint64 m_now = 0;
     QString m_row;
     QString m_column;
-    std::map<std::pair<int, bool>, QPixmap> m_stamps;
+    std::map<std::pair<int, bool>, QPixmap> m_markCache;
 };
 
 }  // namespace swimscope::gui

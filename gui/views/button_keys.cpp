@@ -12,7 +12,7 @@ namespace swimscope::gui {
 namespace {
 
 /// Of those that this button excludes; null when there is none, and when it excludes nobody.
-QAbstractButton* chosenBeside(const QAbstractButton& button) {
+QAbstractButton* checkedButtonInGroup(const QAbstractButton& button) {
     if (const QButtonGroup* group = button.group()) {
         return group->exclusive() ? group->checkedButton() : nullptr;
     }
@@ -29,11 +29,11 @@ QAbstractButton* chosenBeside(const QAbstractButton& button) {
 }
 
 /// In a dialog Enter is the default button's, unless it is on another one.
-bool pressesWithEnter(const QAbstractButton& button) {
-    const bool knowsEnter = qobject_cast<const QPushButton*>(&button) != nullptr &&
-                            qobject_cast<const QDialog*>(button.window()) != nullptr;
-    return !knowsEnter && qobject_cast<const QCheckBox*>(&button) == nullptr &&
-           chosenBeside(button) != &button;
+bool shouldClickOnEnter(const QAbstractButton& button) {
+    const bool handlesEnter = qobject_cast<const QPushButton*>(&button) != nullptr &&
+                              qobject_cast<const QDialog*>(button.window()) != nullptr;
+    return !handlesEnter && qobject_cast<const QCheckBox*>(&button) == nullptr &&
+           checkedButtonInGroup(button) != &button;
 }
 
 bool isEnter(const QKeyEvent& event) {
@@ -41,17 +41,17 @@ bool isEnter(const QKeyEvent& event) {
            (event.modifiers() & ~Qt::KeypadModifier) == 0;
 }
 
-bool isByTab(const QFocusEvent& event) {
+bool isTabFocus(const QFocusEvent& event) {
     return event.reason() == Qt::TabFocusReason || event.reason() == Qt::BacktabFocusReason;
 }
 
 }  // namespace
 
-ButtonKeys::ButtonKeys(QObject* parent) : QObject(parent) {
+ButtonKeyFilter::ButtonKeyFilter(QObject* parent) : QObject(parent) {
     qApp->installEventFilter(this);
 }
 
-bool ButtonKeys::eventFilter(QObject* watched, QEvent* event) {
+bool ButtonKeyFilter::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress && event->type() != QEvent::FocusIn) {
         return false;
     }
@@ -61,16 +61,16 @@ bool ButtonKeys::eventFilter(QObject* watched, QEvent* event) {
     }
     if (event->type() == QEvent::FocusIn) {
         const auto& focus = static_cast<const QFocusEvent&>(*event);
-        QAbstractButton* chosen = chosenBeside(*button);
-        if (!isByTab(focus) || chosen == nullptr || chosen == button || !chosen->isEnabled() ||
-            !chosen->isVisible()) {
+        QAbstractButton* checked = checkedButtonInGroup(*button);
+        if (!isTabFocus(focus) || checked == nullptr || checked == button ||
+            !checked->isEnabled() || !checked->isVisible()) {
             return false;
         }
-        chosen->setFocus(focus.reason());
+        checked->setFocus(focus.reason());
         return true;
     }
     const auto& key = static_cast<const QKeyEvent&>(*event);
-    if (!isEnter(key) || !pressesWithEnter(*button)) {
+    if (!isEnter(key) || !shouldClickOnEnter(*button)) {
         return false;
     }
     if (!key.isAutoRepeat()) {

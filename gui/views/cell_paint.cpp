@@ -92,7 +92,7 @@ private:
     static constexpr int kMarkSize = 6;
 };
 
-QColor groundColour(const QStyleOptionViewItem& option) {
+QColor backgroundColor(const QStyleOptionViewItem& option) {
     if (option.state.testFlag(QStyle::State_Selected)) {
         return option.state.testFlag(QStyle::State_Active) ? theme().sel : theme().selIdle;
     }
@@ -100,13 +100,13 @@ QColor groundColour(const QStyleOptionViewItem& option) {
 }
 
 /// A row that the keyboard is on without having chosen it, as when Tab enters a table.
-bool isWhereKeysGo(const QStyleOptionViewItem& option) {
+bool isUnselectedCurrentRow(const QStyleOptionViewItem& option) {
     const auto* view = qobject_cast<const QAbstractItemView*>(option.widget);
     return view != nullptr && view->hasFocus() && !option.state.testFlag(QStyle::State_Selected) &&
            view->currentIndex().row() == option.index.row();
 }
 
-int widthOf(const QVector<TextRun>& runs) {
+int totalWidth(const QVector<TextRun>& runs) {
     int width = 0;
     for (const TextRun& run : runs) {
         width += QFontMetrics(run.font).horizontalAdvance(run.text);
@@ -116,8 +116,8 @@ int widthOf(const QVector<TextRun>& runs) {
 
 }  // namespace
 
-void paintRowGround(QPainter& painter, const QStyleOptionViewItem& option, bool firstColumn) {
-    painter.fillRect(option.rect, groundColour(option));
+void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option, bool firstColumn) {
+    painter.fillRect(option.rect, backgroundColor(option));
     QColor hairline = theme().border;
     hairline.setAlphaF(static_cast<float>(kHairlineOpacity));
     const QRect row = option.rect;
@@ -125,7 +125,7 @@ void paintRowGround(QPainter& painter, const QStyleOptionViewItem& option, bool 
     painter.drawLine(row.bottomLeft(), row.bottomRight());
     if (firstColumn && option.state.testFlag(QStyle::State_Selected)) {
         painter.fillRect(QRect(row.left(), row.top(), kBarWidth, row.height()), theme().accent);
-    } else if (isWhereKeysGo(option)) {
+    } else if (isUnselectedCurrentRow(option)) {
         painter.setPen(QPen(theme().focus, 2));
         painter.drawLine(row.left(), row.top() + 1, row.right() + 1, row.top() + 1);
         painter.drawLine(row.left(), row.bottom(), row.right() + 1, row.bottom());
@@ -135,15 +135,15 @@ void paintRowGround(QPainter& painter, const QStyleOptionViewItem& option, bool 
 void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs) {
     int left = rect.left();
     for (const TextRun& run : runs) {
-        const int room = rect.right() + 1 - left;
-        if (room <= 0) {
+        const int available = rect.right() + 1 - left;
+        if (available <= 0) {
             return;
         }
         const QFontMetrics metrics(run.font);
-        const QString text = elideText(run.text, run.font, room);
+        const QString text = elideText(run.text, run.font, available);
         painter.setFont(run.font);
-        painter.setPen(run.colour);
-        painter.drawText(QRect(left, rect.top(), room, rect.height()),
+        painter.setPen(run.color);
+        painter.drawText(QRect(left, rect.top(), available, rect.height()),
                          Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, text);
         left += metrics.horizontalAdvance(text);
     }
@@ -151,7 +151,7 @@ void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& run
 
 void paintRunsRight(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs) {
     // A little slack: advances are rounded, and a number must never lose its end to an ellipsis.
-    const int width = qMin(widthOf(runs) + kSlack, rect.width());
+    const int width = qMin(totalWidth(runs) + kSlack, rect.width());
     paintRuns(painter, QRect(rect.right() + 1 - width, rect.top(), width, rect.height()), runs);
 }
 
@@ -181,7 +181,7 @@ void setUpTable(QTableView& table, const QString& objectName) {
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setHighlightSections(false);
     header->setStretchLastSection(true);
-    fixHeight(*header, kHeaderHeight);
+    setScaledHeight(*header, kHeaderHeight);
     header->setFont(typeFont(TypeRole::Small));
     header->setMinimumSectionSize(40);
     QObject::connect(&Zoom::instance(), &Zoom::changed, &table, [&table](double ratio) {
@@ -198,11 +198,11 @@ void setUpTable(QTableView& table, const QString& objectName) {
 void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                         const QModelIndex& index) const {
     painter->save();
-    QStyleOptionViewItem ground = option;
-    ground.state &= ~QStyle::State_HasFocus;
-    ground.index = index;
-    paintRowGround(*painter, ground, index.column() == 0);
-    if (isFresh(index) && !option.state.testFlag(QStyle::State_Selected)) {
+    QStyleOptionViewItem background = option;
+    background.state &= ~QStyle::State_HasFocus;
+    background.index = index;
+    paintRowBackground(*painter, background, index.column() == 0);
+    if (isRecentlyChanged(index) && !option.state.testFlag(QStyle::State_Selected)) {
         painter->fillRect(option.rect.adjusted(0, 0, 0, -1), theme().hover);
     }
     paintContent(*painter, cellContent(option.rect), index);

@@ -16,7 +16,7 @@ namespace swimscope::gui {
 /// A run of text in one colour and font; cells are painted from such runs.
 struct TextRun {
     QString text;
-    QColor colour;
+    QColor color;
     QFont font;
 };
 
@@ -24,7 +24,7 @@ inline constexpr int kRowHeight = 26;
 inline constexpr int kCellPadding = 8;
 
 /// Ground of a row: selection or hover tint, the bar at the left edge, the hairline below.
-void paintRowGround(QPainter& painter, const QStyleOptionViewItem& option, bool firstColumn);
+void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option, bool firstColumn);
 /// Runs on one baseline from the left; what does not fit is shortened as elideText() does it.
 void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs);
 /// As paintRuns, set flush right.
@@ -46,7 +46,7 @@ public:
 
 protected:
     /// The value changed a moment ago, which its ground shows.
-    virtual bool isFresh(const QModelIndex&) const { return false; }
+    virtual bool isRecentlyChanged(const QModelIndex&) const { return false; }
     /// The content on a ground already painted.
     virtual void paintContent(QPainter& painter, const QRect& content,
                               const QModelIndex& index) const;

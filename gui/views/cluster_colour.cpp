@@ -14,7 +14,7 @@ constexpr std::array kChoices{&Theme::suspF, &Theme::aliveF, &Theme::s1,
 
 }  // namespace
 
-const QStringList& clusterColours() {
+const QStringList& clusterColors() {
     static const QStringList names = [] {
         QStringList all;
         for (const auto choice : kChoices) {
@@ -25,24 +25,24 @@ const QStringList& clusterColours() {
     return names;
 }
 
-QColor clusterColour(const QString& stored) {
-    const QColor colour = QColor::fromString(stored);
-    const auto place = clusterColours().indexOf(colour.name());
-    if (stored.isEmpty() || !colour.isValid()) {
+QColor clusterColor(const QString& stored) {
+    const QColor color = QColor::fromString(stored);
+    const auto index = clusterColors().indexOf(color.name());
+    if (stored.isEmpty() || !color.isValid()) {
         return theme().suspF;
     }
-    return place < 0 ? colour : theme().*kChoices.at(static_cast<std::size_t>(place));
+    return index < 0 ? color : theme().*kChoices.at(static_cast<std::size_t>(index));
 }
 
-QPixmap clusterSwatch(const QColor& colour, int size) {
-    constexpr int kSharp = 2;
-    QPixmap square(size * kSharp, size * kSharp);
-    square.setDevicePixelRatio(kSharp);
+QPixmap clusterSwatch(const QColor& color, int size) {
+    constexpr int kPixelRatio = 2;
+    QPixmap square(size * kPixelRatio, size * kPixelRatio);
+    square.setDevicePixelRatio(kPixelRatio);
     square.fill(Qt::transparent);
     QPainter painter(&square);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(colour);
+    painter.setBrush(color);
     painter.drawRoundedRect(QRectF(0, 0, size, size), 2, 2);
     return square;
 }

@@ -13,12 +13,12 @@ namespace swimscope::gui {
 struct Confirmation {
     QString title;
     /// What will happen, in one sentence.
-    QString sentence;
+    QString message;
     QString detail;
     /// The verb on the button that does it.
-    QString verb;
+    QString confirmLabel;
     /// Not empty: this has to be typed first.
-    QString mustType;
+    QString requiredInput;
 };
 
 /// Asks before something that cannot be taken back.
@@ -28,11 +28,11 @@ class ConfirmDialog final : public QDialog {
 public:
     explicit ConfirmDialog(const Confirmation& question, QWidget* parent = nullptr);
     /// True when it shall be done.
-    static bool ask(const Confirmation& question, QWidget* parent);
+    static bool confirm(const Confirmation& question, QWidget* parent);
 
 private:
-    QPushButton* m_do;
-    QLineEdit* m_typed = nullptr;
+    QPushButton* m_confirmButton;
+    QLineEdit* m_input = nullptr;
 };
 
 }  // namespace swimscope::gui

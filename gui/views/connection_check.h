@@ -12,7 +12,7 @@ class QPushButton;
 namespace swimscope::gui {
 
 class ConnectionForm;
-class VerdictPanel;
+class DiagnosisPanel;
 
 /// Tries a connection before it is made: the button for it, what goes on, and what was found, with
 /// a way to the field that mends it. Its widgets stand where the dialog puts them.
@@ -22,37 +22,37 @@ class ConnectionCheck final : public QObject {
 public:
     /// Reads `form`; both end with `parent`.
     ConnectionCheck(const ConnectionForm& form, QWidget* parent);
-    VerdictPanel& panel() { return *m_panel; }
+    DiagnosisPanel& panel() { return *m_panel; }
     QPushButton& button() { return *m_start; }
     QLabel& note() { return *m_note; }
 
-    void showProgress(int done, int all);
-    void showFindings(const diagnosis::ContactFindings& findings);
-    void showError(const QString& sentence);
+    void showProgress(int done, int total);
+    void showFindings(const diagnosis::EndpointDiagnoses& findings);
+    void showError(const QString& message);
     /// What was found is no longer what stands in the form.
-    void end();
+    void reset();
     /// Whether there is something to try.
-    void judge();
+    void updateButton();
     void retranslate();
 
 Q_SIGNALS:
     void requested();
     void cancelled();
     /// To be scrolled to.
-    void pointsAt(QWidget* widget);
+    void scrollRequested(QWidget* widget);
 
 private:
     void endProgress();
-    QLineEdit& fieldToMend() const;
+    QLineEdit& fieldToFix() const;
 
     const ConnectionForm& m_form;
-    VerdictPanel* m_panel;
-    QPushButton* m_mend;
+    DiagnosisPanel* m_panel;
+    QPushButton* m_fixButton;
     QPushButton* m_stop;
     QPushButton* m_start;
     QLabel* m_note;
     std::optional<diagnosis::CauseCode> m_cause;
-    bool m_runs = false;
+    bool m_running = false;
 };
 
 }  // namespace swimscope::gui

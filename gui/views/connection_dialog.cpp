@@ -21,37 +21,37 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kScrollBarRoom = 16;
-constexpr QSize kFirstSize(920, 660);
+constexpr int kScrollBarWidth = 16;
+constexpr QSize kInitialSize(920, 660);
 
 }  // namespace
 
-ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyVault& vault, QWidget* parent)
+ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& vault, QWidget* parent)
     : QDialog(parent), m_store(store), m_vault(vault) {
     setObjectName(QStringLiteral("connectionDialog"));
     m_profiles = new ProfileList(store, this);
-    QWidget* sheet = makeSheet();
-    m_scroll = makeScroll(this, QStringLiteral("connectionScroll"), sheet);
+    QWidget* sheet = makeFormPanel();
+    m_scroll = makeScrollArea(this, QStringLiteral("connectionScroll"), sheet);
     auto* sides = new QHBoxLayout;
     sides->setSpacing(0);
     sides->addWidget(m_profiles);
     sides->addWidget(m_scroll, 1);
     auto* column = makeColumn(this);
     column->addLayout(sides, 1);
-    column->addWidget(makeFoot());
-    wire();
+    column->addWidget(makeFooter());
+    connectSignals();
     retranslate();
-    edit(newCluster());
+    editProfile(makeDefaultProfile());
     m_form->edit(ConnectionForm::Field::Seeds).setFocus();
-    m_scroll->setMinimumWidth(sheet->minimumSizeHint().width() + kScrollBarRoom);
-    resize(kFirstSize.boundedTo(screen()->availableGeometry().size() * 9 / 10));
-    followChanges(*this, {QEvent::LanguageChange}, [this] {
+    m_scroll->setMinimumWidth(sheet->minimumSizeHint().width() + kScrollBarWidth);
+    resize(kInitialSize.boundedTo(screen()->availableGeometry().size() * 9 / 10));
+    onWidgetEvents(*this, {QEvent::LanguageChange}, [this] {
         retranslate();
-        judge();
+        validate();
     });
 }
 
-QWidget* ConnectionDialog::makeSheet() {
+QWidget* ConnectionDialog::makeFormPanel() {
     QFrame* sheet = makePanel(this, QStringLiteral("connectionSheet"), "surface");
     m_form = new ConnectionForm(m_vault, sheet);
     m_check = new ConnectionCheck(*m_form, sheet);
@@ -64,14 +64,14 @@ QWidget* ConnectionDialog::makeSheet() {
     return sheet;
 }
 
-QWidget* ConnectionDialog::makeFoot() {
-    QFrame* foot = makePanel(this, QStringLiteral("connectionFoot"), "chrome");
-    m_failure = makeLabel(foot, QStringLiteral("connectionFailure"), TypeRole::Body, "error");
+QWidget* ConnectionDialog::makeFooter() {
+    QFrame* footer = makePanel(this, QStringLiteral("connectionFoot"), "chrome");
+    m_failure = makeLabel(footer, QStringLiteral("connectionFailure"), TypeRole::Body, "error");
     m_failure->setWordWrap(true);
     m_failure->hide();
-    m_cancel = makeButton(foot, QStringLiteral("cancelButton"));
-    m_save = makeButton(foot, QStringLiteral("saveButton"));
-    m_connect = makeButton(foot, QStringLiteral("connectButton"), "primary");
+    m_cancel = makeButton(footer, QStringLiteral("cancelButton"));
+    m_save = makeButton(footer, QStringLiteral("saveButton"));
+    m_connect = makeButton(footer, QStringLiteral("connectButton"), "primary");
     m_connect->setDefault(true);
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
@@ -80,7 +80,7 @@ QWidget* ConnectionDialog::makeFoot() {
     row->addWidget(m_cancel);
     row->addWidget(m_save);
     row->addWidget(m_connect);
-    auto* column = new QVBoxLayout(foot);
+    auto* column = new QVBoxLayout(footer);
     column->setContentsMargins(20, 12, 20, 12);
     column->setSpacing(8);
     column->addWidget(m_failure);
@@ -88,51 +88,51 @@ QWidget* ConnectionDialog::makeFoot() {
     connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_save, &QPushButton::clicked, this, &ConnectionDialog::save);
     connect(m_connect, &QPushButton::clicked, this, &QDialog::accept);
-    return foot;
+    return footer;
 }
 
-void ConnectionDialog::wire() {
-    connect(m_profiles, &ProfileList::profileChosen, this, &ConnectionDialog::choose);
+void ConnectionDialog::connectSignals() {
+    connect(m_profiles, &ProfileList::profileSelected, this, &ConnectionDialog::selectProfile);
     connect(m_profiles, &ProfileList::copyRequested, this, &ConnectionDialog::copyProfile);
     connect(m_profiles, &ProfileList::deleteRequested, this, &ConnectionDialog::deleteProfile);
     connect(m_profiles, &ProfileList::importRequested, this, &ConnectionDialog::importProfile);
     connect(m_profiles, &ProfileList::exportRequested, this, &ConnectionDialog::exportProfile);
-    connect(&m_vault, &KeyVault::fetched, this, &ConnectionDialog::onKeys);
-    connect(m_form, &ConnectionForm::settingsEdited, this, &ConnectionDialog::onSettings);
-    connect(m_form, &ConnectionForm::identityEdited, this, &ConnectionDialog::judge);
+    connect(&m_vault, &KeyStore::fetched, this, &ConnectionDialog::onKeysLoaded);
+    connect(m_form, &ConnectionForm::settingsEdited, this, &ConnectionDialog::onSettingsEdited);
+    connect(m_form, &ConnectionForm::identityEdited, this, &ConnectionDialog::validate);
     connect(m_check, &ConnectionCheck::requested, this, &ConnectionDialog::testRequested);
     connect(m_check, &ConnectionCheck::cancelled, this, &ConnectionDialog::testCancelled);
-    connect(m_check, &ConnectionCheck::pointsAt, this,
+    connect(m_check, &ConnectionCheck::scrollRequested, this,
             [this](QWidget* widget) { m_scroll->ensureWidgetVisible(widget); });
 }
 
-void ConnectionDialog::edit(const ClusterProfile& profile) {
-    m_base = profile;
-    m_check->end();
+void ConnectionDialog::editProfile(const ClusterProfile& profile) {
+    m_baseline = profile;
+    m_check->reset();
     m_form->fill(profile);
     if (const ClusterProfile* saved = m_store.find(profile.id)) {
         // Measured against the file, so that changes brought along can be saved.
         const auto keys = profile.settings.keys;
-        m_base = *saved;
-        m_base.settings.keys = keys;
+        m_baseline = *saved;
+        m_baseline.settings.keys = keys;
     } else {
-        m_base = this->profile();
-        m_base.id.clear();
+        m_baseline = this->profile();
+        m_baseline.id.clear();
     }
-    m_profiles->setChosen(m_base.id);
+    m_profiles->setSelectedId(m_baseline.id);
     m_failure->hide();
-    judge();
-    if (!isVisible() && profile.settings.lacksKeys()) {
+    validate();
+    if (!isVisible() && profile.settings.isMissingKeys()) {
         m_form->edit(ConnectionForm::Field::Keys).setFocus();
     }
-    if (!m_base.id.isEmpty() && profile.settings.keys.isEmpty()) {
-        m_vault.fetch(m_base.id);
+    if (!m_baseline.id.isEmpty() && profile.settings.keys.isEmpty()) {
+        m_vault.fetch(m_baseline.id);
     }
 }
 
 ClusterProfile ConnectionDialog::profile() const {
     ClusterProfile profile = m_form->profile();
-    profile.id = m_base.id;
+    profile.id = m_baseline.id;
     return profile;
 }
 
@@ -140,65 +140,66 @@ ConnectionSettings ConnectionDialog::settings() const {
     return m_form->settings();
 }
 
-QString ConnectionDialog::problem() const {
-    return m_form->problem();
+QString ConnectionDialog::validationError() const {
+    return m_form->validationError();
 }
 
-void ConnectionDialog::setFailure(const QString& sentence) {
-    m_failure->setText(sentence);
-    m_failure->setAccessibleName(sentence);
-    m_failure->setVisible(!sentence.isEmpty());
+void ConnectionDialog::setFailure(const QString& message) {
+    m_failure->setText(message);
+    m_failure->setAccessibleName(message);
+    m_failure->setVisible(!message.isEmpty());
 }
 
-void ConnectionDialog::showProgress(int done, int all) {
-    m_check->showProgress(done, all);
+void ConnectionDialog::showProgress(int done, int total) {
+    m_check->showProgress(done, total);
 }
 
-void ConnectionDialog::showFindings(const diagnosis::ContactFindings& findings) {
+void ConnectionDialog::showFindings(const diagnosis::EndpointDiagnoses& findings) {
     m_check->showFindings(findings);
 }
 
-void ConnectionDialog::showTestError(const QString& sentence) {
-    m_check->showError(sentence);
+void ConnectionDialog::showTestError(const QString& message) {
+    m_check->showError(message);
 }
 
 void ConnectionDialog::done(int result) {
-    m_check->end();
+    m_check->reset();
     QDialog::done(result);
 }
 
-bool ConnectionDialog::isChanged() const {
+bool ConnectionDialog::isModified() const {
     const ClusterProfile now = profile();
-    return profileAsJson(now) != profileAsJson(m_base) || now.settings.keys != m_base.settings.keys;
+    return profileToJson(now) != profileToJson(m_baseline) ||
+           now.settings.keys != m_baseline.settings.keys;
 }
 
-void ConnectionDialog::choose(const QString& id) {
-    keepDraft();
+void ConnectionDialog::selectProfile(const QString& id) {
+    saveDraft();
     if (m_drafts.contains(id)) {
         const ClusterProfile draft = m_drafts.take(id);
-        edit(draft);
-        m_form->setKeysTouched(true);
-        judge();
+        editProfile(draft);
+        m_form->setKeysEdited(true);
+        validate();
     } else {
         const ClusterProfile* found = m_store.find(id);
-        edit(found ? *found : newCluster());
+        editProfile(found ? *found : makeDefaultProfile());
     }
 }
 
 /// Looking at another connection loses nothing that was typed into this one.
-void ConnectionDialog::keepDraft() {
-    if (m_base.id.isEmpty() || isChanged()) {
-        m_drafts[m_base.id] = profile();
+void ConnectionDialog::saveDraft() {
+    if (m_baseline.id.isEmpty() || isModified()) {
+        m_drafts[m_baseline.id] = profile();
     }
 }
 
-void ConnectionDialog::onKeys(const QString& id, const QVector<QByteArray>& keys) {
-    if (id != m_base.id || m_form->areKeysTouched() || keys == m_base.settings.keys) {
+void ConnectionDialog::onKeysLoaded(const QString& id, const QVector<QByteArray>& keys) {
+    if (id != m_baseline.id || m_form->areKeysEdited() || keys == m_baseline.settings.keys) {
         return;
     }
-    m_base.settings.keys = keys;
+    m_baseline.settings.keys = keys;
     m_form->fillKeys(keys);
-    judge();
+    validate();
 }
 
 void ConnectionDialog::save() {
@@ -214,48 +215,48 @@ void ConnectionDialog::save() {
         return setFailure(error);
     }
     // Keys that a locked keyring did not give are not to be forgotten by it.
-    if (m_form->areKeysTouched() || (isNew && !keys.isEmpty())) {
+    if (m_form->areKeysEdited() || (isNew && !keys.isEmpty())) {
         m_vault.keep(saved.id, keys);
     }
     m_drafts.remove(saved.id);
-    m_base = saved;
-    m_base.settings.keys = keys;
+    m_baseline = saved;
+    m_baseline.settings.keys = keys;
     m_form->onSaved(saved.name);
-    m_profiles->setChosen(saved.id);
-    judge();
+    m_profiles->setSelectedId(saved.id);
+    validate();
 }
 
 void ConnectionDialog::copyProfile() {
     QString copied;
-    const QString error = m_store.copy(m_base.id, copied);
+    const QString error = m_store.copy(m_baseline.id, copied);
     if (!error.isEmpty()) {
         return setFailure(error);
     }
-    choose(copied);
+    selectProfile(copied);
 }
 
 void ConnectionDialog::deleteProfile() {
-    const ClusterProfile* found = m_store.find(m_base.id);
+    const ClusterProfile* found = m_store.find(m_baseline.id);
     if (!found) {
         return;
     }
-    const QString id = m_base.id;
+    const QString id = m_baseline.id;
     const Confirmation question{tr("Delete a profile"),
                                 tr("Delete the profile %1?").arg(found->name),
                                 tr("Its keys are taken out of the keyring too. The cluster itself "
                                    "notices nothing."),
                                 tr("Delete"),
                                 {}};
-    if (!ConfirmDialog::ask(question, this)) {
+    if (!ConfirmDialog::confirm(question, this)) {
         return;
     }
     const QString error = m_store.remove(id);
     if (!error.isEmpty()) {
         return setFailure(error);
     }
-    m_vault.forget(id);
+    m_vault.remove(id);
     m_drafts.remove(id);
-    edit(newCluster());
+    editProfile(makeDefaultProfile());
 }
 
 void ConnectionDialog::importProfile() {
@@ -269,11 +270,11 @@ void ConnectionDialog::importProfile() {
     if (!error.isEmpty()) {
         return setFailure(error);
     }
-    choose(imported);
+    selectProfile(imported);
 }
 
 void ConnectionDialog::exportProfile() {
-    const ClusterProfile* found = m_store.find(m_base.id);
+    const ClusterProfile* found = m_store.find(m_baseline.id);
     if (!found) {
         return;
     }
@@ -283,39 +284,39 @@ void ConnectionDialog::exportProfile() {
     if (path.isEmpty()) {
         return;
     }
-    const QString error = m_store.exportFile(m_base.id, path);
+    const QString error = m_store.exportFile(m_baseline.id, path);
     if (!error.isEmpty()) {
         setFailure(error);
     }
 }
 
-void ConnectionDialog::onSettings() {
+void ConnectionDialog::onSettingsEdited() {
     m_failure->hide();
     // What was tested is no longer what stands there.
-    m_check->end();
-    judge();
+    m_check->reset();
+    validate();
 }
 
-void ConnectionDialog::judge() {
-    m_form->judge();
+void ConnectionDialog::validate() {
+    m_form->validate();
     const ConnectionSettings settings = m_form->settings();
-    m_connect->setEnabled(problem().isEmpty());
-    m_connect->setToolTip(problem());
-    m_connect->setAccessibleDescription(problem());
-    m_connect->setText(settings.contact != ContactLevel::Join ? tr("Watch the cluster")
-                       : settings.seeds.isEmpty()             ? tr("Start alone")
-                                                              : tr("Join the cluster"));
+    m_connect->setEnabled(validationError().isEmpty());
+    m_connect->setToolTip(validationError());
+    m_connect->setAccessibleDescription(validationError());
+    m_connect->setText(settings.mode != AccessMode::Join ? tr("Watch the cluster")
+                       : settings.seeds.isEmpty()        ? tr("Start alone")
+                                                         : tr("Join the cluster"));
     m_connect->setAccessibleName(m_connect->text());
-    judgeSave();
-    m_check->judge();
+    updateSaveButton();
+    m_check->updateButton();
 }
 
-void ConnectionDialog::judgeSave() {
-    const QString reason = !problem().isEmpty() ? problem()
-                           : !m_base.id.isEmpty() && !isChanged()
+void ConnectionDialog::updateSaveButton() {
+    const QString reason = !validationError().isEmpty() ? validationError()
+                           : !m_baseline.id.isEmpty() && !isModified()
                                ? tr("Nothing has changed since it was saved")
                                : QString();
-    m_save->setText(m_base.id.isEmpty() ? tr("Save") : tr("Save changes"));
+    m_save->setText(m_baseline.id.isEmpty() ? tr("Save") : tr("Save changes"));
     m_save->setAccessibleName(m_save->text());
     m_save->setEnabled(reason.isEmpty());
     m_save->setToolTip(reason);

@@ -14,7 +14,7 @@ namespace swimscope::gui {
 
 class ConnectionCheck;
 class ConnectionForm;
-class KeyVault;
+class KeyStore;
 class ProfileList;
 
 /// Asks how to be in touch with a cluster, and keeps that as a profile if requested. Every field is
@@ -23,22 +23,22 @@ class ConnectionDialog final : public QDialog {
     Q_OBJECT
 
 public:
-    ConnectionDialog(ProfileStore& store, KeyVault& vault, QWidget* parent = nullptr);
+    ConnectionDialog(ProfileStore& store, KeyStore& vault, QWidget* parent = nullptr);
     /// Without an id it was never saved. The keys of one with an id come from the vault, unless it
     /// brings some.
-    void edit(const ClusterProfile& profile);
+    void editProfile(const ClusterProfile& profile);
     /// As it stands in the fields, keys included.
     ClusterProfile profile() const;
     ConnectionSettings settings() const;
     /// The first thing that is wrong, empty when one can connect.
-    QString problem() const;
+    QString validationError() const;
     /// What went wrong when it was tried; shown above the buttons until something is edited.
-    void setFailure(const QString& sentence);
+    void setFailure(const QString& message);
 
     /// Of the test that testRequested() asked for.
-    void showProgress(int done, int all);
-    void showFindings(const diagnosis::ContactFindings& findings);
-    void showTestError(const QString& sentence);
+    void showProgress(int done, int total);
+    void showFindings(const diagnosis::EndpointDiagnoses& findings);
+    void showTestError(const QString& message);
 
 Q_SIGNALS:
     void testRequested();
@@ -48,29 +48,29 @@ protected:
     void done(int result) override;
 
 private:
-    QWidget* makeSheet();
-    QWidget* makeFoot();
-    void wire();
-    void choose(const QString& id);
-    void keepDraft();
-    void onKeys(const QString& id, const QVector<QByteArray>& keys);
+    QWidget* makeFormPanel();
+    QWidget* makeFooter();
+    void connectSignals();
+    void selectProfile(const QString& id);
+    void saveDraft();
+    void onKeysLoaded(const QString& id, const QVector<QByteArray>& keys);
     void save();
     void copyProfile();
     void deleteProfile();
     void importProfile();
     void exportProfile();
-    void onSettings();
-    void judge();
-    void judgeSave();
-    bool isChanged() const;
+    void onSettingsEdited();
+    void validate();
+    void updateSaveButton();
+    bool isModified() const;
     void retranslate();
 
     ProfileStore& m_store;
-    KeyVault& m_vault;
+    KeyStore& m_vault;
     /// What has been typed into other profiles since the dialog was opened, by id.
     QMap<QString, ClusterProfile> m_drafts;
     /// As it was opened or saved: what differs from it is not saved yet.
-    ClusterProfile m_base;
+    ClusterProfile m_baseline;
 
     ProfileList* m_profiles;
     ConnectionForm* m_form;

@@ -15,68 +15,69 @@ constexpr int kMaxLabelBytes = 255;
 constexpr int kMaxNameBytes = 255;
 constexpr int kMaxMetaBytes = 512;
 /// Which one is meant when none is said is the session's to know.
-constexpr std::uint16_t kSomePort = 1;
+constexpr std::uint16_t kPlaceholderPort = 1;
 
 struct ConnectionFields {
     Q_DECLARE_TR_FUNCTIONS(ConnectionFields)
 };
 
-QStringList pieces(const QString& text) {
+QStringList splitTokens(const QString& text) {
     static const QRegularExpression separators(QStringLiteral("[\\s,]+"));
     return text.split(separators, Qt::SkipEmptyParts);
 }
 
 }  // namespace
 
-Parsed<QStringList> parseSeeds(const QString& text) {
-    Parsed<QStringList> result;
+ParseResult<QStringList> parseSeeds(const QString& text) {
+    ParseResult<QStringList> result;
     if (text.trimmed().isEmpty()) {
         return result;
     }
     const std::string typed = text.toStdString();
-    for (const std::string& word : base::splitAddresses({&typed, 1})) {
-        const auto seed = base::parseSeed(word, kSomePort);
+    for (const std::string& token : base::splitAddresses({&typed, 1})) {
+        const auto seed = base::parseSeed(token, kPlaceholderPort);
         if (!seed && result.error.isEmpty()) {
-            result.error = QStringLiteral("%1: %2").arg(QString::fromStdString(word),
+            result.error = QStringLiteral("%1: %2").arg(QString::fromStdString(token),
                                                         engineText(seed.error()));
         }
-        result.value << QString::fromStdString(word);
+        result.value << QString::fromStdString(token);
     }
     return result;
 }
 
-QString bindError(const QString& text) {
+QString validateBind(const QString& text) {
     const std::string typed = text.toStdString();
-    for (const std::string& word : base::splitAddresses({&typed, 1})) {
-        if (const auto address = base::parseIpPort(word, {}); !address) {
+    for (const std::string& token : base::splitAddresses({&typed, 1})) {
+        if (const auto address = base::parseIpPort(token, {}); !address) {
             return engineText(address.error());
         }
     }
     return {};
 }
 
-QString advertiseError(const QString& text) {
-    return pieces(text).size() > 1 ? ConnectionFields::tr("One address only") : bindError(text);
+QString validateAdvertise(const QString& text) {
+    return splitTokens(text).size() > 1 ? ConnectionFields::tr("One address only")
+                                        : validateBind(text);
 }
 
-Parsed<QVector<QByteArray>> parseKeys(const QString& text) {
+ParseResult<QVector<QByteArray>> parseKeys(const QString& text) {
     if (text.trimmed().isEmpty()) {
         return {};
     }
-    const auto keys = base::readKeys(text.toStdString());
+    const auto keys = base::parseKeys(text.toStdString());
     if (!keys) {
         return {{}, engineText(keys.error())};
     }
-    Parsed<QVector<QByteArray>> result;
+    ParseResult<QVector<QByteArray>> result;
     for (const base::Bytes& key : *keys) {
-        result.value << byteArrayOf(key);
+        result.value << toByteArray(key);
     }
     return result;
 }
 
-Parsed<QMap<QString, QString>> parseTags(const QString& text) {
-    Parsed<QMap<QString, QString>> result;
-    for (const QString& piece : pieces(text)) {
+ParseResult<QMap<QString, QString>> parseTags(const QString& text) {
+    ParseResult<QMap<QString, QString>> result;
+    for (const QString& piece : splitTokens(text)) {
         const auto equals = piece.indexOf(QLatin1Char('='));
         if (equals <= 0) {
             result.error = ConnectionFields::tr("%1: key=value is expected").arg(piece);
@@ -87,27 +88,27 @@ Parsed<QMap<QString, QString>> parseTags(const QString& text) {
     return result;
 }
 
-QString tagsAsText(const QMap<QString, QString>& tags) {
-    QStringList words;
+QString formatTags(const QMap<QString, QString>& tags) {
+    QStringList pairs;
     for (auto tag = tags.begin(); tag != tags.end(); ++tag) {
-        words << tag.key() + QLatin1Char('=') + tag.value();
+        pairs << tag.key() + QLatin1Char('=') + tag.value();
     }
-    return words.join(QLatin1Char(' '));
+    return pairs.join(QLatin1Char(' '));
 }
 
-QString labelError(const QString& text) {
+QString validateLabel(const QString& text) {
     return text.toUtf8().size() > kMaxLabelBytes
                ? ConnectionFields::tr("At most %1 bytes").arg(kMaxLabelBytes)
                : QString();
 }
 
-QString nameError(const QString& text) {
+QString validateName(const QString& text) {
     return text.toUtf8().size() > kMaxNameBytes
                ? ConnectionFields::tr("At most %1 bytes").arg(kMaxNameBytes)
                : QString();
 }
 
-QString metaError(const QString& text) {
+QString validateMeta(const QString& text) {
     return text.toUtf8().size() > kMaxMetaBytes
                ? ConnectionFields::tr("At most %1 bytes").arg(kMaxMetaBytes)
                : QString();

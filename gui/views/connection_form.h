@@ -15,8 +15,8 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-class ContactCards;
-class KeyVault;
+class ModeSelector;
+class KeyStore;
 
 /// All that a saved connection says, as fields; beside each stands what is wrong with it.
 class ConnectionForm final : public QWidget {
@@ -25,7 +25,7 @@ class ConnectionForm final : public QWidget {
 public:
     enum class Field { Seeds, Name, Label, Keys, Bind, Advertise, Tags, Metadata };
 
-    explicit ConnectionForm(KeyVault& vault, QWidget* parent = nullptr);
+    explicit ConnectionForm(KeyStore& vault, QWidget* parent = nullptr);
     /// Without its id.
     void fill(const ClusterProfile& profile);
     void fillKeys(const QVector<QByteArray>& keys);
@@ -35,12 +35,12 @@ public:
     ClusterProfile profile() const;
     ConnectionSettings settings() const;
     /// The first thing that is wrong, empty when one can connect.
-    const QString& problem() const { return m_problem; }
+    const QString& validationError() const { return m_validationError; }
     /// Somebody typed into the keys since they were filled in.
-    bool areKeysTouched() const { return m_keys.touched; }
-    void setKeysTouched(bool touched) { m_keys.touched = touched; }
+    bool areKeysEdited() const { return m_keys.edited; }
+    void setKeysEdited(bool edited) { m_keys.edited = edited; }
     QLineEdit& edit(Field field) const { return *m_fields[static_cast<std::size_t>(field)].edit; }
-    void judge();
+    void validate();
 
 Q_SIGNALS:
     /// How the cluster is contacted.
@@ -61,47 +61,47 @@ private:
     struct Identity {
         QLabel* label = nullptr;
         QLineEdit* name = nullptr;
-        QComboBox* colour = nullptr;
+        QComboBox* color = nullptr;
         QCheckBox* production = nullptr;
     };
 
     void addIdentity();
-    void addContact();
+    void addModeSelector();
     void addField(Field field, const QString& objectName);
-    Choice addChoice(const QString& objectName, const QStringList& words);
+    Choice addChoice(const QString& objectName, const QStringList& values);
     void addKeysTools();
     void addAdvanced();
     void changed();
-    bool judgeField(Field field, const QString& trouble, const QString& hint = {});
+    bool setFieldStatus(Field field, const QString& error, const QString& hint = {});
     /// What only a member needs is off while the session is to read only.
-    void judgeContact();
-    void fillColour(const QString& colour);
-    void fillDialects();
-    void setAdvancedShown(bool shown);
+    void updateModeFields();
+    void fillColor(const QString& color);
+    void fillAppChoices();
+    void setAdvancedVisible(bool visible);
     void retranslate();
     void retranslateIdentity();
 
-    KeyVault& m_vault;
+    KeyStore& m_vault;
     struct Keys {
-        bool touched = false;
+        bool edited = false;
         /// The connection had some, and nobody has taken them away by hand.
-        bool wanted = false;
+        bool required = false;
     };
     Keys m_keys;
     bool m_filling = false;
-    QString m_problem;
+    QString m_validationError;
 
     QFormLayout* m_form;
     Identity m_identity;
-    QLabel* m_contactLabel;
-    ContactCards* m_contact;
+    QLabel* m_modeLabel;
+    ModeSelector* m_modeSelector;
     std::array<Row, 8> m_fields;
-    QLabel* m_vaultNotice;
-    Choice m_dialect;
+    QLabel* m_keyringWarning;
+    Choice m_app;
     /// What was chosen last; a contact level that cannot have it shows another one meanwhile.
-    QString m_dialectRequest;
+    QString m_requestedApp;
     QPushButton* m_advanced;
-    bool m_advancedShown = true;
+    bool m_advancedVisible = true;
     Choice m_timing;
 };
 

@@ -52,10 +52,10 @@ public:
     }
 };
 
-QString commonPrefix(const QStringList& words) {
-    QString prefix = words.first();
-    for (const QString& word : words) {
-        while (!word.startsWith(prefix)) {
+QString commonPrefix(const QStringList& candidates) {
+    QString prefix = candidates.first();
+    for (const QString& candidate : candidates) {
+        while (!candidate.startsWith(prefix)) {
             prefix.chop(1);
         }
     }
@@ -95,12 +95,12 @@ ConsoleView::ConsoleView(ConsoleModel& model, QWidget* parent) : QFrame(parent),
     column->addWidget(m_candidates);
     column->addLayout(line);
     connect(&model, &QAbstractItemModel::rowsInserted, m_log, [this] { m_log->scrollToBottom(); });
-    connect(m_input, &QLineEdit::returnPressed, this, &ConsoleView::enter);
+    connect(m_input, &QLineEdit::returnPressed, this, &ConsoleView::submitLine);
     connect(m_input, &QLineEdit::textEdited, this, [this] {
-        m_back = 0;
+        m_historyOffset = 0;
         m_candidates->hide();
     });
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
 void ConsoleView::focusInput() {
@@ -115,9 +115,9 @@ bool ConsoleView::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_input) {
         return key->modifiers() == Qt::NoModifier && onInputKey(key->key());
     }
-    const bool types = !key->text().isEmpty() && key->text().at(0).isPrint() &&
-                       !(key->modifiers() & (Qt::ControlModifier | Qt::AltModifier));
-    if (watched == m_log && types) {
+    const bool isPrintable = !key->text().isEmpty() && key->text().at(0).isPrint() &&
+                             !(key->modifiers() & (Qt::ControlModifier | Qt::AltModifier));
+    if (watched == m_log && isPrintable) {
         m_input->setFocus();
         m_input->insert(key->text());
         return true;
@@ -128,10 +128,10 @@ bool ConsoleView::eventFilter(QObject* watched, QEvent* event) {
 bool ConsoleView::onInputKey(int key) {
     switch (key) {
         case Qt::Key_Up:
-            walkHistory(1);
+            navigateHistory(1);
             return true;
         case Qt::Key_Down:
-            walkHistory(-1);
+            navigateHistory(-1);
             return true;
         case Qt::Key_Tab:
             // An empty line has nothing to complete: there Tab moves on, so the focus is never
@@ -146,41 +146,41 @@ bool ConsoleView::onInputKey(int key) {
     }
 }
 
-void ConsoleView::walkHistory(int step) {
+void ConsoleView::navigateHistory(int step) {
     const QStringList lines = m_model.history();
-    if (m_back == 0 && step > 0) {
+    if (m_historyOffset == 0 && step > 0) {
         m_draft = m_input->text();
     }
-    m_back = std::clamp(m_back + step, 0, static_cast<int>(lines.size()));
-    m_input->setText(m_back == 0 ? m_draft : lines.at(lines.size() - m_back));
+    m_historyOffset = std::clamp(m_historyOffset + step, 0, static_cast<int>(lines.size()));
+    m_input->setText(m_historyOffset == 0 ? m_draft : lines.at(lines.size() - m_historyOffset));
 }
 
 void ConsoleView::complete() {
     const QString line = m_input->text().left(m_input->cursorPosition());
-    const QString behind = m_input->text().mid(line.size());
+    const QString suffix = m_input->text().mid(line.size());
     const ConsoleCompletion found = m_completer ? m_completer(line) : ConsoleCompletion();
-    const QStringList& words = found.words;
-    if (words.isEmpty()) {
+    const QStringList& candidates = found.candidates;
+    if (candidates.isEmpty()) {
         m_candidates->setText(tr("Nothing completes this."));
         m_candidates->show();
         return;
     }
-    const bool spaced = behind.startsWith(QLatin1Char(' '));
-    const QString tail = words.size() > 1 ? commonPrefix(words)
-                         : spaced         ? words.first()
-                                          : words.first() + QLatin1Char(' ');
+    const bool spaced = suffix.startsWith(QLatin1Char(' '));
+    const QString tail = candidates.size() > 1 ? commonPrefix(candidates)
+                         : spaced              ? candidates.first()
+                                               : candidates.first() + QLatin1Char(' ');
     const QString front = line.left(found.from) + tail;
-    m_input->setText(front + behind);
+    m_input->setText(front + suffix);
     m_input->setCursorPosition(static_cast<int>(front.size()));
-    m_candidates->setText(words.join(QStringLiteral("   ")));
-    m_candidates->setVisible(words.size() > 1);
+    m_candidates->setText(candidates.join(QStringLiteral("   ")));
+    m_candidates->setVisible(candidates.size() > 1);
 }
 
-void ConsoleView::enter() {
+void ConsoleView::submitLine() {
     const QString line = m_input->text().trimmed();
     m_input->clear();
     m_candidates->hide();
-    m_back = 0;
+    m_historyOffset = 0;
     if (!line.isEmpty()) {
         Q_EMIT lineEntered(line);
     }

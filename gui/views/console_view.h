@@ -32,9 +32,9 @@ protected:
 
 private:
     bool onInputKey(int key);
-    void walkHistory(int step);
+    void navigateHistory(int step);
     void complete();
-    void enter();
+    void submitLine();
     void retranslate();
 
     ConsoleModel& m_model;
@@ -44,7 +44,7 @@ private:
     QLineEdit* m_input;
     QLabel* m_candidates;
     /// Distance from the end of the history; 0 is the line being typed.
-    int m_back = 0;
+    int m_historyOffset = 0;
     QString m_draft;
 };
 

@@ -15,11 +15,11 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr std::array kContactLevels{ContactLevel::Peek, ContactLevel::Tap, ContactLevel::Join};
+constexpr std::array kAccessModes{AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join};
 
 }  // namespace
 
-ContactCards::ContactCards(QWidget* parent) : QWidget(parent) {
+ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("contactCards"));
     m_cards << makeCard("Peek", "peek") << makeCard("Tap", "tap") << makeCard("Join", "join");
     auto* group = new QButtonGroup(this);
@@ -29,29 +29,29 @@ ContactCards::ContactCards(QWidget* parent) : QWidget(parent) {
     for (const Card& card : m_cards) {
         row->addWidget(card.frame, 1);
         group->addButton(card.button);
-        connect(card.button, &QRadioButton::toggled, this, [this](bool chosen) {
-            if (chosen) {
+        connect(card.button, &QRadioButton::toggled, this, [this](bool selected) {
+            if (selected) {
                 refresh();
-                Q_EMIT contactChanged();
+                Q_EMIT modeChanged();
             }
         });
     }
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
     // A form that is short of room takes it from texts that wrap, which then lose lines.
-    followChanges(*this, {QEvent::Resize, QEvent::LayoutRequest},
-                  [this, row] { setMinimumHeight(row->totalHeightForWidth(width())); });
+    onWidgetEvents(*this, {QEvent::Resize, QEvent::LayoutRequest},
+                   [this, row] { setMinimumHeight(row->totalHeightForWidth(width())); });
     m_cards[0].button->setChecked(true);
 }
 
-ContactCards::Card ContactCards::makeCard(const char* name, const char* iconName) {
-    const QLatin1String word(name);
-    QFrame* frame = makePanel(this, QStringLiteral("contactCard") + word, "choice");
+ModeSelector::Card ModeSelector::makeCard(const char* name, const char* iconName) {
+    const QLatin1String suffix(name);
+    QFrame* frame = makePanel(this, QStringLiteral("contactCard") + suffix, "choice");
     auto* button = new QRadioButton(frame);
-    button->setObjectName(QStringLiteral("contact") + word);
+    button->setObjectName(QStringLiteral("contact") + suffix);
     button->setFont(typeFont(TypeRole::Heading));
     button->setIcon(icon(QLatin1String(iconName)));
     QLabel* text =
-        makeLabel(frame, QStringLiteral("contactText") + word, TypeRole::Small, "secondary");
+        makeLabel(frame, QStringLiteral("contactText") + suffix, TypeRole::Small, "secondary");
     text->setWordWrap(true);
     auto* column = new QVBoxLayout(frame);
     column->setContentsMargins(12, 10, 12, 10);
@@ -62,30 +62,30 @@ ContactCards::Card ContactCards::makeCard(const char* name, const char* iconName
     return {frame, button, text};
 }
 
-ContactLevel ContactCards::contact() const {
+AccessMode ModeSelector::mode() const {
     for (int i = 0; i < m_cards.size(); ++i) {
         if (m_cards[i].button->isChecked()) {
-            return kContactLevels.at(static_cast<std::size_t>(i));
+            return kAccessModes.at(static_cast<std::size_t>(i));
         }
     }
-    return ContactLevel::Peek;
+    return AccessMode::ObserveTcp;
 }
 
-void ContactCards::setContact(ContactLevel contact) {
+void ModeSelector::setMode(AccessMode mode) {
     for (int i = 0; i < m_cards.size(); ++i) {
-        if (kContactLevels.at(static_cast<std::size_t>(i)) == contact) {
+        if (kAccessModes.at(static_cast<std::size_t>(i)) == mode) {
             m_cards[i].button->setChecked(true);
         }
     }
 }
 
-void ContactCards::refresh() {
+void ModeSelector::refresh() {
     for (const Card& card : m_cards) {
-        setLook(*card.frame, "chosen", card.button->isChecked());
+        setStyleProperty(*card.frame, "chosen", card.button->isChecked());
     }
 }
 
-bool ContactCards::eventFilter(QObject* watched, QEvent* event) {
+bool ModeSelector::eventFilter(QObject* watched, QEvent* event) {
     // The whole card is the button.
     if (event->type() == QEvent::MouseButtonRelease) {
         for (const Card& card : m_cards) {
@@ -98,7 +98,7 @@ bool ContactCards::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-void ContactCards::retranslate() {
+void ModeSelector::retranslate() {
     setAccessibleName(tr("Contact"));
     const std::array names{tr("Peek"), tr("Tap"), tr("Join")};
     const std::array texts{
@@ -106,7 +106,7 @@ void ContactCards::retranslate() {
         tr("Peek, and gentle pings to all. They see: pings, each using up a little gossip."),
         tr("A full member. They see: a node that comes, is probed, and goes."),
     };
-    for (std::size_t i = 0; i < kContactLevels.size(); ++i) {
+    for (std::size_t i = 0; i < kAccessModes.size(); ++i) {
         const Card& card = m_cards[static_cast<int>(i)];
         card.button->setText(names.at(i));
         card.button->setAccessibleName(names.at(i));

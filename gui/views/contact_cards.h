@@ -12,16 +12,16 @@ class QRadioButton;
 namespace swimscope::gui {
 
 /// The contact levels side by side, each with what the cluster will see of it.
-class ContactCards final : public QWidget {
+class ModeSelector final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit ContactCards(QWidget* parent = nullptr);
-    ContactLevel contact() const;
-    void setContact(ContactLevel contact);
+    explicit ModeSelector(QWidget* parent = nullptr);
+    AccessMode mode() const;
+    void setMode(AccessMode mode);
 
 Q_SIGNALS:
-    void contactChanged();
+    void modeChanged();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -15,10 +15,10 @@ constexpr int kTitleHeight = 32;
 
 }  // namespace
 
-DockTitle::DockTitle(QDockWidget* dock) : QFrame(dock), m_dock(dock) {
+DockTitleBar::DockTitleBar(QDockWidget* dock) : QFrame(dock), m_dock(dock) {
     setObjectName(dock->objectName() + QStringLiteral("Title"));
     setProperty("panel", QStringLiteral("dockTitle"));
-    fixHeight(*this, kTitleHeight);
+    setScaledHeight(*this, kTitleHeight);
     m_title = makeLabel(this, QStringLiteral("dockTitleText"), TypeRole::Heading);
     m_float = makeIconButton(this, QStringLiteral("dockFloatButton"), QStringLiteral("float"));
     m_close = makeIconButton(this, QStringLiteral("dockCloseButton"), QStringLiteral("close"));
@@ -34,10 +34,10 @@ DockTitle::DockTitle(QDockWidget* dock) : QFrame(dock), m_dock(dock) {
     connect(m_close, &QToolButton::clicked, dock, &QWidget::close);
     connect(dock, &QWidget::windowTitleChanged, this, [this] { retranslate(); });
     dock->setTitleBarWidget(this);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-void DockTitle::retranslate() {
+void DockTitleBar::retranslate() {
     const QString title = m_dock->windowTitle();
     m_title->setText(title);
     m_title->setAccessibleName(title);

@@ -9,11 +9,11 @@ class QToolButton;
 namespace swimscope::gui {
 
 /// Title bar of a dock: Fusion's own has tiny framed buttons. Sets itself on the dock.
-class DockTitle final : public QFrame {
+class DockTitleBar final : public QFrame {
     Q_OBJECT
 
 public:
-    explicit DockTitle(QDockWidget* dock);
+    explicit DockTitleBar(QDockWidget* dock);
 
 private:
     void retranslate();

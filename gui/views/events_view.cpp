@@ -24,7 +24,7 @@ namespace {
 
 constexpr int kEventGlyphSize = 14;
 
-Glyph glyphOfRow(const QModelIndex& index) {
+Glyph rowGlyph(const QModelIndex& index) {
     const QVariant state = index.data(EventLogModel::StateRole);
     if (state.isValid()) {
         return glyphOf(static_cast<swim::State>(state.toInt()));
@@ -54,28 +54,28 @@ protected:
     void paintContent(QPainter& painter, const QRect& content,
                       const QModelIndex& index) const override {
         const QString text = index.data(Qt::DisplayRole).toString();
-        QRect room = content;
+        QRect textRect = content;
         TextRun run{text, theme().text2, typeFont(TypeRole::Body)};
         if (index.column() == EventLogModel::Kind) {
             paintGlyph(painter,
                        QRectF(content.left(), content.center().y() - kEventGlyphSize / 2.0 + 1,
                               kEventGlyphSize, kEventGlyphSize),
-                       glyphOfRow(index));
-            room.adjust(kEventGlyphSize + 6, 0, 0, 0);
-            run.colour = theme().text;
+                       rowGlyph(index));
+            textRect.adjust(kEventGlyphSize + 6, 0, 0, 0);
+            run.color = theme().text;
         } else if (index.column() == EventLogModel::Node) {
-            run.colour = theme().text;
+            run.color = theme().text;
             run.font = typeFont(TypeRole::BodyStrong);
         } else if (index.column() == EventLogModel::Detail) {
-            run.colour = theme().text;
+            run.color = theme().text;
         }
-        paintRuns(painter, room, {run});
+        paintRuns(painter, textRect, {run});
     }
 };
 
 }  // namespace
 
-EventsView::EventsView(EventLogModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
+EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("eventsView"));
     m_filter = new FilterBar(this);
     m_filter->setObjectName(QStringLiteral("eventFilterBar"));
@@ -94,9 +94,9 @@ EventsView::EventsView(EventLogModel& model, QWidget* parent) : QWidget(parent),
     m_table->horizontalHeader()->setStretchLastSection(false);
     m_table->horizontalHeader()->setSectionResizeMode(EventLogModel::Detail, QHeaderView::Stretch);
     m_empty = makeEmptyNote(*m_table, QStringLiteral("eventsEmpty"));
-    m_newer = makeButton(this, QStringLiteral("newEventsButton"), nullptr,
-                         QStringLiteral("chevron-down"));
-    m_newer->hide();
+    m_newEventsButton = makeButton(this, QStringLiteral("newEventsButton"), nullptr,
+                                   QStringLiteral("chevron-down"));
+    m_newEventsButton->hide();
     auto* layout = makeColumn(this);
     layout->addWidget(m_filter);
     layout->addWidget(m_table, 1);
@@ -105,14 +105,14 @@ EventsView::EventsView(EventLogModel& model, QWidget* parent) : QWidget(parent),
         m_model.setFilter(text);
         refresh();
     });
-    connect(m_filter, &FilterBar::left, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_filter, &FilterBar::exitRequested, m_table, qOverload<>(&QWidget::setFocus));
     connect(&model, &QAbstractItemModel::rowsAboutToBeInserted, this,
             [this] { m_inserting = true; });
     connect(&model, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex&, int first, int last) { onRowsInserted(last - first + 1); });
-    connect(&model, &QAbstractItemModel::modelReset, this, &EventsView::refresh);
-    connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, &EventsView::onScrolled);
-    connect(m_newer, &QPushButton::clicked, this, &EventsView::followTail);
+    connect(&model, &QAbstractItemModel::modelReset, this, &EventsPage::refresh);
+    connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, &EventsPage::onScrolled);
+    connect(m_newEventsButton, &QPushButton::clicked, this, &EventsPage::followTail);
     connect(m_table, &QTableView::doubleClicked, this, [this](const QModelIndex& index) {
         if (index.data(EventLogModel::GroupRole).toInt() == EventLogModel::Findings) {
             Q_EMIT findingsRequested();
@@ -120,26 +120,26 @@ EventsView::EventsView(EventLogModel& model, QWidget* parent) : QWidget(parent),
             Q_EMIT nodeChosen(index.data(EventLogModel::NodeNameRole).toString());
         }
     });
-    followLanguage(*this, [this] {
+    onLanguageChange(*this, [this] {
         retranslate();
         m_model.retranslate();
     });
 }
 
 /// The table scrolls once more while it goes, and must not tell it to what is left of its view.
-EventsView::~EventsView() {
+EventsPage::~EventsPage() {
     delete m_table;
 }
 
-void EventsView::addGroups() {
+void EventsPage::addGroups() {
     auto* groups = new QWidget(m_filter);
     groups->setObjectName(QStringLiteral("eventGroups"));
     auto* row = makeRow(groups);
     m_groups = makeSegments(groups, QStringLiteral("eventGroup"), 4);
     for (int group = 0; group < m_groups.size(); ++group) {
         row->addWidget(m_groups[group]);
-        connect(m_groups[group], &QToolButton::toggled, this, [this, group](bool chosen) {
-            if (chosen) {
+        connect(m_groups[group], &QToolButton::toggled, this, [this, group](bool selected) {
+            if (selected) {
                 m_model.setGroup(static_cast<EventLogModel::Group>(group));
                 refresh();
             }
@@ -148,25 +148,25 @@ void EventsView::addGroups() {
     m_filter->addTool(groups);
 }
 
-void EventsView::focusFilter() {
+void EventsPage::focusFilter() {
     m_filter->focusField();
 }
 
-PlainTable EventsView::plainRows(Rows which) const {
-    return m_model.plainRows(rowsOf(*m_table, which));
+ExportTable EventsPage::plainRows(Rows which) const {
+    return m_model.exportRows(rowIndexes(*m_table, which));
 }
 
-TablePage::Subject EventsView::subject() const {
+TablePage::RowContext EventsPage::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
     return {cell.data(EventLogModel::MembersRole).toStringList(),
             cell.data(EventLogModel::FilterRole).toString()};
 }
 
-void EventsView::filterBy(const QString& term) {
+void EventsPage::filterBy(const QString& term) {
     m_filter->setText(term);
 }
 
-void EventsView::onRowsInserted(int count) {
+void EventsPage::onRowsInserted(int count) {
     m_inserting = false;
     if (m_following) {
         m_table->scrollToBottom();
@@ -176,7 +176,7 @@ void EventsView::onRowsInserted(int count) {
     refresh();
 }
 
-void EventsView::onScrolled() {
+void EventsPage::onScrolled() {
     if (m_inserting) {
         return;
     }
@@ -188,39 +188,41 @@ void EventsView::onScrolled() {
     refresh();
 }
 
-void EventsView::followTail() {
+void EventsPage::followTail() {
     m_following = true;
     m_unseen = 0;
     m_table->scrollToBottom();
     refresh();
 }
 
-void EventsView::refresh() {
-    const int shown = m_model.rowCount();
+void EventsPage::refresh() {
+    const int visibleCount = m_model.rowCount();
     const int total = m_model.totalCount();
-    const bool all = !m_model.lacksOldest();
-    m_filter->setCount(shown != total ? (all ? tr("%1 of %n event(s)", nullptr, total)
-                                             : tr("%1 of the last %n event(s)", nullptr, total))
-                                            .arg(shown)
-                       : all ? tr("%n event(s)", nullptr, total)
-                             : tr("the last %n event(s)", nullptr, total));
+    const bool hasAllEvents = !m_model.hasDroppedLines();
+    m_filter->setCount(visibleCount != total
+                           ? (hasAllEvents ? tr("%1 of %n event(s)", nullptr, total)
+                                           : tr("%1 of the last %n event(s)", nullptr, total))
+                                 .arg(visibleCount)
+                       : hasAllEvents ? tr("%n event(s)", nullptr, total)
+                                      : tr("the last %n event(s)", nullptr, total));
     m_empty->setText(total == 0 ? tr("Quiet so far. Events appear here as they arrive.")
                                 : tr("No event matches the filter."));
-    m_empty->setVisible(shown == 0);
-    m_newer->setText(tr("%n new", nullptr, m_unseen));
-    m_newer->setAccessibleName(tr("Go to the newest event"));
-    m_newer->setVisible(m_unseen > 0);
-    m_newer->adjustSize();
-    m_newer->move(width() - m_newer->width() - 24, height() - m_newer->height() - 16);
-    m_newer->raise();
+    m_empty->setVisible(visibleCount == 0);
+    m_newEventsButton->setText(tr("%n new", nullptr, m_unseen));
+    m_newEventsButton->setAccessibleName(tr("Go to the newest event"));
+    m_newEventsButton->setVisible(m_unseen > 0);
+    m_newEventsButton->adjustSize();
+    m_newEventsButton->move(width() - m_newEventsButton->width() - 24,
+                            height() - m_newEventsButton->height() - 16);
+    m_newEventsButton->raise();
 }
 
-void EventsView::resizeEvent(QResizeEvent* event) {
+void EventsPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     refresh();
 }
 
-void EventsView::retranslate() {
+void EventsPage::retranslate() {
     setAccessibleName(tr("Events"));
     m_filter->setPlaceholder(tr("Filter events"));
     const QStringList groups{tr("All"), tr("Members"), tr("Findings"), tr("Messages")};

@@ -16,16 +16,16 @@ class FilterBar;
 
 /// What happened, newest at the bottom. Follows the tail until the person scrolls up; then a button
 /// counts what arrived since.
-class EventsView final : public QWidget, public TablePage {
+class EventsPage final : public QWidget, public TablePage {
     Q_OBJECT
 
 public:
-    explicit EventsView(EventLogModel& model, QWidget* parent = nullptr);
-    ~EventsView() override;
+    explicit EventsPage(EventLogModel& model, QWidget* parent = nullptr);
+    ~EventsPage() override;
     void focusFilter();
     QTableView& table() { return *m_table; }
-    PlainTable plainRows(Rows which) const override;
-    Subject subject() const override;
+    ExportTable plainRows(Rows which) const override;
+    RowContext rowContext() const override;
     void filterBy(const QString& term) override;
     bool isFollowing() const { return m_following; }
 
@@ -50,7 +50,7 @@ private:
     QList<QToolButton*> m_groups;
     QTableView* m_table;
     QLabel* m_empty;
-    QPushButton* m_newer;
+    QPushButton* m_newEventsButton;
     int m_unseen = 0;
     bool m_following = true;
     bool m_inserting = false;

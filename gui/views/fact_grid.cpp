@@ -7,7 +7,7 @@
 
 namespace swimscope::gui {
 
-FactGrid::FactGrid(QWidget* parent, const QString& objectName, const QStringList& facts)
+PropertyGrid::PropertyGrid(QWidget* parent, const QString& objectName, const QStringList& rowNames)
     : QWidget(parent) {
     setObjectName(objectName);
     auto* grid = new QGridLayout(this);
@@ -15,9 +15,9 @@ FactGrid::FactGrid(QWidget* parent, const QString& objectName, const QStringList
     grid->setHorizontalSpacing(12);
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(1, 1);
-    for (const QString& fact : facts) {
-        auto* name = makeLabel(this, fact + QStringLiteral("Name"), TypeRole::Body, "secondary");
-        auto* value = makeLabel(this, fact);
+    for (const QString& rowName : rowNames) {
+        auto* name = makeLabel(this, rowName + QStringLiteral("Name"), TypeRole::Body, "secondary");
+        auto* value = makeLabel(this, rowName);
         value->setWordWrap(true);
         value->setTextInteractionFlags(Qt::TextSelectableByMouse);
         value->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -29,7 +29,7 @@ FactGrid::FactGrid(QWidget* parent, const QString& objectName, const QStringList
     }
 }
 
-void FactGrid::setFact(int row, const QString& name, const QString& value) {
+void PropertyGrid::setRow(int row, const QString& name, const QString& value) {
     m_names[row]->setText(name);
     m_values[row]->setText(value);
     m_values[row]->setAccessibleName(name);
@@ -37,7 +37,7 @@ void FactGrid::setFact(int row, const QString& name, const QString& value) {
     m_values[row]->setVisible(!value.isEmpty());
 }
 
-QString FactGrid::value(int row) const {
+QString PropertyGrid::value(int row) const {
     return m_values[row]->text();
 }
 

@@ -15,18 +15,18 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kRoomForEvidence = 700;
-constexpr int kLeastHeight = 60;
+constexpr int kEvidenceMinWindowHeight = 700;
+constexpr int kMinBannerHeight = 60;
 
 /// As high as its widget wants to be; where the window has no room for that, one scrolls.
-class WholeScroll final : public QScrollArea {
+class FittingScrollArea final : public QScrollArea {
 public:
     using QScrollArea::QScrollArea;
     bool hasHeightForWidth() const override { return true; }
     int heightForWidth(int width) const override { return widget()->heightForWidth(width); }
     QSize sizeHint() const override { return widget()->sizeHint(); }
     QSize minimumSizeHint() const override {
-        return {widget()->minimumSizeHint().width(), gui::scaled(kLeastHeight)};
+        return {widget()->minimumSizeHint().width(), gui::scaled(kMinBannerHeight)};
     }
 
 protected:
@@ -40,10 +40,10 @@ protected:
 
 }  // namespace
 
-FailureStrip::FailureStrip(const SessionStatus& status, QWidget* parent)
+FailureBanner::FailureBanner(const SessionStatus& status, QWidget* parent)
     : QWidget(parent), m_status(status) {
     setObjectName(QStringLiteral("failureStrip"));
-    m_panel = new VerdictPanel(this);
+    m_panel = new DiagnosisPanel(this);
     m_retry = makeButton(m_panel, QStringLiteral("retryButton"));
     m_diagnose =
         makeButton(m_panel, QStringLiteral("diagnoseButton"), nullptr, QStringLiteral("diagnose"));
@@ -54,7 +54,7 @@ FailureStrip::FailureStrip(const SessionStatus& status, QWidget* parent)
     }
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(12, 8, 12, 8);
-    m_scroll = new WholeScroll(this);
+    m_scroll = new FittingScrollArea(this);
     m_scroll->setObjectName(QStringLiteral("failureScroll"));
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
@@ -63,39 +63,39 @@ FailureStrip::FailureStrip(const SessionStatus& status, QWidget* parent)
     m_scroll->setWidget(m_panel);
     m_scroll->viewport()->setAutoFillBackground(false);
     column->addWidget(m_scroll);
-    connect(m_retry, &QPushButton::clicked, this, &FailureStrip::retryRequested);
-    connect(m_diagnose, &QPushButton::clicked, this, &FailureStrip::diagnoseRequested);
-    connect(m_connect, &QPushButton::clicked, this, &FailureStrip::connectRequested);
+    connect(m_retry, &QPushButton::clicked, this, &FailureBanner::retryRequested);
+    connect(m_diagnose, &QPushButton::clicked, this, &FailureBanner::diagnoseRequested);
+    connect(m_connect, &QPushButton::clicked, this, &FailureBanner::connectRequested);
     connect(m_dismiss, &QToolButton::clicked, this, [this] {
-        m_dismissed = m_status.failure() ? m_status.failure()->text : base::Sentence();
+        m_dismissed = m_status.failure() ? m_status.failure()->text : base::Phrase();
         refresh();
     });
-    connect(&status, &SessionStatus::changed, this, &FailureStrip::refresh);
-    followLanguage(*this, [this] { refresh(); });
+    connect(&status, &SessionStatus::changed, this, &FailureBanner::refresh);
+    onLanguageChange(*this, [this] { refresh(); });
 }
 
-void FailureStrip::setExamining(bool examining) {
-    m_examining = examining;
+void FailureBanner::setDiagnosing(bool diagnosing) {
+    m_diagnosing = diagnosing;
     refresh();
 }
 
-void FailureStrip::refresh() {
-    const diagnosis::ContactFinding* failure = m_status.failure();
+void FailureBanner::refresh() {
+    const diagnosis::EndpointDiagnosis* failure = m_status.failure();
     if (failure == nullptr) {
         m_dismissed = {};
     } else {
         // In a low window the view below needs the room; the evidence is one press away.
         if (isHidden()) {
-            m_panel->setEvidenceShown(window()->height() >= scaled(kRoomForEvidence));
+            m_panel->setEvidenceVisible(window()->height() >= scaled(kEvidenceMinWindowHeight));
         }
         m_panel->showFinding(*failure);
     }
     m_retry->setText(tr("Retry"));
     m_retry->setToolTip(tr("Tries the contact again now"));
-    m_diagnose->setText(m_examining ? tr("Examining…") : tr("Diagnose"));
-    m_diagnose->setEnabled(!m_examining);
-    m_diagnose->setToolTip(m_examining ? tr("An examination is under way")
-                                       : tr("Examines the contact again"));
+    m_diagnose->setText(m_diagnosing ? tr("Examining…") : tr("Diagnose"));
+    m_diagnose->setEnabled(!m_diagnosing);
+    m_diagnose->setToolTip(m_diagnosing ? tr("An examination is under way")
+                                        : tr("Examines the contact again"));
     m_connect->setText(tr("Connect…"));
     m_connect->setToolTip(tr("Opens the connection, to change or replace it"));
     for (QPushButton* button : {m_retry, m_diagnose, m_connect}) {

@@ -11,17 +11,17 @@ class QToolButton;
 namespace swimscope::gui {
 
 class SessionStatus;
-class VerdictPanel;
+class DiagnosisPanel;
 
 /// Why a contact fails, above the view: the doctor's sentence, its evidence, the fix, and what one
 /// can do about it. Goes by itself when the contact works.
-class FailureStrip final : public QWidget {
+class FailureBanner final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit FailureStrip(const SessionStatus& status, QWidget* parent = nullptr);
+    explicit FailureBanner(const SessionStatus& status, QWidget* parent = nullptr);
     /// The doctor is at work.
-    void setExamining(bool examining);
+    void setDiagnosing(bool diagnosing);
 
 Q_SIGNALS:
     void retryRequested();
@@ -32,14 +32,14 @@ private:
     void refresh();
 
     const SessionStatus& m_status;
-    VerdictPanel* m_panel;
+    DiagnosisPanel* m_panel;
     QScrollArea* m_scroll;
     QPushButton* m_retry;
     QPushButton* m_diagnose;
     QPushButton* m_connect;
     QToolButton* m_dismiss;
-    base::Sentence m_dismissed;
-    bool m_examining = false;
+    base::Phrase m_dismissed;
+    bool m_diagnosing = false;
 };
 
 }  // namespace swimscope::gui

@@ -13,18 +13,18 @@ namespace {
 
 /// A folder of files. What the system shows of itself as files can be read without an end, and the
 /// dialog looks into all of them.
-bool holdsFiles(const QString& folder) {
+bool isRegularFolder(const QString& folder) {
     return QFileInfo(folder).isDir() && QStorageInfo(folder).bytesTotal() > 0;
 }
 
-QString choose(QFileDialog& dialog, const QStringList& kinds) {
+QString runFileDialog(QFileDialog& dialog, const QStringList& filters) {
     const QString key = QStringLiteral("files/folder");
     QSettings settings;
     const QString folder = settings.value(key).toString();
-    if (holdsFiles(folder)) {
+    if (isRegularFolder(folder)) {
         dialog.setDirectory(folder);
     }
-    dialog.setNameFilters(kinds);
+    dialog.setNameFilters(filters);
     if (dialog.exec() != QDialog::Accepted) {
         return {};
     }
@@ -36,28 +36,29 @@ QString choose(QFileDialog& dialog, const QStringList& kinds) {
 }  // namespace
 
 QString chooseFileToSave(QWidget& parent, const QString& title, const QString& name,
-                         const QStringList& kinds) {
+                         const QStringList& filters) {
     QFileDialog dialog(&parent, title);
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     // Before the dialog asks whether a file may be replaced, and not after.
     dialog.setDefaultSuffix(QFileInfo(name).suffix());
     dialog.selectFile(name);
-    return choose(dialog, kinds);
+    return runFileDialog(dialog, filters);
 }
 
-QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringList& kinds) {
+QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringList& filters) {
     QFileDialog dialog(&parent, title);
     dialog.setFileMode(QFileDialog::ExistingFile);
-    return choose(dialog, kinds);
+    return runFileDialog(dialog, filters);
 }
 
-QString datedFileName(const QStringList& words) {
-    static const QRegularExpression others(QStringLiteral("[^\\w.]+"),
-                                           QRegularExpression::UseUnicodePropertiesOption);
+QString datedFileName(const QStringList& components) {
+    static const QRegularExpression unsafeChars(QStringLiteral("[^\\w.]+"),
+                                                QRegularExpression::UseUnicodePropertiesOption);
     QStringList parts;
-    for (const QString& word : words + QStringList{QDate::currentDate().toString(Qt::ISODate)}) {
-        parts += QString(word)
-                     .replace(others, QStringLiteral("-"))
+    for (const QString& component :
+         components + QStringList{QDate::currentDate().toString(Qt::ISODate)}) {
+        parts += QString(component)
+                     .replace(unsafeChars, QStringLiteral("-"))
                      .split(QLatin1Char('-'), Qt::SkipEmptyParts);
     }
     return parts.join(QLatin1Char('-'));

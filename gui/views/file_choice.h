@@ -11,12 +11,12 @@ namespace swimscope::gui {
 /// `name` ends as files of this kind do; what is typed without an ending gets the same. Empty: no
 /// file is wanted.
 QString chooseFileToSave(QWidget& parent, const QString& title, const QString& name,
-                         const QStringList& kinds);
+                         const QStringList& filters);
 /// The same for a file to read.
-QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringList& kinds);
+QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringList& filters);
 
 /// What tells a file from others beside it: "prod-eu-events-2026-01-02" of "prod-eu" and "events".
 /// No letter has a meaning to a file system.
-QString datedFileName(const QStringList& words);
+QString datedFileName(const QStringList& components);
 
 }  // namespace swimscope::gui

@@ -26,14 +26,14 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     setProperty("panel", QStringLiteral("bar"));
     m_field = new QLineEdit(this);
     m_field->setObjectName(QStringLiteral("filterField"));
-    fixHeight(*m_field, kFieldHeight);
+    setScaledHeight(*m_field, kFieldHeight);
     m_field->setMinimumWidth(160);
     m_field->setMaximumWidth(340);
     addClearButton(*m_field);
     m_field->addAction(icon(QStringLiteral("filter"), IconTone::Secondary),
                        QLineEdit::LeadingPosition);
-    m_words = new QStringListModel(this);
-    m_popup = new QCompleter(m_words, this);
+    m_candidates = new QStringListModel(this);
+    m_popup = new QCompleter(m_candidates, this);
     m_popup->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
     m_popup->setWidget(m_field);
     m_popup->popup()->setObjectName(QStringLiteral("filterCompletions"));
@@ -47,7 +47,7 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     column->setSpacing(0);
     auto* line = new QWidget(this);
     line->setObjectName(QStringLiteral("filterLine"));
-    fixHeight(*line, kFilterBarHeight);
+    setScaledHeight(*line, kFilterBarHeight);
     m_row = new QHBoxLayout(line);
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->setSpacing(8);
@@ -63,10 +63,11 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
         updateChips();
         Q_EMIT filterChanged(text);
     });
-    connect(m_field, &QLineEdit::textEdited, this, &FilterBar::offerCompletions);
-    connect(m_field, &QLineEdit::editingFinished, this, &FilterBar::remember);
-    connect(m_popup, qOverload<const QString&>(&QCompleter::activated), this, &FilterBar::take);
-    followLanguage(*this, [this] { retranslate(); });
+    connect(m_field, &QLineEdit::textEdited, this, &FilterBar::showCompletions);
+    connect(m_field, &QLineEdit::editingFinished, this, &FilterBar::addToHistory);
+    connect(m_popup, qOverload<const QString&>(&QCompleter::activated), this,
+            &FilterBar::insertCompletion);
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
 QString FilterBar::text() const {
@@ -86,17 +87,17 @@ void FilterBar::setHelp(const QString& text) {
     m_field->setAccessibleDescription(text);
 }
 
-void FilterBar::setError(const QString& sentence, Trouble trouble) {
+void FilterBar::setError(const QString& message, ErrorKind kind) {
     const bool isEmpty = m_field->text().trimmed().isEmpty();
-    const bool wrong = trouble == Trouble::Wrong;
+    const bool invalid = kind == ErrorKind::Invalid;
     const char* validity =
-        !sentence.isEmpty() ? (wrong ? "wrong" : "incomplete") : (isEmpty ? "" : "valid");
-    setLook(*m_error, "tone", QLatin1String(wrong ? "error" : "secondary"));
-    setLook(*m_field, "validity", QLatin1String(validity));
-    m_field->setAccessibleDescription(sentence);
-    m_error->setText(sentence);
-    m_error->setContentsMargins(0, 0, 0, sentence.isEmpty() ? 0 : 6);
-    m_error->setVisible(!sentence.isEmpty());
+        !message.isEmpty() ? (invalid ? "wrong" : "incomplete") : (isEmpty ? "" : "valid");
+    setStyleProperty(*m_error, "tone", QLatin1String(invalid ? "error" : "secondary"));
+    setStyleProperty(*m_field, "validity", QLatin1String(validity));
+    m_field->setAccessibleDescription(message);
+    m_error->setText(message);
+    m_error->setContentsMargins(0, 0, 0, message.isEmpty() ? 0 : 6);
+    m_error->setVisible(!message.isEmpty());
 }
 
 void FilterBar::setCount(const QString& text) {
@@ -127,37 +128,37 @@ void FilterBar::focusField() {
     m_field->selectAll();
 }
 
-void FilterBar::offerCompletions() {
+void FilterBar::showCompletions() {
     const QString front = m_field->text().left(m_field->cursorPosition());
     const FilterCompletion found = m_complete ? m_complete(front) : FilterCompletion();
-    offer(found.from, found.words);
+    showPopup(found.from, found.candidates);
 }
 
-void FilterBar::offerHistory() {
-    offer(0, m_history);
+void FilterBar::showHistory() {
+    showPopup(0, m_history);
 }
 
-void FilterBar::offer(qsizetype from, const QStringList& words) {
-    m_from = from;
-    m_words->setStringList(words);
-    if (words.isEmpty()) {
+void FilterBar::showPopup(qsizetype from, const QStringList& candidates) {
+    m_completionStart = from;
+    m_candidates->setStringList(candidates);
+    if (candidates.isEmpty()) {
         m_popup->popup()->hide();
         return;
     }
     m_popup->complete();
 }
 
-void FilterBar::take(const QString& word) {
+void FilterBar::insertCompletion(const QString& completion) {
     const QString text = m_field->text();
-    const QString behind = text.mid(m_field->cursorPosition());
-    const QString front = text.left(m_from) + word;
-    m_field->setText(front + behind);
+    const QString suffix = text.mid(m_field->cursorPosition());
+    const QString front = text.left(m_completionStart) + completion;
+    m_field->setText(front + suffix);
     m_field->setCursorPosition(static_cast<int>(front.size()));
     // A field leads on to its values.
-    offerCompletions();
+    showCompletions();
 }
 
-void FilterBar::remember() {
+void FilterBar::addToHistory() {
     const QString filter = m_field->text().trimmed();
     if (filter.isEmpty() || m_field->property("validity") != QLatin1String("valid")) {
         return;
@@ -177,11 +178,11 @@ bool FilterBar::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_field && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Escape) {
-            m_field->text().isEmpty() ? Q_EMIT left() : m_field->clear();
+            m_field->text().isEmpty() ? Q_EMIT exitRequested() : m_field->clear();
             return true;
         }
         if (key == Qt::Key_Down) {
-            m_field->text().isEmpty() ? offerHistory() : offerCompletions();
+            m_field->text().isEmpty() ? showHistory() : showCompletions();
             return true;
         }
     }

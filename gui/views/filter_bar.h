@@ -22,7 +22,7 @@ class FilterBar final : public QFrame {
 
 public:
     using Completer = std::function<FilterCompletion(const QString& upToCursor)>;
-    enum class Trouble { Wrong, Incomplete };
+    enum class ErrorKind { Invalid, Incomplete };
     static constexpr qsizetype kMaxHistory = 30;
 
     explicit FilterBar(QWidget* parent = nullptr);
@@ -34,7 +34,7 @@ public:
     void setHelp(const QString& text);
     /// Empty: the filter is right. The field tells right, unfinished and wrong apart by outline and
     /// sentence.
-    void setError(const QString& sentence, Trouble trouble = Trouble::Wrong);
+    void setError(const QString& message, ErrorKind kind = ErrorKind::Invalid);
     void setCompleter(Completer completer) { m_complete = std::move(completer); }
     /// Right filters that were used, the newest first.
     QStringList history() const { return m_history; }
@@ -49,18 +49,18 @@ public:
 Q_SIGNALS:
     void filterChanged(const QString& text);
     /// Esc in an empty field: the person wants back to the table.
-    void left();
+    void exitRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void updateChips();
-    void offerCompletions();
-    void offerHistory();
-    void offer(qsizetype from, const QStringList& words);
-    void take(const QString& word);
-    void remember();
+    void showCompletions();
+    void showHistory();
+    void showPopup(qsizetype from, const QStringList& candidates);
+    void insertCompletion(const QString& completion);
+    void addToHistory();
     void retranslate();
 
     QLineEdit* m_field;
@@ -71,9 +71,9 @@ private:
     QList<QToolButton*> m_chipButtons;
     Completer m_complete;
     QCompleter* m_popup;
-    QStringListModel* m_words;
+    QStringListModel* m_candidates;
     /// Where the offered words would stand.
-    qsizetype m_from = 0;
+    qsizetype m_completionStart = 0;
     QStringList m_history;
 };
 

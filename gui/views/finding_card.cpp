@@ -15,7 +15,7 @@
 namespace swimscope::gui {
 namespace {
 
-QString bulleted(const QStringList& lines) {
+QString formatBulletList(const QStringList& lines) {
     return lines.isEmpty() ? QString()
                            : QStringLiteral("•  ") + lines.join(QStringLiteral("\n•  "));
 }
@@ -25,13 +25,13 @@ QString bulleted(const QStringList& lines) {
 FindingCard::FindingCard(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("findingDetails"));
     setProperty("panel", QStringLiteral("side"));
-    QScrollArea* scroll = makeScroll(this, QStringLiteral("findingScroll"), makeBody());
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(1, 0, 0, 0);
-    all->setSpacing(0);
-    all->addWidget(scroll, 1);
-    all->addWidget(makeFoot());
-    followLanguage(*this, [this] { retranslate(); });
+    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("findingScroll"), makeBody());
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(1, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(scroll, 1);
+    layout->addWidget(makeFooter());
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
 QWidget* FindingCard::makeBody() {
@@ -44,8 +44,9 @@ QWidget* FindingCard::makeBody() {
     m_evidence = makeLabel(body, QStringLiteral("findingEvidence"));
     m_adviceTitle = makeLabel(body, QStringLiteral("adviceTitle"), TypeRole::Heading);
     m_advice = makeLabel(body, QStringLiteral("findingAdvice"));
-    m_search = makeButton(body, QStringLiteral("findingSearch"), nullptr, QStringLiteral("search"));
-    connect(m_search, &QPushButton::clicked, this, &FindingCard::searchRequested);
+    m_lookupButton =
+        makeButton(body, QStringLiteral("findingSearch"), nullptr, QStringLiteral("search"));
+    connect(m_lookupButton, &QPushButton::clicked, this, &FindingCard::lookupRequested);
     m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         Q_EMIT acknowledgeRequested(QStringList(m_deadNodes.names), !m_deadNodes.acknowledged);
@@ -56,14 +57,14 @@ QWidget* FindingCard::makeBody() {
         label->setTextFormat(Qt::PlainText);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
-    auto* head = new QHBoxLayout;
-    head->setSpacing(10);
-    head->addWidget(m_glyph, 0, Qt::AlignTop);
-    head->addWidget(m_title, 1);
+    auto* header = new QHBoxLayout;
+    header->setSpacing(10);
+    header->addWidget(m_glyph, 0, Qt::AlignTop);
+    header->addWidget(m_title, 1);
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(20, 16, 20, 16);
     column->setSpacing(6);
-    column->addLayout(head);
+    column->addLayout(header);
     column->addWidget(m_since);
     column->addSpacing(12);
     column->addWidget(m_evidenceTitle);
@@ -71,21 +72,21 @@ QWidget* FindingCard::makeBody() {
     column->addSpacing(12);
     column->addWidget(m_adviceTitle);
     column->addWidget(m_advice);
-    column->addWidget(m_search, 0, Qt::AlignLeft);
+    column->addWidget(m_lookupButton, 0, Qt::AlignLeft);
     column->addWidget(m_acknowledge, 0, Qt::AlignLeft);
     column->addStretch(1);
     return body;
 }
 
-QWidget* FindingCard::makeFoot() {
-    auto* foot = makePanel(this, QStringLiteral("findingFoot"), "foot");
-    m_show = makeButton(foot, QStringLiteral("findingShow"), "primary");
-    m_check = makeButton(foot, QStringLiteral("findingCheck"), nullptr, QStringLiteral("peek"));
-    m_copy = makeButton(foot, QStringLiteral("findingCopy"), nullptr, QStringLiteral("copy"));
-    m_mute = makeButton(foot, QStringLiteral("findingMute"), "flat");
+QWidget* FindingCard::makeFooter() {
+    auto* footer = makePanel(this, QStringLiteral("findingFoot"), "foot");
+    m_show = makeButton(footer, QStringLiteral("findingShow"), "primary");
+    m_check = makeButton(footer, QStringLiteral("findingCheck"), nullptr, QStringLiteral("peek"));
+    m_copy = makeButton(footer, QStringLiteral("findingCopy"), nullptr, QStringLiteral("copy"));
+    m_mute = makeButton(footer, QStringLiteral("findingMute"), "flat");
     m_mute->setCheckable(true);
     m_mute->hide();
-    auto* row = new QHBoxLayout(foot);
+    auto* row = new QHBoxLayout(footer);
     row->setContentsMargins(20, 10, 20, 10);
     row->setSpacing(8);
     row->addWidget(m_show);
@@ -100,30 +101,30 @@ QWidget* FindingCard::makeFoot() {
         }
     });
     connect(m_check, &QPushButton::clicked, this,
-            [this] { m_isOfLinks ? Q_EMIT measureRequested() : Q_EMIT sweepRequested(); });
+            [this] { m_isLinkFinding ? Q_EMIT measureRequested() : Q_EMIT pollRequested(); });
     connect(m_copy, &QPushButton::clicked, this, &FindingCard::copyRequested);
     connect(m_mute, &QPushButton::clicked, this, &FindingCard::muteRequested);
-    return foot;
+    return footer;
 }
 
 void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     const qint64 since = finding.data(FindingsModel::SinceRole).toLongLong();
     const qint64 until = finding.data(FindingsModel::UntilRole).toLongLong();
-    const bool before = finding.data(FindingsModel::SinceBeforeRole).toBool();
-    const QString begun = TextFormat::beginning(since, before);
+    const bool before = finding.data(FindingsModel::SinceIsUpperBoundRole).toBool();
+    const QString start = TextFormat::startTime(since, before);
     const auto severity =
         static_cast<diagnosis::Severity>(finding.data(FindingsModel::SeverityRole).toInt());
     m_glyph->setGlyph(glyphOf(severity));
     m_title->setText(finding.data().toString());
-    const QString word = FindingsModel::severityWord(severity);
-    m_since->setText(
-        until == 0
-            ? tr("%1, since %2, for %3").arg(word, begun, TextFormat::age(now - since, before))
-            : tr("%1, over: from %2 to %3, for %4")
-                  .arg(word, begun, TextFormat::moment(until),
-                       TextFormat::age(until - since, before)));
+    const QString severityText = FindingsModel::severityLabel(severity);
+    m_since->setText(until == 0
+                         ? tr("%1, since %2, for %3")
+                               .arg(severityText, start, TextFormat::age(now - since, before))
+                         : tr("%1, over: from %2 to %3, for %4")
+                               .arg(severityText, start, TextFormat::shortTime(until),
+                                    TextFormat::age(until - since, before)));
     const QStringList evidence = finding.data(FindingsModel::EvidenceRole).toStringList();
-    m_evidence->setText(bulleted(evidence));
+    m_evidence->setText(formatBulletList(evidence));
     m_evidenceTitle->setVisible(!evidence.isEmpty());
     m_advice->setText(finding.data(FindingsModel::AdviceRole).toString());
     // Nobody has to do anything about what is over.
@@ -134,27 +135,28 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     m_show->setVisible(!m_nodes.isEmpty());
     m_deadNodes = finding.data(FindingsModel::DeadNodesRole).value<DeadNodes>();
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_deadNodes);
-    m_isOfLinks = finding.data(FindingsModel::OfLinksRole).toBool();
-    nameCheck();
-    m_search->setVisible(m_asksBefore && finding.data(FindingsModel::LostRole).toBool());
+    m_isLinkFinding = finding.data(FindingsModel::IsConnectivityRole).toBool();
+    updateCheckButtonName();
+    m_lookupButton->setVisible(m_manualLookup &&
+                               finding.data(FindingsModel::AddressUnknownRole).toBool());
 }
 
-void FindingCard::setCanSweep(bool can) {
+void FindingCard::setCanPoll(bool can) {
     m_check->setEnabled(can);
     m_check->setToolTip(can ? QString() : tr("Nobody is read at the moment"));
 }
 
-void FindingCard::nameCheck() {
-    m_check->setAccessibleName(m_isOfLinks ? tr("Measure the links between all members again")
-                                           : tr("Read the tables of all members again"));
+void FindingCard::updateCheckButtonName() {
+    m_check->setAccessibleName(m_isLinkFinding ? tr("Measure the links between all members again")
+                                               : tr("Read the tables of all members again"));
 }
 
-void FindingCard::setAsksBefore(bool asks) {
-    m_asksBefore = asks;
+void FindingCard::setManualLookup(bool manual) {
+    m_manualLookup = manual;
 }
 
-void FindingCard::setMute(bool offered, bool muted) {
-    m_mute->setVisible(offered);
+void FindingCard::setMute(bool available, bool muted) {
+    m_mute->setVisible(available);
     m_mute->setChecked(muted);
     m_mute->setText(muted ? tr("Muted") : tr("Mute"));
 }
@@ -165,10 +167,10 @@ void FindingCard::retranslate() {
     m_show->setText(tr("Show me"));
     m_show->setAccessibleName(tr("Show the member among the nodes"));
     m_check->setText(tr("Check again"));
-    nameCheck();
-    setCanSweep(m_check->isEnabledTo(this));
-    m_search->setText(tr("Ask where they are"));
-    m_search->setToolTip(tr(
+    updateCheckButtonName();
+    setCanPoll(m_check->isEnabledTo(this));
+    m_lookupButton->setText(tr("Ask where they are"));
+    m_lookupButton->setToolTip(tr(
         "Asks Serf agents where they last saw these members, by one message for each. Otherwise a "
         "peek only reads."));
     m_copy->setText(tr("Copy report"));

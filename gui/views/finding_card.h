@@ -21,28 +21,28 @@ public:
     explicit FindingCard(QWidget* parent = nullptr);
     /// A row of FindingsModel; `now` in milliseconds since the epoch gives its age.
     void showFinding(const QModelIndex& finding, qint64 now);
-    void setCanSweep(bool can);
+    void setCanPoll(bool can);
     /// Whether agents are asked where members are only when a person says so.
-    void setAsksBefore(bool asks);
+    void setManualLookup(bool manual);
     /// Whether it would raise an alert; without alerts there is nothing to mute.
-    void setMute(bool offered, bool muted);
+    void setMute(bool available, bool muted);
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
-    void sweepRequested();
+    void pollRequested();
     /// It is about links, which no table tells of.
     void measureRequested();
     /// Agents may be asked where the finding's members are.
-    void searchRequested();
+    void lookupRequested();
     void copyRequested();
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
     void muteRequested(bool mute);
 
 private:
     QWidget* makeBody();
-    QWidget* makeFoot();
+    QWidget* makeFooter();
     void retranslate();
-    void nameCheck();
+    void updateCheckButtonName();
 
     GlyphLabel* m_glyph;
     QLabel* m_title;
@@ -53,14 +53,14 @@ private:
     QLabel* m_advice;
     QPushButton* m_show;
     QPushButton* m_check;
-    QPushButton* m_search;
+    QPushButton* m_lookupButton;
     QPushButton* m_acknowledge;
     QPushButton* m_copy;
     QPushButton* m_mute;
     QStringList m_nodes;
     DeadNodes m_deadNodes;
-    bool m_asksBefore = false;
-    bool m_isOfLinks = false;
+    bool m_manualLookup = false;
+    bool m_isLinkFinding = false;
 };
 
 }  // namespace swimscope::gui

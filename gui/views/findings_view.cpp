@@ -24,8 +24,8 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kListWidth = 360;
-constexpr int kFindingBar = 40;
-constexpr int kFindingMark = 16;
+constexpr int kFindingBarHeight = 40;
+constexpr int kFindingGlyphSize = 16;
 constexpr int kTextLeft = 42;
 constexpr int kDividerHeight = 34;
 
@@ -38,64 +38,67 @@ public:
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override {
-        const bool over = isOver(index);
-        const QRect row = option.rect.adjusted(0, dividerOf(index), 0, 0);
+        const bool resolved = isResolved(index);
+        const QRect row = option.rect.adjusted(0, dividerHeight(index), 0, 0);
         if (row.top() > option.rect.top()) {
             paintDivider(*painter, option.rect);
         }
-        const bool chosen = option.state.testFlag(QStyle::State_Selected);
-        const bool under = option.state.testFlag(QStyle::State_MouseOver);
-        painter->fillRect(row, chosen ? theme().sel : under ? theme().hover : theme().surface);
-        if (chosen) {
+        const bool selected = option.state.testFlag(QStyle::State_Selected);
+        const bool hovered = option.state.testFlag(QStyle::State_MouseOver);
+        painter->fillRect(row, selected ? theme().sel : hovered ? theme().hover : theme().surface);
+        if (selected) {
             painter->fillRect(QRect(row.topLeft(), QSize(3, row.height())), theme().accent);
         }
         painter->setPen(theme().border);
         painter->drawLine(row.bottomLeft(), row.bottomRight());
         const auto severity =
             static_cast<diagnosis::Severity>(index.data(FindingsModel::SeverityRole).toInt());
-        paintGlyph(*painter, QRectF(row.left() + 14, row.top() + 11, kFindingMark, kFindingMark),
-                   over ? Glyph::Ok : glyphOf(severity));
+        paintGlyph(*painter,
+                   QRectF(row.left() + 14, row.top() + 11, kFindingGlyphSize, kFindingGlyphSize),
+                   resolved ? Glyph::Ok : glyphOf(severity));
         const QRect text = row.adjusted(kTextLeft, 10, -14, -10);
-        painter->setFont(typeFont(chosen ? TypeRole::BodyStrong : TypeRole::Body));
-        painter->setPen(over ? theme().text2 : theme().text);
+        painter->setFont(typeFont(selected ? TypeRole::BodyStrong : TypeRole::Body));
+        painter->setPen(resolved ? theme().text2 : theme().text);
         painter->drawText(text, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap,
                           index.data().toString());
         painter->setFont(typeFont(TypeRole::Small));
-        painter->setPen(over ? theme().text3 : theme().text2);
-        painter->drawText(text, Qt::AlignLeft | Qt::AlignBottom, timesOf(index));
+        painter->setPen(resolved ? theme().text3 : theme().text2);
+        painter->drawText(text, Qt::AlignLeft | Qt::AlignBottom, formatSubtitle(index));
     }
 
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const auto* list = qobject_cast<const QListView*>(option.widget);
         const int width = list != nullptr ? list->viewport()->width() : kListWidth;
-        const QRect room(0, 0, width - kTextLeft - 14, 1000);
+        const QRect bounds(0, 0, width - kTextLeft - 14, 1000);
         const QFontMetrics strong(typeFont(TypeRole::BodyStrong));
         const int text =
-            strong.boundingRect(room, Qt::AlignLeft | Qt::TextWordWrap, index.data().toString())
+            strong.boundingRect(bounds, Qt::AlignLeft | Qt::TextWordWrap, index.data().toString())
                 .height();
-        return {width,
-                dividerOf(index) + text + QFontMetrics(typeFont(TypeRole::Small)).height() + 24};
+        return {width, dividerHeight(index) + text +
+                           QFontMetrics(typeFont(TypeRole::Small)).height() + 24};
     }
 
 private:
-    static bool isOver(const QModelIndex& index) {
+    static bool isResolved(const QModelIndex& index) {
         return index.data(FindingsModel::UntilRole).toLongLong() != 0;
     }
-    int dividerOf(const QModelIndex& index) const {
-        return index.row() == m_model.lasting() && isOver(index) ? scaled(kDividerHeight) : 0;
+    int dividerHeight(const QModelIndex& index) const {
+        return index.row() == m_model.activeCount() && isResolved(index) ? scaled(kDividerHeight)
+                                                                         : 0;
     }
-    static QString timesOf(const QModelIndex& index) {
+    static QString formatSubtitle(const QModelIndex& index) {
         const qint64 until = index.data(FindingsModel::UntilRole).toLongLong();
         const QString since =
-            TextFormat::beginning(index.data(FindingsModel::SinceRole).toLongLong(),
-                                  index.data(FindingsModel::SinceBeforeRole).toBool());
-        const QString word = index.siblingAtColumn(FindingsModel::Severity).data().toString();
+            TextFormat::startTime(index.data(FindingsModel::SinceRole).toLongLong(),
+                                  index.data(FindingsModel::SinceIsUpperBoundRole).toBool());
+        const QString severityText =
+            index.siblingAtColumn(FindingsModel::Severity).data().toString();
         if (index.data(FindingsModel::AcknowledgedRole).toBool()) {
-            return FindingsView::tr("%1, since %2, acknowledged").arg(word, since);
+            return FindingsPage::tr("%1, since %2, acknowledged").arg(severityText, since);
         }
-        return until == 0 ? FindingsView::tr("%1, since %2").arg(word, since)
-                          : FindingsView::tr("%1, from %2 to %3")
-                                .arg(word, since, TextFormat::moment(until));
+        return until == 0 ? FindingsPage::tr("%1, since %2").arg(severityText, since)
+                          : FindingsPage::tr("%1, from %2 to %3")
+                                .arg(severityText, since, TextFormat::shortTime(until));
     }
     static void paintDivider(QPainter& painter, const QRect& rect) {
         const QRect title(rect.left(), rect.top(), rect.width(), scaled(kDividerHeight));
@@ -105,7 +108,7 @@ private:
         painter.setPen(theme().text2);
         painter.setFont(typeFont(TypeRole::SmallStrong));
         painter.drawText(title.adjusted(14, 0, -14, 0), Qt::AlignLeft | Qt::AlignVCenter,
-                         FindingsView::tr("Over"));
+                         FindingsPage::tr("Over"));
     }
 
     const FindingsModel& m_model;
@@ -113,7 +116,7 @@ private:
 
 }  // namespace
 
-FindingsView::FindingsView(FindingsModel& model, QWidget* parent)
+FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("findingsView"));
     m_list = new QListView(this);
@@ -140,39 +143,39 @@ FindingsView::FindingsView(FindingsModel& model, QWidget* parent)
     auto* column = makeColumn(this);
     column->addWidget(makeBar());
     column->addLayout(row, 1);
-    connect(&model, &FindingsModel::concluded, this, &FindingsView::refresh);
+    connect(&model, &FindingsModel::statusUpdated, this, &FindingsPage::refresh);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
             [this](const QModelIndex& current) {
                 if (current.isValid()) {
-                    m_key = m_model.keyOf(current.row());
-                    showChosen();
+                    m_key = m_model.keyAt(current.row());
+                    showSelected();
                 }
             });
-    connect(m_card, &FindingCard::nodeRequested, this, &FindingsView::nodeRequested);
-    connect(m_card, &FindingCard::sweepRequested, this, &FindingsView::sweepRequested);
-    connect(m_card, &FindingCard::measureRequested, this, &FindingsView::measureRequested);
-    connect(m_card, &FindingCard::searchRequested, this, &FindingsView::searchRequested);
-    connect(m_card, &FindingCard::acknowledgeRequested, this, &FindingsView::acknowledgeRequested);
+    connect(m_card, &FindingCard::nodeRequested, this, &FindingsPage::nodeRequested);
+    connect(m_card, &FindingCard::pollRequested, this, &FindingsPage::pollRequested);
+    connect(m_card, &FindingCard::measureRequested, this, &FindingsPage::measureRequested);
+    connect(m_card, &FindingCard::lookupRequested, this, &FindingsPage::lookupRequested);
+    connect(m_card, &FindingCard::acknowledgeRequested, this, &FindingsPage::acknowledgeRequested);
     connect(m_card, &FindingCard::copyRequested, this,
-            [this] { QApplication::clipboard()->setText(chosenText()); });
+            [this] { QApplication::clipboard()->setText(selectedText()); });
     connect(m_card, &FindingCard::muteRequested, this, [this](bool mute) {
-        Q_EMIT muteRequested(m_model.index(chosenRow(), 0).data(FindingsModel::KeyRole).toString(),
-                             mute);
-        showChosen();
+        Q_EMIT muteRequested(
+            m_model.index(selectedRow(), 0).data(FindingsModel::KeyRole).toString(), mute);
+        showSelected();
     });
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* FindingsView::makeBar() {
+QWidget* FindingsPage::makeBar() {
     auto* bar = makePanel(this, QStringLiteral("findingsBar"), "bar");
-    fixHeight(*bar, kFindingBar);
+    setScaledHeight(*bar, kFindingBarHeight);
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(0);
-    m_shown = makeSegments(bar, QStringLiteral("findingsShown"), 3);
-    for (QToolButton* segment : std::as_const(m_shown)) {
+    m_filterButtons = makeSegments(bar, QStringLiteral("findingsShown"), 3);
+    for (QToolButton* segment : std::as_const(m_filterButtons)) {
         row->addWidget(segment);
-        connect(segment, &QToolButton::toggled, this, &FindingsView::filter);
+        connect(segment, &QToolButton::toggled, this, &FindingsPage::applyFilter);
     }
     row->addSpacing(16);
     for (const auto severity :
@@ -189,103 +192,103 @@ QWidget* FindingsView::makeBar() {
     return bar;
 }
 
-int FindingsView::chosenRow() const {
+int FindingsPage::selectedRow() const {
     return m_model.rowOf(m_key);
 }
 
-void FindingsView::select(int row) {
+void FindingsPage::select(int row) {
     if (m_list->isRowHidden(row)) {
-        m_shown[All]->click();
+        m_filterButtons[All]->click();
     }
     m_list->setCurrentIndex(m_model.index(row, FindingsModel::Text));
 }
 
-PlainTable FindingsView::plainRows(Rows which) const {
+ExportTable FindingsPage::plainRows(Rows which) const {
     QList<int> rows = allRows(m_model.rowCount());
     rows.removeIf([this, which](int row) {
-        return which == Rows::Chosen ? row != chosenRow() : m_list->isRowHidden(row);
+        return which == Rows::Selected ? row != selectedRow() : m_list->isRowHidden(row);
     });
-    return m_model.plainRows(rows);
+    return m_model.exportRows(rows);
 }
 
-TablePage::Subject FindingsView::subject() const {
-    return {m_model.index(chosenRow(), 0).data(FindingsModel::NodesRole).toStringList(), {}};
+TablePage::RowContext FindingsPage::rowContext() const {
+    return {m_model.index(selectedRow(), 0).data(FindingsModel::NodesRole).toStringList(), {}};
 }
 
-QString FindingsView::chosenText() const {
-    return chosenRow() < 0 ? QString() : m_model.asText(chosenRow());
+QString FindingsPage::selectedText() const {
+    return selectedRow() < 0 ? QString() : m_model.toPlainText(selectedRow());
 }
 
-void FindingsView::tick(qint64 now) {
+void FindingsPage::tick(qint64 now) {
     m_now = now;
     m_checked->setText(
-        m_model.checkedAt() == 0
+        m_model.updatedAt() == 0
             ? QString()
-            : tr("checked %1 ago").arg(TextFormat::duration(m_now - m_model.checkedAt())));
-    showChosen();
+            : tr("checked %1 ago").arg(TextFormat::duration(m_now - m_model.updatedAt())));
+    showSelected();
 }
 
-void FindingsView::setCanSweep(bool can) {
-    m_card->setCanSweep(can);
+void FindingsPage::setCanPoll(bool can) {
+    m_card->setCanPoll(can);
 }
 
-void FindingsView::setAsksBefore(bool asks) {
-    m_card->setAsksBefore(asks);
-    showChosen();
+void FindingsPage::setManualLookup(bool manual) {
+    m_card->setManualLookup(manual);
+    showSelected();
 }
 
-void FindingsView::setMutes(std::function<bool(const QString& key)> isMuted) {
+void FindingsPage::setMutePredicate(std::function<bool(const QString& key)> isMuted) {
     m_isMuted = std::move(isMuted);
-    showChosen();
+    showSelected();
 }
 
-void FindingsView::refresh() {
-    const int lasting = m_model.lasting();
-    m_shown[All]->setText(tr("All"));
-    m_shown[Lasting]->setText(tr("Now %1").arg(lasting));
-    m_shown[Over]->setText(tr("Over %1").arg(m_model.rowCount() - lasting));
-    for (QToolButton* segment : std::as_const(m_shown)) {
+void FindingsPage::refresh() {
+    const int activeCount = m_model.activeCount();
+    m_filterButtons[All]->setText(tr("All"));
+    m_filterButtons[Active]->setText(tr("Now %1").arg(activeCount));
+    m_filterButtons[Resolved]->setText(tr("Over %1").arg(m_model.rowCount() - activeCount));
+    for (QToolButton* segment : std::as_const(m_filterButtons)) {
         segment->setAccessibleName(segment->text());
     }
     const diagnosis::Severity severities[] = {
         diagnosis::Severity::Critical, diagnosis::Severity::Warning, diagnosis::Severity::Info};
     for (int i = 0; i < std::ssize(severities); ++i) {
-        const int count = m_model.countOf(severities[i]);
+        const int count = m_model.countBySeverity(severities[i]);
         m_counts[i]->setText(TextFormat::number(count));
         m_counts[i]->setAccessibleName(
-            QStringLiteral("%1: %2").arg(FindingsModel::severityWord(severities[i])).arg(count));
+            QStringLiteral("%1: %2").arg(FindingsModel::severityLabel(severities[i])).arg(count));
         m_counts[i]->setToolTip(m_counts[i]->accessibleName());
     }
-    filter();
+    applyFilter();
     tick(QDateTime::currentMSecsSinceEpoch());
 }
 
 /// Rows that are not wanted are hidden; the chosen one goes to the first that is left.
-void FindingsView::filter() {
-    const int lasting = m_model.lasting();
+void FindingsPage::applyFilter() {
+    const int activeCount = m_model.activeCount();
     int first = -1;
     for (int row = 0; row < m_model.rowCount(); ++row) {
-        const bool hidden = m_shown[row < lasting ? Over : Lasting]->isChecked();
+        const bool hidden = m_filterButtons[row < activeCount ? Resolved : Active]->isChecked();
         m_list->setRowHidden(row, hidden);
         first = first < 0 && !hidden ? row : first;
     }
     m_empty->setText(m_model.status() == nullptr
                          ? tr("Findings appear here as soon as members have answered.")
-                     : m_shown[Over]->isChecked()
+                     : m_filterButtons[Resolved]->isChecked()
                          ? tr("Nothing has come and gone since this session began.")
                          : tr("Nothing is amiss in what the members have said so far."));
     m_list->setVisible(first >= 0);
     m_card->setVisible(first >= 0);
     m_empty->setVisible(first < 0);
-    const int chosen = chosenRow();
-    const int wanted = chosen >= 0 && !m_list->isRowHidden(chosen) ? chosen : first;
-    if (wanted >= 0 && m_list->currentIndex().row() != wanted) {
-        select(wanted);
+    const int selected = selectedRow();
+    const int target = selected >= 0 && !m_list->isRowHidden(selected) ? selected : first;
+    if (target >= 0 && m_list->currentIndex().row() != target) {
+        select(target);
     }
 }
 
-void FindingsView::showChosen() {
-    const int row = chosenRow();
+void FindingsPage::showSelected() {
+    const int row = selectedRow();
     if (row < 0) {
         return;
     }
@@ -296,14 +299,15 @@ void FindingsView::showChosen() {
 }
 
 /// Whoever comes back to the page looks for what is wrong now, and not for what was.
-void FindingsView::showEvent(QShowEvent* event) {
+void FindingsPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    if (chosenRow() >= m_model.lasting() && m_model.lasting() > 0 && !m_shown[Over]->isChecked()) {
+    if (selectedRow() >= m_model.activeCount() && m_model.activeCount() > 0 &&
+        !m_filterButtons[Resolved]->isChecked()) {
         select(0);
     }
 }
 
-void FindingsView::retranslate() {
+void FindingsPage::retranslate() {
     setAccessibleName(tr("Findings"));
     m_list->setAccessibleName(tr("Findings, the gravest first"));
     refresh();

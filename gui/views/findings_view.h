@@ -15,31 +15,31 @@ class FindingCard;
 class FindingsModel;
 
 /// What is not as it should be, what was, and the chosen finding with evidence and advice.
-class FindingsView final : public QWidget, public TablePage {
+class FindingsPage final : public QWidget, public TablePage {
     Q_OBJECT
 
 public:
-    enum Shown { All, Lasting, Over };
+    enum StatusFilter { All, Active, Resolved };
 
-    explicit FindingsView(FindingsModel& model, QWidget* parent = nullptr);
+    explicit FindingsPage(FindingsModel& model, QWidget* parent = nullptr);
     void select(int row);
     QListView& list() { return *m_list; }
-    PlainTable plainRows(Rows which) const override;
-    Subject subject() const override;
+    ExportTable plainRows(Rows which) const override;
+    RowContext rowContext() const override;
     /// For a ticket.
-    QString chosenText() const override;
+    QString selectedText() const override;
     void tick(qint64 now);
-    void setCanSweep(bool can);
+    void setCanPoll(bool can);
     /// As FindingCard's.
-    void setAsksBefore(bool asks);
+    void setManualLookup(bool manual);
     /// Answers whether alerts about a finding are muted; none: there are no alerts.
-    void setMutes(std::function<bool(const QString& key)> isMuted);
+    void setMutePredicate(std::function<bool(const QString& key)> isMuted);
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
-    void sweepRequested();
+    void pollRequested();
     void measureRequested();
-    void searchRequested();
+    void lookupRequested();
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
     /// By findingKey().
     void muteRequested(const QString& key, bool mute);
@@ -50,13 +50,13 @@ protected:
 private:
     QWidget* makeBar();
     void refresh();
-    void filter();
-    void showChosen();
-    int chosenRow() const;
+    void applyFilter();
+    void showSelected();
+    int selectedRow() const;
     void retranslate();
 
     FindingsModel& m_model;
-    QList<QToolButton*> m_shown;
+    QList<QToolButton*> m_filterButtons;
     QList<QLabel*> m_counts;
     QLabel* m_checked;
     QListView* m_list;

@@ -21,28 +21,28 @@ constexpr int kHeadlineHeight = 32;
 constexpr int kHeadlineEdge = 6;
 constexpr int kHeadlineMarkLeft = 20;
 constexpr int kHeadlineMark = 16;
-constexpr int kSentenceLeft = 46;
+constexpr int kHeadlineTextLeft = 46;
 constexpr int kHeadlineRight = 12;
 constexpr int kHeadlineGap = 16;
 
 using Level = ClusterHeadline::Level;
-using Place = diagnosis::Headline::Place;
+using Target = diagnosis::Headline::Page;
 
-struct Look {
-    QColor ground;
+struct HeadlineColors {
+    QColor background;
     QColor edge;
-    QColor ink;
+    QColor text;
 };
 
 /// Health is quiet; only what is wrong has a ground of its own.
-Look lookOf(Level level) {
+HeadlineColors headlineColors(Level level) {
     const Theme& t = theme();
     switch (level) {
         case Level::Critical:
             return {t.errorB, t.danger, t.text};
         case Level::Warning:
             return {t.warnB, t.warnF, t.text};
-        case Level::Note:
+        case Level::Info:
             return {t.window, t.info, t.text};
         case Level::Healthy:
         case Level::Unknown:
@@ -51,19 +51,19 @@ Look lookOf(Level level) {
     return {t.window, t.window, t.text2};
 }
 
-QFont fontOf(Level level) {
+QFont headlineFont(Level level) {
     return typeFont(level == Level::Healthy ? TypeRole::Body : TypeRole::BodyStrong);
 }
 
-QString iconOf(Place place) {
-    switch (place) {
-        case Place::Beliefs:
+QString targetIconName(Target target) {
+    switch (target) {
+        case Target::MemberViews:
             return QStringLiteral("beliefs");
-        case Place::Links:
+        case Target::Connectivity:
             return QStringLiteral("links");
-        case Place::Findings:
+        case Target::Findings:
             return QStringLiteral("findings");
-        case Place::Nodes:
+        case Target::Nodes:
             break;
     }
     return QStringLiteral("nodes");
@@ -84,24 +84,24 @@ HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
         const DeadNodes dead = m_model.headline().deadNodes();
         Q_EMIT acknowledgeRequested(dead.names, !dead.acknowledged);
     });
-    connect(&model, &FindingsModel::concluded, this, &HeadlineBar::refresh);
+    connect(&model, &FindingsModel::statusUpdated, this, &HeadlineBar::refresh);
     connect(&Zoom::instance(), &Zoom::changed, this, &HeadlineBar::fitHeight);
-    followLanguage(*this, [this] { refresh(); });
+    onLanguageChange(*this, [this] { refresh(); });
 }
 
 QSize HeadlineBar::sizeHint() const {
     return {600, scaled(kHeadlineHeight)};
 }
 
-QString HeadlineBar::placeWord() const {
-    switch (m_model.headline().place()) {
-        case Place::Beliefs:
+QString HeadlineBar::targetPageName() const {
+    switch (m_model.headline().targetPage()) {
+        case Target::MemberViews:
             return tr("Beliefs");
-        case Place::Links:
+        case Target::Connectivity:
             return tr("Links");
-        case Place::Findings:
+        case Target::Findings:
             return tr("Findings");
-        case Place::Nodes:
+        case Target::Nodes:
             break;
     }
     return tr("Nodes");
@@ -109,14 +109,16 @@ QString HeadlineBar::placeWord() const {
 
 void HeadlineBar::refresh() {
     const ClusterHeadline& headline = m_model.headline();
-    const QString said = QStringList{headline.text(), headline.when()}.join(QLatin1Char(' '));
+    const QString fullText =
+        QStringList{headline.text(), headline.timeText()}.join(QLatin1Char(' '));
     setVisible(headline.isKnown());
     setAccessibleName(
         headline.isKnown()
-            ? tr("%1: %2", "how grave, what").arg(headline.levelWord(), said.trimmed())
+            ? tr("%1: %2", "how grave, what").arg(headline.levelLabel(), fullText.trimmed())
             : tr("Nothing is known of the cluster yet"));
-    setAccessibleDescription(tr("Press to see it in %1").arg(placeWord()));
-    setToolTip(TextFormat::toolTip(said.trimmed() + QLatin1Char('\n') + accessibleDescription()));
+    setAccessibleDescription(tr("Press to see it in %1").arg(targetPageName()));
+    setToolTip(
+        TextFormat::toolTip(fullText.trimmed() + QLatin1Char('\n') + accessibleDescription()));
     placeAcknowledgeButton();
     fitHeight();
     update();
@@ -125,41 +127,42 @@ void HeadlineBar::refresh() {
 void HeadlineBar::placeAcknowledgeButton() {
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_model.headline().deadNodes());
     const QSize size = m_acknowledge->sizeHint();
-    m_acknowledge->setGeometry(width() - placeRoom() - size.width(),
+    m_acknowledge->setGeometry(width() - targetLinkWidth() - size.width(),
                                (scaled(kHeadlineHeight) - size.height()) / 2, size.width(),
                                size.height());
 }
 
-int HeadlineBar::placeRoom() const {
-    return kHeadlineRight + QFontMetrics(typeFont(TypeRole::Body)).horizontalAdvance(placeWord()) +
-           6 + kHeadlineMark + kHeadlineGap;
+int HeadlineBar::targetLinkWidth() const {
+    return kHeadlineRight +
+           QFontMetrics(typeFont(TypeRole::Body)).horizontalAdvance(targetPageName()) + 6 +
+           kHeadlineMark + kHeadlineGap;
 }
 
-QRect HeadlineBar::textLimit() const {
+QRect HeadlineBar::textRect() const {
     const QFontMetrics body(typeFont(TypeRole::Body));
-    const QString when = m_model.headline().when();
-    const int right = placeRoom() +
+    const QString when = m_model.headline().timeText();
+    const int right = targetLinkWidth() +
                       (m_acknowledge->isHidden() ? 0 : m_acknowledge->width() + kHeadlineGap) +
                       (when.isEmpty() ? 0 : body.horizontalAdvance(when) + kHeadlineGap);
-    return rect().adjusted(kSentenceLeft, 0, -right, 0);
+    return rect().adjusted(kHeadlineTextLeft, 0, -right, 0);
 }
 
 QStringList HeadlineBar::lines() const {
     const ClusterHeadline& headline = m_model.headline();
-    const QFont font = fontOf(headline.level());
+    const QFont font = headlineFont(headline.level());
     const QFontMetrics metrics(font);
-    const int room = qMax(40, textLimit().width());
+    const int available = qMax(40, textRect().width());
     const QString text = headline.text();
-    if (metrics.horizontalAdvance(text) <= room) {
+    if (metrics.horizontalAdvance(text) <= available) {
         return {text};
     }
     QTextLayout layout(text, font);
     layout.beginLayout();
     QTextLine first = layout.createLine();
-    first.setLineWidth(room);
+    first.setLineWidth(available);
     const int cut = first.textLength();
     layout.endLayout();
-    return {text.left(cut).trimmed(), elideText(text.mid(cut), font, room)};
+    return {text.left(cut).trimmed(), elideText(text.mid(cut), font, available)};
 }
 
 void HeadlineBar::fitHeight() {
@@ -172,42 +175,43 @@ void HeadlineBar::fitHeight() {
 
 void HeadlineBar::paintEvent(QPaintEvent*) {
     const ClusterHeadline& headline = m_model.headline();
-    const Look look = lookOf(headline.level());
+    const HeadlineColors colors = headlineColors(headline.level());
     QPainter painter(this);
-    painter.fillRect(rect(), look.ground);
-    painter.fillRect(QRect(0, 0, kHeadlineEdge, height()), look.edge);
+    painter.fillRect(rect(), colors.background);
+    painter.fillRect(QRect(0, 0, kHeadlineEdge, height()), colors.edge);
     painter.fillRect(QRect(0, height() - 1, width(), 1), theme().border);
     paintGlyph(painter,
                QRectF(kHeadlineMarkLeft, (scaled(kHeadlineHeight) - kHeadlineMark) / 2.0,
                       kHeadlineMark, kHeadlineMark),
                glyphOf(headline.level()));
 
-    const QStringList shown = lines();
-    const QFontMetrics metrics(fontOf(headline.level()));
-    const QRect room = textLimit();
-    const int top = (height() - metrics.height() * static_cast<int>(shown.size())) / 2;
-    painter.setFont(fontOf(headline.level()));
-    painter.setPen(look.ink);
+    const QStringList textLines = lines();
+    const QFontMetrics metrics(headlineFont(headline.level()));
+    const QRect available = textRect();
+    const int top = (height() - metrics.height() * static_cast<int>(textLines.size())) / 2;
+    painter.setFont(headlineFont(headline.level()));
+    painter.setPen(colors.text);
     int widest = 0;
-    for (int i = 0; i < shown.size(); ++i) {
-        const QRect line(room.left(), top + i * metrics.height(), room.width(), metrics.height());
-        painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, shown[i]);
-        widest = qMax(widest, metrics.horizontalAdvance(shown[i]));
+    for (int i = 0; i < textLines.size(); ++i) {
+        const QRect line(available.left(), top + i * metrics.height(), available.width(),
+                         metrics.height());
+        painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, textLines[i]);
+        widest = qMax(widest, metrics.horizontalAdvance(textLines[i]));
     }
     const QFont body = typeFont(TypeRole::Body);
     painter.setFont(body);
     painter.setPen(theme().text2);
-    painter.drawText(QRect(room.left() + widest + 8, top, width(), metrics.height()),
-                     Qt::AlignLeft | Qt::AlignVCenter, headline.when());
+    painter.drawText(QRect(available.left() + widest + 8, top, width(), metrics.height()),
+                     Qt::AlignLeft | Qt::AlignVCenter, headline.timeText());
 
-    const int word = QFontMetrics(body).horizontalAdvance(placeWord());
-    const QRect target(width() - kHeadlineRight - word, 0, word, scaled(kHeadlineHeight));
+    const int nameWidth = QFontMetrics(body).horizontalAdvance(targetPageName());
+    const QRect target(width() - kHeadlineRight - nameWidth, 0, nameWidth, scaled(kHeadlineHeight));
     const QColor link = underMouse() || hasFocus() ? theme().link : theme().text2;
     painter.setPen(link);
-    painter.drawText(target, Qt::AlignVCenter | Qt::AlignLeft, placeWord());
-    painter.drawPixmap(
-        target.left() - kHeadlineMark - 6, (target.height() - kHeadlineMark) / 2,
-        iconPixmap(iconOf(headline.place()), link, kHeadlineMark, devicePixelRatioF()));
+    painter.drawText(target, Qt::AlignVCenter | Qt::AlignLeft, targetPageName());
+    painter.drawPixmap(target.left() - kHeadlineMark - 6, (target.height() - kHeadlineMark) / 2,
+                       iconPixmap(targetIconName(headline.targetPage()), link, kHeadlineMark,
+                                  devicePixelRatioF()));
     if (hasFocus()) {
         painter.setPen(QPen(theme().focus, 2));
         painter.drawRect(rect().adjusted(1, 1, -1, -1));

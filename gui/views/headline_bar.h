@@ -35,10 +35,10 @@ private:
     void fitHeight();
     void placeAcknowledgeButton();
     /// Room for the sentence, between the mark and what stands at the right.
-    QRect textLimit() const;
-    QString placeWord() const;
+    QRect textRect() const;
+    QString targetPageName() const;
     /// What the place takes at the right edge.
-    int placeRoom() const;
+    int targetLinkWidth() const;
 
     const FindingsModel& m_model;
     QPushButton* m_acknowledge;

@@ -12,7 +12,7 @@ namespace swimscope::gui {
 namespace {
 
 /// Larger ones are asked for once, by the desktop, and would stay in memory for nothing.
-constexpr int kLargestCached = 48;
+constexpr int kMaxCachedSize = 48;
 
 QByteArray iconBytes(const QString& name) {
     QFile file(QStringLiteral(":/swimscope/icons/%1.svg").arg(name));
@@ -36,12 +36,12 @@ public:
         const qreal ratio = painter->device()->devicePixelRatioF();
         QRect target(0, 0, size, size);
         target.moveCenter(rect.center());
-        painter->drawPixmap(target, iconPixmap(m_name, colourFor(mode), size, ratio));
+        painter->drawPixmap(target, iconPixmap(m_name, colorFor(mode), size, ratio));
     }
 
     QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State) override {
         const int side = qMin(size.width(), size.height());
-        QPixmap drawn = iconPixmap(m_name, colourFor(mode), side, 1.0);
+        QPixmap drawn = iconPixmap(m_name, colorFor(mode), side, 1.0);
         if (size.width() <= side) {
             return drawn;
         }
@@ -54,8 +54,8 @@ public:
     }
 
 private:
-    QColor colourFor(QIcon::Mode mode) const {
-        return mode == QIcon::Disabled ? theme().disabled : iconColour(m_tone);
+    QColor colorFor(QIcon::Mode mode) const {
+        return mode == QIcon::Disabled ? theme().disabled : iconColor(m_tone);
     }
 
     QString m_name;
@@ -64,7 +64,7 @@ private:
 
 }  // namespace
 
-QColor iconColour(IconTone tone) {
+QColor iconColor(IconTone tone) {
     switch (tone) {
         case IconTone::Text:
             return theme().text;
@@ -86,9 +86,9 @@ QIcon icon(const QString& name, IconTone tone) {
     return QIcon(new ThemedIconEngine(name, tone));
 }
 
-QPixmap iconPixmap(const QString& name, const QColor& colour, int size, qreal devicePixelRatio) {
+QPixmap iconPixmap(const QString& name, const QColor& color, int size, qreal devicePixelRatio) {
     const QString key = QStringLiteral("swimscope/%1/%2/%3/%4")
-                            .arg(name, colour.name(QColor::HexArgb))
+                            .arg(name, color.name(QColor::HexArgb))
                             .arg(size)
                             .arg(devicePixelRatio);
     QPixmap pixmap;
@@ -100,13 +100,13 @@ QPixmap iconPixmap(const QString& name, const QColor& colour, int size, qreal de
     pixmap.fill(Qt::transparent);
     QByteArray bytes = iconBytes(name);
     if (!bytes.isEmpty()) {
-        bytes.replace("currentColor", colour.name().toLatin1());
+        bytes.replace("currentColor", color.name().toLatin1());
         QSvgRenderer renderer(bytes);
         QPainter painter(&pixmap);
         renderer.render(&painter, QRectF(0, 0, pixels, pixels));
     }
     pixmap.setDevicePixelRatio(devicePixelRatio);
-    if (size <= kLargestCached) {
+    if (size <= kMaxCachedSize) {
         QPixmapCache::insert(key, pixmap);
     }
     return pixmap;

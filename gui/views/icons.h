@@ -15,9 +15,9 @@ enum class IconTone { Text, Secondary, Hint, Accent, OnAccent, Strip };
 QIcon icon(const QString& name, IconTone tone = IconTone::Text);
 /// Rendered at `size` logical pixels; small ones are cached by name, colour, size and device pixel
 /// ratio.
-QPixmap iconPixmap(const QString& name, const QColor& colour, int size, qreal devicePixelRatio);
+QPixmap iconPixmap(const QString& name, const QColor& color, int size, qreal devicePixelRatio);
 /// The application's mark.
 QIcon applicationIcon();
-QColor iconColour(IconTone tone);
+QColor iconColor(IconTone tone);
 
 }  // namespace swimscope::gui

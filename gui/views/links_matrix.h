@@ -6,16 +6,16 @@
 namespace swimscope::gui {
 
 /// Measured round trips: the row asks, the column is asked.
-class LinksMatrix final : public MatrixView {
+class ConnectivityMatrix final : public MatrixView {
     Q_OBJECT
 
 public:
-    explicit LinksMatrix(const LinksModel& model, QWidget* parent = nullptr);
+    explicit ConnectivityMatrix(const ConnectivityModel& model, QWidget* parent = nullptr);
     /// Takes the model's new order; the selected pair stays selected.
-    void follow();
+    void syncWithModel();
     QString cellText(int row, int column) const override;
     /// "reaches it in 0.9 ms", "does not reach it", "not asked yet", translated.
-    QString linkWords(int from, int to) const;
+    QString describeLink(int from, int to) const;
 
 protected:
     int rows() const override { return m_model.count(); }
@@ -25,14 +25,14 @@ protected:
     void paintCell(QPainter& painter, const QRect& cell, int row, int column) override;
 
 private:
-    void paintLink(QPainter& painter, const QRect& box, const LinkRecord& link) const;
+    void paintLink(QPainter& painter, const QRect& box, const LinkMeasurement& link) const;
 
-    const LinksModel& m_model;
+    const ConnectivityModel& m_model;
     QString m_from;
     QString m_to;
 };
 
 /// A barred circle: the way does not work.
-void paintBarred(QPainter& painter, const QRectF& box);
+void paintUnreachableMark(QPainter& painter, const QRectF& box);
 
 }  // namespace swimscope::gui

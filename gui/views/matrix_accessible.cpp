@@ -19,7 +19,7 @@ struct CellItems {
         return at.first < view.rowCount() && at.second < view.columnCount();
     }
     static QString text(const MatrixView& view, const Key& at) {
-        return view.textOf(at.first, at.second);
+        return view.cellLabel(at.first, at.second);
     }
     static QRect rect(const MatrixView& view, const Key& at) {
         const QRect cell = view.cellRect(at.first, at.second);
@@ -28,13 +28,13 @@ struct CellItems {
     static void mark(const MatrixView& view, const Key& at, QAccessible::State& state) {
         state.selected = at == Key(view.selectedRow(), view.selectedColumn());
         state.focused = state.selected && view.hasFocus();
-        state.offscreen = !view.inSight(at.first, at.second);
+        state.offscreen = !view.isCellVisible(at.first, at.second);
     }
 };
 
-class MatrixCell final : public PaintedItem<CellItems>, public QAccessibleTableCellInterface {
+class MatrixCell final : public AccessibleItem<CellItems>, public QAccessibleTableCellInterface {
 public:
-    using PaintedItem<CellItems>::PaintedItem;
+    using AccessibleItem<CellItems>::AccessibleItem;
 
     void* interface_cast(QAccessible::InterfaceType type) override {
         return type == QAccessible::TableCellInterface
@@ -86,7 +86,7 @@ public:
 private:
     MatrixView& view() const { return *static_cast<MatrixView*>(widget()); }
 
-    mutable PaintedItems<MatrixCell> m_cells;
+    mutable AccessibleItemCache<MatrixCell> m_cells;
 };
 
 void* MatrixAccessible::interface_cast(QAccessible::InterfaceType type) {
@@ -103,30 +103,32 @@ int MatrixAccessible::columnCount() const {
 }
 
 int MatrixAccessible::childCount() const {
-    const QRect sight = view().cellsInSight();
-    return sight.width() * sight.height();
+    const QRect visible = view().visibleCells();
+    return visible.width() * visible.height();
 }
 
 QAccessibleInterface* MatrixAccessible::child(int index) const {
-    const QRect sight = view().cellsInSight();
+    const QRect visible = view().visibleCells();
     if (index < 0 || index >= childCount()) {
         return nullptr;
     }
-    return cellAt(sight.top() + index / sight.width(), sight.left() + index % sight.width());
+    return cellAt(visible.top() + index / visible.width(),
+                  visible.left() + index % visible.width());
 }
 
 int MatrixAccessible::indexOfChild(const QAccessibleInterface* child) const {
     // The interface is asked for what it is; it is not changed by that.
     auto* cell = const_cast<QAccessibleInterface*>(child)->tableCellInterface();
-    const QRect sight = view().cellsInSight();
-    if (cell == nullptr || !sight.contains(cell->columnIndex(), cell->rowIndex())) {
+    const QRect visible = view().visibleCells();
+    if (cell == nullptr || !visible.contains(cell->columnIndex(), cell->rowIndex())) {
         return -1;
     }
-    return (cell->rowIndex() - sight.top()) * sight.width() + cell->columnIndex() - sight.left();
+    return (cell->rowIndex() - visible.top()) * visible.width() + cell->columnIndex() -
+           visible.left();
 }
 
 QAccessibleInterface* MatrixAccessible::childAt(int x, int y) const {
-    const QPoint at = view().cellUnder(view().viewport()->mapFromGlobal(QPoint(x, y)));
+    const QPoint at = view().cellAt(view().viewport()->mapFromGlobal(QPoint(x, y)));
     return cellAt(at.y(), at.x());
 }
 
@@ -151,11 +153,11 @@ QList<QAccessibleInterface*> MatrixAccessible::selectedCells() const {
 }
 
 QString MatrixAccessible::columnDescription(int column) const {
-    return column < 0 || column >= columnCount() ? QString() : view().headOf(column);
+    return column < 0 || column >= columnCount() ? QString() : view().columnLabel(column);
 }
 
 QString MatrixAccessible::rowDescription(int row) const {
-    return row < 0 || row >= rowCount() ? QString() : view().nameOf(row);
+    return row < 0 || row >= rowCount() ? QString() : view().rowLabel(row);
 }
 
 }  // namespace

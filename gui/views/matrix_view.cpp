@@ -19,15 +19,15 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr QSize kCell{24, 19};
+constexpr QSize kMinCellSize{24, 19};
 constexpr int kBreakGap = 10;
 constexpr int kMargin = 14;
-constexpr int kMostName = 150;
-constexpr int kMostHead = 110;
+constexpr int kMaxNameWidth = 150;
+constexpr int kMaxHeaderWidth = 110;
 constexpr int kNoteHeight = 17;
 constexpr int kNoteWidth = 64;
-constexpr double kHeadDegrees = 60;
-constexpr int kHeadMargin = 14;
+constexpr double kHeaderAngle = 60;
+constexpr int kHeaderMargin = 14;
 /// Names beyond these are not measured: the widest of so many will do.
 constexpr int kMeasuredNames = 400;
 
@@ -39,14 +39,14 @@ MatrixView::MatrixView(QWidget* parent) : QAbstractScrollArea(parent) {
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     viewport()->setMouseTracking(true);
-    followChanges(*this, {QEvent::FocusIn, QEvent::FocusOut}, [this] { viewport()->update(); });
+    onWidgetEvents(*this, {QEvent::FocusIn, QEvent::FocusOut}, [this] { viewport()->update(); });
     viewport()->setBackgroundRole(QPalette::Base);
     connect(&Zoom::instance(), &Zoom::changed, this, &MatrixView::rebuild);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, viewport(),
             qOverload<>(&QWidget::update));
 }
 
-QColor MatrixView::rowNoteColour(int) const {
+QColor MatrixView::rowNoteColor(int) const {
     return theme().text2;
 }
 
@@ -58,17 +58,17 @@ void MatrixView::setBreaks(std::vector<int> rowBreaks, std::vector<int> columnBr
 }
 
 void MatrixView::rebuild() {
-    measure();
+    updateMetrics();
     m_hovered = {-1, -1};
     if (m_selected.y() >= rows() || m_selected.x() >= columns()) {
         m_selected = {-1, -1};
     }
-    setRanges();
-    describe();
+    updateScrollRanges();
+    updateAccessibleDescription();
     viewport()->update();
 }
 
-void MatrixView::measure() {
+void MatrixView::updateMetrics() {
     const QFontMetrics body(typeFont(TypeRole::BodyStrong));
     const QFontMetrics small(typeFont(TypeRole::Small));
     int name = small.horizontalAdvance(columnNoteTitle());
@@ -77,35 +77,38 @@ void MatrixView::measure() {
         name = std::max(name, body.horizontalAdvance(rowName(row)));
         note = std::max(note, small.horizontalAdvance(rowNote(row)));
     }
-    int head = 0;
+    int header = 0;
     for (int column = 0; column < std::min(columns(), kMeasuredNames); ++column) {
-        head = std::max(head, body.horizontalAdvance(columnName(column)));
+        header = std::max(header, body.horizontalAdvance(columnName(column)));
     }
-    m_margins.names = std::min(name + 12, scaled(kMostName));
+    m_margins.names = std::min(name + 12, scaled(kMaxNameWidth));
     m_margins.notes = rowNoteTitle().isEmpty() ? 0 : std::max(note + 16, scaled(kNoteWidth));
 
-    const auto share = [](int room, const Axis& axis, int count, int least, int most) {
+    const auto fitPitch = [](int available, const Axis& axis, int count, int minimum, int maximum) {
         const int gaps = static_cast<int>(axis.breaks.size()) * axis.gap;
-        return std::clamp((room - gaps) / std::max(count, 1), least, std::max(least, most));
+        return std::clamp((available - gaps) / std::max(count, 1), minimum,
+                          std::max(minimum, maximum));
     };
-    const QSize least{scaled(kCell.width()), scaled(kCell.height())};
-    const QSize most{scaled(largestCell().width()), scaled(largestCell().height())};
-    const int roomX = viewport()->width() - 2 * kMargin - m_margins.names - m_margins.notes;
-    m_columns.pitch = share(roomX, m_columns, columns(), least.width(),
-                            most.isEmpty() ? 0 : std::max(most.width(), head + kHeadMargin));
-    m_margins.upright = head + kHeadMargin <= m_columns.pitch;
-    m_margins.heads = body.height() + 2;
+    const QSize minimum{scaled(kMinCellSize.width()), scaled(kMinCellSize.height())};
+    const QSize maximum{scaled(maxCellSize().width()), scaled(maxCellSize().height())};
+    const int availableWidth =
+        viewport()->width() - 2 * kMargin - m_margins.names - m_margins.notes;
+    m_columns.pitch =
+        fitPitch(availableWidth, m_columns, columns(), minimum.width(),
+                 maximum.isEmpty() ? 0 : std::max(maximum.width(), header + kHeaderMargin));
+    m_margins.upright = header + kHeaderMargin <= m_columns.pitch;
+    m_margins.headers = body.height() + 2;
     if (!m_margins.upright) {
-        m_margins.heads += static_cast<int>(std::min(head, scaled(kMostHead)) *
-                                            std::sin(kHeadDegrees * M_PI / 180));
+        m_margins.headers += static_cast<int>(std::min(header, scaled(kMaxHeaderWidth)) *
+                                              std::sin(kHeaderAngle * M_PI / 180));
     }
-    const int roomY = viewport()->height() - origin().y() - kMargin;
-    m_rows.pitch = share(roomY, m_rows, rows(), least.height(), most.height());
+    const int availableHeight = viewport()->height() - origin().y() - kMargin;
+    m_rows.pitch = fitPitch(availableHeight, m_rows, rows(), minimum.height(), maximum.height());
 }
 
 QPoint MatrixView::origin() const {
     const int note = columnNoteTitle().isEmpty() ? 4 : scaled(kNoteHeight);
-    return {kMargin + m_margins.names, kMargin + m_margins.heads + note};
+    return {kMargin + m_margins.names, kMargin + m_margins.headers + note};
 }
 
 QRect MatrixView::cellsArea() const {
@@ -144,42 +147,42 @@ QRect MatrixView::cellRect(int row, int column) const {
             size};
 }
 
-QPoint MatrixView::cellUnder(const QPoint& place) const {
-    if (!cellsArea().contains(place)) {
+QPoint MatrixView::cellAt(const QPoint& pos) const {
+    if (!cellsArea().contains(pos)) {
         return {-1, -1};
     }
     const QPoint inside =
-        place - origin() + QPoint(horizontalScrollBar()->value(), verticalScrollBar()->value());
+        pos - origin() + QPoint(horizontalScrollBar()->value(), verticalScrollBar()->value());
     const int column = m_columns.indexAt(inside.x(), columns());
     const int row = m_rows.indexAt(inside.y(), rows());
     return row < 0 || column < 0 ? QPoint(-1, -1) : QPoint(column, row);
 }
 
-void MatrixView::setRanges() {
+void MatrixView::updateScrollRanges() {
     const QSize size = cellSize();
     const int wide = m_columns.offsetOf(columns());
     const int high = m_rows.offsetOf(rows()) + kMargin;
     const QRect area = cellsArea();
     // The last column's head leans out to the right.
-    const int lean = m_margins.upright ? 0 : m_margins.heads * 6 / 10;
-    const int roomX = area.width() - 3;
-    const int roomY = area.height() - 3;
+    const int overhang = m_margins.upright ? 0 : m_margins.headers * 6 / 10;
+    const int availableWidth = area.width() - 3;
+    const int availableHeight = area.height() - 3;
     horizontalScrollBar()->setRange(
-        0, std::max(0, wide + std::max(0, lean - m_margins.notes) - roomX));
-    verticalScrollBar()->setRange(0, std::max(0, high - roomY));
-    horizontalScrollBar()->setPageStep(roomX);
-    verticalScrollBar()->setPageStep(roomY);
+        0, std::max(0, wide + std::max(0, overhang - m_margins.notes) - availableWidth));
+    verticalScrollBar()->setRange(0, std::max(0, high - availableHeight));
+    horizontalScrollBar()->setPageStep(availableWidth);
+    verticalScrollBar()->setPageStep(availableHeight);
     horizontalScrollBar()->setSingleStep(size.width());
     verticalScrollBar()->setSingleStep(size.height());
 }
 
 void MatrixView::resizeEvent(QResizeEvent* event) {
     QAbstractScrollArea::resizeEvent(event);
-    measure();
-    setRanges();
+    updateMetrics();
+    updateScrollRanges();
 }
 
-QRect MatrixView::cellsInSight() const {
+QRect MatrixView::visibleCells() const {
     if (rows() == 0 || columns() == 0) {
         return {};
     }
@@ -199,16 +202,16 @@ void MatrixView::paintEvent(QPaintEvent*) {
         return;
     }
     const QRect area = cellsArea();
-    const QRect sight = cellsInSight();
-    paintBands(painter);
+    const QRect visible = visibleCells();
+    paintHighlightBands(painter);
     painter.save();
     painter.setClipRect(area);
-    for (int row = sight.top(); row <= sight.bottom(); ++row) {
-        for (int column = sight.left(); column <= sight.right(); ++column) {
+    for (int row = visible.top(); row <= visible.bottom(); ++row) {
+        for (int column = visible.left(); column <= visible.right(); ++column) {
             paintCell(painter, cellRect(row, column), row, column);
         }
     }
-    paintOver(painter);
+    paintOverlay(painter);
     if (m_selected.x() >= 0) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setBrush(Qt::NoBrush);
@@ -216,8 +219,8 @@ void MatrixView::paintEvent(QPaintEvent*) {
         painter.drawRoundedRect(QRectF(cellRect(m_selected.y(), m_selected.x())), 3, 3);
     }
     painter.restore();
-    paintRowNames(painter, sight.top(), sight.bottom());
-    paintHeads(painter, sight.left(), sight.right());
+    paintRowNames(painter, visible.top(), visible.bottom());
+    paintColumnHeaders(painter, visible.left(), visible.right());
     if (hasFocus() && m_selected.x() < 0) {
         painter.setBrush(Qt::NoBrush);
         painter.setPen(QPen(theme().focus, 2));
@@ -225,7 +228,7 @@ void MatrixView::paintEvent(QPaintEvent*) {
     }
 }
 
-void MatrixView::paintBands(QPainter& painter) const {
+void MatrixView::paintHighlightBands(QPainter& painter) const {
     const QPoint at = m_hovered.x() >= 0 ? m_hovered : m_selected;
     if (at.x() < 0) {
         return;
@@ -263,7 +266,7 @@ void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
                          elideMiddle(rowName(row), font, m_margins.names - 8));
         if (m_margins.notes > 0) {
             painter.setFont(typeFont(TypeRole::Small));
-            painter.setPen(rowNoteColour(row));
+            painter.setPen(rowNoteColor(row));
             painter.drawText(QRect(noteLeft, cell.top(), m_margins.notes - 8, cell.height()),
                              Qt::AlignRight | Qt::AlignVCenter, rowNote(row));
         }
@@ -278,7 +281,7 @@ void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
                      Qt::AlignRight | Qt::AlignVCenter, rowNoteTitle());
 }
 
-void MatrixView::paintHeads(QPainter& painter, int first, int last) const {
+void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) const {
     const QRect area = cellsArea();
     const int note = columnNoteTitle().isEmpty() ? 0 : scaled(kNoteHeight);
     painter.save();
@@ -301,42 +304,42 @@ void MatrixView::paintHeads(QPainter& painter, int first, int last) const {
         painter.setFont(font);
         painter.setPen(strong ? theme().text : theme().text2);
         if (m_margins.upright) {
-            painter.drawText(QRect(cell.left(), kMargin, cell.width(), m_margins.heads),
+            painter.drawText(QRect(cell.left(), kMargin, cell.width(), m_margins.headers),
                              Qt::AlignCenter | Qt::TextSingleLine, columnName(column));
             continue;
         }
         painter.save();
         painter.translate(cell.center().x() + 4, origin().y() - note - 5);
-        painter.rotate(-kHeadDegrees);
-        painter.drawText(0, 0, elideMiddle(columnName(column), font, scaled(kMostHead)));
+        painter.rotate(-kHeaderAngle);
+        painter.drawText(0, 0, elideMiddle(columnName(column), font, scaled(kMaxHeaderWidth)));
         painter.restore();
     }
     painter.restore();
 }
 
 void MatrixView::setSelected(int row, int column) {
-    const bool there = row >= 0 && column >= 0 && row < rows() && column < columns();
-    m_selected = there ? QPoint(column, row) : QPoint(-1, -1);
-    describe();
+    const bool valid = row >= 0 && column >= 0 && row < rows() && column < columns();
+    m_selected = valid ? QPoint(column, row) : QPoint(-1, -1);
+    updateAccessibleDescription();
     viewport()->update();
 }
 
 /// The whole of a name beside or above the cells, which may be shortened; empty where none is.
-QString MatrixView::nameAt(const QPoint& place) const {
+QString MatrixView::nameAt(const QPoint& pos) const {
     const QRect area = cellsArea();
-    const QPoint inCells = place - cellRect(0, 0).topLeft();
-    if (place.x() < area.left() && place.y() >= area.top()) {
+    const QPoint inCells = pos - cellRect(0, 0).topLeft();
+    if (pos.x() < area.left() && pos.y() >= area.top()) {
         const int row = m_rows.indexAt(inCells.y(), rows());
         return row < 0 ? QString() : rowName(row);
     }
-    if (place.y() >= area.top()) {
+    if (pos.y() >= area.top()) {
         return {};
     }
     // A head that does not stand upright leans away from its column.
-    const int foot = origin().y() - (columnNoteTitle().isEmpty() ? 0 : scaled(kNoteHeight));
-    const double lean =
-        m_margins.upright ? 0 : (foot - place.y()) / std::tan(kHeadDegrees * M_PI / 180);
-    const int column = m_columns.indexAt(inCells.x() - static_cast<int>(lean), columns());
+    const int footer = origin().y() - (columnNoteTitle().isEmpty() ? 0 : scaled(kNoteHeight));
+    const double overhang =
+        m_margins.upright ? 0 : (footer - pos.y()) / std::tan(kHeaderAngle * M_PI / 180);
+    const int column = m_columns.indexAt(inCells.x() - static_cast<int>(overhang), columns());
     return column < 0 ? QString() : columnName(column);
 }
 
@@ -346,45 +349,45 @@ QVariant MatrixView::inputMethodQuery(Qt::InputMethodQuery query) const {
                : QAbstractScrollArea::inputMethodQuery(query);
 }
 
-void MatrixView::choose(int row, int column) {
+void MatrixView::selectCell(int row, int column) {
     if (rows() == 0 || columns() == 0) {
         return;
     }
     setSelected(std::clamp(row, 0, rows() - 1), std::clamp(column, 0, columns() - 1));
-    showCell(m_selected.y(), m_selected.x());
+    scrollToCell(m_selected.y(), m_selected.x());
     if (QAccessible::isActive() && hasFocus()) {
-        const QRect sight = cellsInSight();
+        const QRect visible = visibleCells();
         QAccessibleEvent event(this, QAccessible::Focus);
-        event.setChild((m_selected.y() - sight.top()) * sight.width() + m_selected.x() -
-                       sight.left());
+        event.setChild((m_selected.y() - visible.top()) * visible.width() + m_selected.x() -
+                       visible.left());
         QAccessible::updateAccessibility(&event);
     }
     Q_EMIT cellSelected(m_selected.y(), m_selected.x());
 }
 
-void MatrixView::showCell(int row, int column) {
+void MatrixView::scrollToCell(int row, int column) {
     const QRect cell = cellRect(row, column);
     const QRect area = cellsArea().adjusted(3, 3, 0, 0);
-    const auto pull = [](QScrollBar* bar, int from, int to, int low, int high) {
+    const auto scrollIntoRange = [](QScrollBar* bar, int from, int to, int low, int high) {
         if (from < low) {
             bar->setValue(bar->value() - (low - from));
         } else if (to > high) {
             bar->setValue(bar->value() + (to - high));
         }
     };
-    pull(horizontalScrollBar(), cell.left(), cell.right(), area.left(), area.right());
-    pull(verticalScrollBar(), cell.top(), cell.bottom(), area.top(), area.bottom());
+    scrollIntoRange(horizontalScrollBar(), cell.left(), cell.right(), area.left(), area.right());
+    scrollIntoRange(verticalScrollBar(), cell.top(), cell.bottom(), area.top(), area.bottom());
 }
 
 void MatrixView::mousePressEvent(QMouseEvent* event) {
-    const QPoint at = cellUnder(event->pos());
+    const QPoint at = cellAt(event->pos());
     if (at.x() >= 0) {
-        choose(at.y(), at.x());
+        selectCell(at.y(), at.x());
     }
 }
 
 void MatrixView::mouseMoveEvent(QMouseEvent* event) {
-    const QPoint at = cellUnder(event->pos());
+    const QPoint at = cellAt(event->pos());
     if (at != m_hovered) {
         m_hovered = at;
         viewport()->update();
@@ -398,21 +401,21 @@ void MatrixView::keyPressEvent(QKeyEvent* event) {
     const bool none = m_selected.x() < 0;
     switch (event->key()) {
         case Qt::Key_Up:
-            return choose(row - 1, column);
+            return selectCell(row - 1, column);
         case Qt::Key_Down:
-            return choose(none ? 0 : row + 1, column);
+            return selectCell(none ? 0 : row + 1, column);
         case Qt::Key_Left:
-            return choose(row, column - 1);
+            return selectCell(row, column - 1);
         case Qt::Key_Right:
-            return choose(row, none ? 0 : column + 1);
+            return selectCell(row, none ? 0 : column + 1);
         case Qt::Key_Home:
-            return choose(row, 0);
+            return selectCell(row, 0);
         case Qt::Key_End:
-            return choose(row, columns() - 1);
+            return selectCell(row, columns() - 1);
         case Qt::Key_PageUp:
-            return choose(row - page, column);
+            return selectCell(row - page, column);
         case Qt::Key_PageDown:
-            return choose(row + page, column);
+            return selectCell(row + page, column);
         default:
             QAbstractScrollArea::keyPressEvent(event);
     }
@@ -424,7 +427,7 @@ bool MatrixView::viewportEvent(QEvent* event) {
         viewport()->update();
     } else if (event->type() == QEvent::ToolTip) {
         auto* help = static_cast<QHelpEvent*>(event);
-        const QPoint at = cellUnder(help->pos());
+        const QPoint at = cellAt(help->pos());
         QToolTip::showText(
             help->globalPos(),
             TextFormat::toolTip(at.x() >= 0 ? cellText(at.y(), at.x()) : nameAt(help->pos())),
@@ -434,15 +437,15 @@ bool MatrixView::viewportEvent(QEvent* event) {
     return QAbstractScrollArea::viewportEvent(event);
 }
 
-void MatrixView::describe() {
-    const QString words =
+void MatrixView::updateAccessibleDescription() {
+    const QString text =
         m_selected.x() < 0
             ? tr("%1 rows, %2 columns; arrows choose a cell").arg(rows()).arg(columns())
             : cellText(m_selected.y(), m_selected.x());
-    if (words == accessibleDescription()) {
+    if (text == accessibleDescription()) {
         return;
     }
-    setAccessibleDescription(words);
+    setAccessibleDescription(text);
     if (hasFocus()) {
         QAccessibleEvent event(this, QAccessible::DescriptionChanged);
         QAccessible::updateAccessibility(&event);

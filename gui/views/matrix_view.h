@@ -27,15 +27,15 @@ public:
     QRect cellRect(int row, int column) const;
     int rowCount() const { return rows(); }
     int columnCount() const { return columns(); }
-    QString nameOf(int row) const { return rowName(row); }
-    QString headOf(int column) const { return columnName(column); }
-    QString textOf(int row, int column) const { return cellText(row, column); }
+    QString rowLabel(int row) const { return rowName(row); }
+    QString columnLabel(int column) const { return columnName(column); }
+    QString cellLabel(int row, int column) const { return cellText(row, column); }
     /// Columns from left to right, rows from top to bottom, as far as they can be seen; empty when
     /// there are none.
-    QRect cellsInSight() const;
-    bool inSight(int row, int column) const { return cellsInSight().contains(column, row); }
+    QRect visibleCells() const;
+    bool isCellVisible(int row, int column) const { return visibleCells().contains(column, row); }
     /// The cell at a place of the viewport, as x column and y row; (-1, -1) is none.
-    QPoint cellUnder(const QPoint& place) const;
+    QPoint cellAt(const QPoint& pos) const;
     /// Where a menu opens by a key.
     QVariant inputMethodQuery(Qt::InputMethodQuery query) const override;
 
@@ -53,13 +53,13 @@ protected:
     /// Right of the row, and between a column's head and its cells.
     virtual QString rowNote(int) const { return {}; }
     virtual QString columnNote(int) const { return {}; }
-    virtual QColor rowNoteColour(int row) const;
+    virtual QColor rowNoteColor(int row) const;
     virtual QString rowNoteTitle() const { return {}; }
     virtual QString columnNoteTitle() const { return {}; }
     /// A cell larger than that would say no more, in pixels at the design's size.
-    virtual QSize largestCell() const { return {}; }
+    virtual QSize maxCellSize() const { return {}; }
     /// Over the cells, clipped to them.
-    virtual void paintOver(QPainter&) {}
+    virtual void paintOverlay(QPainter&) {}
 
     /// A gap stands before each of these; that of rows as high as given, or as usual.
     void setBreaks(std::vector<int> rowBreaks, std::vector<int> columnBreaks, int rowGap = 0);
@@ -84,18 +84,18 @@ private:
         int indexAt(int offset, int count) const;
     };
 
-    void measure();
+    void updateMetrics();
     /// Of the first cell, before scrolling.
     QPoint origin() const;
     QRect cellsArea() const;
-    QString nameAt(const QPoint& place) const;
-    void choose(int row, int column);
-    void showCell(int row, int column);
-    void setRanges();
-    void paintBands(QPainter& painter) const;
-    void paintHeads(QPainter& painter, int first, int last) const;
+    QString nameAt(const QPoint& pos) const;
+    void selectCell(int row, int column);
+    void scrollToCell(int row, int column);
+    void updateScrollRanges();
+    void paintHighlightBands(QPainter& painter) const;
+    void paintColumnHeaders(QPainter& painter, int first, int last) const;
     void paintRowNames(QPainter& painter, int first, int last) const;
-    void describe();
+    void updateAccessibleDescription();
 
     Axis m_rows;
     Axis m_columns;
@@ -105,7 +105,7 @@ private:
     /// Around the cells.
     struct Margins {
         int names = 60;
-        int heads = 60;
+        int headers = 60;
         int notes = 0;
         /// Heads are as narrow as their columns.
         bool upright = false;

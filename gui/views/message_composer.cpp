@@ -32,15 +32,15 @@ namespace {
 
 constexpr int kEditorHeight = 112;
 constexpr int kCompactEditorHeight = 52;
-constexpr int kLowEditorHeight = 40;
+constexpr int kMinEditorHeight = 40;
 constexpr int kLabelWidth = 72;
 /// Heights in pixels at normal zoom, from which on there is room for a larger field, and for a line
 /// of its own that says how a message goes.
-constexpr int kHighPage = 560;
-constexpr int kLowPage = 340;
+constexpr int kTallPageHeight = 560;
+constexpr int kShortPageHeight = 340;
 
-QWidget* rowWidget(QWidget* parent, const QString& name, const QList<QWidget*>& widgets,
-                   int spacing) {
+QWidget* makeRowWidget(QWidget* parent, const QString& name, const QList<QWidget*>& widgets,
+                       int spacing) {
     auto* row = new QWidget(parent);
     row->setObjectName(name);
     auto* layout = new QHBoxLayout(row);
@@ -60,17 +60,17 @@ std::optional<QByteArray> parseHex(const QString& text) {
     if (!base::fromHex(text.simplified().toStdString(), bytes)) {
         return std::nullopt;
     }
-    return byteArrayOf(bytes);
+    return toByteArray(bytes);
 }
 
 MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("messageComposer"));
     setProperty("panel", QStringLiteral("bar"));
     QLabel* to = makeLabel(this, QStringLiteral("toLabel"), TypeRole::Body, "secondary");
-    m_howLabel = makeLabel(this, QStringLiteral("howLabel"), TypeRole::Body, "secondary");
+    m_deliveryLabel = makeLabel(this, QStringLiteral("howLabel"), TypeRole::Body, "secondary");
     QLabel* payload = makeLabel(this, QStringLiteral("payloadLabel"), TypeRole::Body, "secondary");
     to->setMinimumWidth(kLabelWidth);
-    followLanguage(*this, [to, payload] {
+    onLanguageChange(*this, [to, payload] {
         to->setText(tr("To"));
         payload->setText(tr("Payload"));
     });
@@ -79,8 +79,8 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     grid->setColumnStretch(2, 1);
     grid->addWidget(to, 0, 0);
     grid->addWidget(makeTargetRow(), 0, 1);
-    grid->addWidget(m_howLabel, 1, 0);
-    makeHowRow();
+    grid->addWidget(m_deliveryLabel, 1, 0);
+    makeDeliveryRow();
     m_event = new UserEventFields(this);
     m_event->focusProxy()->installEventFilter(this);
     connect(m_event, &UserEventFields::changed, this, &MessageComposer::refresh);
@@ -91,7 +91,7 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     m_envelope->setObjectName(QStringLiteral("envelope"));
     connect(m_envelope, &QCheckBox::toggled, this, &MessageComposer::refresh);
     QLabel* shortcut = makeLabel(this, QStringLiteral("sendShortcut"), TypeRole::Small, "hint");
-    followLanguage(*shortcut, [shortcut] { shortcut->setText(tr("Ctrl+Enter")); });
+    onLanguageChange(*shortcut, [shortcut] { shortcut->setText(tr("Ctrl+Enter")); });
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
     m_unlock = makeButton(this, QStringLiteral("unlockButton"));
     m_unlock->hide();
@@ -102,21 +102,22 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
         m_toAll->setChecked(true);
         m_event->setFocus();
     });
-    auto* foot = new QHBoxLayout;
-    foot->setSpacing(8);
-    foot->addWidget(rowWidget(this, QStringLiteral("formatRow"), {m_format[0], m_format[1]}, 0));
-    foot->addWidget(m_envelope);
-    foot->addWidget(m_unlock);
-    foot->addStretch(1);
-    foot->addWidget(shortcut);
-    foot->addWidget(m_send);
-    grid->addLayout(foot, 3, 1, 1, 2);
-    fitInto(kLowPage);
-    for (QToolButton* button : m_how + m_format) {
+    auto* footer = new QHBoxLayout;
+    footer->setSpacing(8);
+    footer->addWidget(
+        makeRowWidget(this, QStringLiteral("formatRow"), {m_format[0], m_format[1]}, 0));
+    footer->addWidget(m_envelope);
+    footer->addWidget(m_unlock);
+    footer->addStretch(1);
+    footer->addWidget(shortcut);
+    footer->addWidget(m_send);
+    grid->addLayout(footer, 3, 1, 1, 2);
+    adaptToHeight(kShortPageHeight);
+    for (QToolButton* button : m_deliveryButtons + m_format) {
         connect(button, &QToolButton::toggled, this, &MessageComposer::refresh);
     }
     connect(m_send, &QPushButton::clicked, this, &MessageComposer::send);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
 QWidget* MessageComposer::makeTargetRow() {
@@ -131,19 +132,20 @@ QWidget* MessageComposer::makeTargetRow() {
     m_nodes->setMaxVisibleItems(16);
     connect(m_toAll, &QRadioButton::toggled, this, [this](bool everyone) {
         // What goes to everybody is not reliable; what goes to one is as it was chosen.
-        m_wasReliable = everyone ? m_how[0]->isChecked() : m_wasReliable;
-        m_how[everyone || !m_wasReliable ? 1 : 0]->setChecked(true);
+        m_wasReliable = everyone ? m_deliveryButtons[0]->isChecked() : m_wasReliable;
+        m_deliveryButtons[everyone || !m_wasReliable ? 1 : 0]->setChecked(true);
         refresh();
     });
     connect(m_nodes, &QComboBox::currentTextChanged, this, &MessageComposer::refresh);
-    return rowWidget(this, QStringLiteral("targetRow"), {m_toNode, m_nodes, m_toAll}, 12);
+    return makeRowWidget(this, QStringLiteral("targetRow"), {m_toNode, m_nodes, m_toAll}, 12);
 }
 
-QWidget* MessageComposer::makeHowRow() {
-    m_how = makeSegments(this, QStringLiteral("how"), 2);
-    m_howHint = makeLabel(this, QStringLiteral("howHint"), TypeRole::Small, "secondary");
-    m_howHint->setContentsMargins(12, 0, 0, 0);
-    return rowWidget(this, QStringLiteral("howRow"), {m_how[0], m_how[1], m_howHint}, 0);
+QWidget* MessageComposer::makeDeliveryRow() {
+    m_deliveryButtons = makeSegments(this, QStringLiteral("how"), 2);
+    m_deliveryHint = makeLabel(this, QStringLiteral("howHint"), TypeRole::Small, "secondary");
+    m_deliveryHint->setContentsMargins(12, 0, 0, 0);
+    return makeRowWidget(this, QStringLiteral("howRow"),
+                         {m_deliveryButtons[0], m_deliveryButtons[1], m_deliveryHint}, 0);
 }
 
 QWidget* MessageComposer::makePayloadBox() {
@@ -153,30 +155,30 @@ QWidget* MessageComposer::makePayloadBox() {
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setFont(typeFont(TypeRole::Mono));
     m_text->setTabChangesFocus(true);
-    m_text->setMinimumHeight(kLowEditorHeight);
+    m_text->setMinimumHeight(kMinEditorHeight);
     m_text->setMaximumHeight(kEditorHeight);
     m_text->installEventFilter(this);
     m_text->viewport()->setAutoFillBackground(false);
-    QFrame* foot = makePanel(editor, QStringLiteral("payloadFoot"), "editorFoot");
-    m_verdict = makeLabel(foot, QStringLiteral("payloadVerdict"), TypeRole::Small, "hint");
-    m_verdict->setWordWrap(true);
-    m_size = makeLabel(foot, QStringLiteral("sizeMeter"), TypeRole::Small, "secondary");
-    auto* line = new QHBoxLayout(foot);
+    QFrame* footer = makePanel(editor, QStringLiteral("payloadFoot"), "editorFoot");
+    m_errorLabel = makeLabel(footer, QStringLiteral("payloadVerdict"), TypeRole::Small, "hint");
+    m_errorLabel->setWordWrap(true);
+    m_size = makeLabel(footer, QStringLiteral("sizeMeter"), TypeRole::Small, "secondary");
+    auto* line = new QHBoxLayout(footer);
     line->setContentsMargins(10, 5, 10, 5);
-    line->addWidget(m_verdict, 1);
+    line->addWidget(m_errorLabel, 1);
     line->addWidget(m_size);
     auto* column = new QVBoxLayout(editor);
     column->setContentsMargins(1, 1, 1, 1);
     column->setSpacing(0);
     column->addWidget(m_text, 1);
-    column->addWidget(foot);
+    column->addWidget(footer);
     connect(m_text, &QPlainTextEdit::textChanged, this, &MessageComposer::refresh);
     return editor;
 }
 
 void MessageComposer::setNodes(const QStringList& names, const Applications& applications) {
     const bool sameApplications = std::exchange(m_applications, applications) == applications;
-    const QString chosen = m_nodes->currentText();
+    const QString selected = m_nodes->currentText();
     QStringList present;
     for (int i = 0; i < m_nodes->count(); ++i) {
         present << m_nodes->itemText(i);
@@ -184,10 +186,10 @@ void MessageComposer::setNodes(const QStringList& names, const Applications& app
     if (present == names && sameApplications) {
         return;
     }
-    const QSignalBlocker quiet(m_nodes);
+    const QSignalBlocker blocker(m_nodes);
     m_nodes->clear();
     m_nodes->addItems(names);
-    m_nodes->setCurrentIndex(qMax(names.isEmpty() ? -1 : 0, int(names.indexOf(chosen))));
+    m_nodes->setCurrentIndex(qMax(names.isEmpty() ? -1 : 0, int(names.indexOf(selected))));
     refresh();
 }
 
@@ -198,9 +200,9 @@ void MessageComposer::setTarget(const QString& node, const QString& event) {
         return;
     }
     m_toNode->setChecked(true);
-    const int place = m_nodes->findText(node);
-    if (place >= 0) {
-        m_nodes->setCurrentIndex(place);
+    const int index = m_nodes->findText(node);
+    if (index >= 0) {
+        m_nodes->setCurrentIndex(index);
     }
     refresh();
 }
@@ -209,23 +211,24 @@ void MessageComposer::setContent(const QByteArray& bytes) {
     m_format[0]->setChecked(true);
     m_text->setPlainText(QString::fromUtf8(bytes));
     // The editor normalizes line endings, so some valid text can only be resent as hex.
-    if (!base::isPrintableUtf8(viewOf(bytes)) || payload() != bytes) {
+    if (!base::isPrintableUtf8(toBytesView(bytes)) || payload() != bytes) {
         m_format[1]->setChecked(true);
         m_text->setPlainText(QString::fromLatin1(bytes.toHex(' ')));
     }
 }
 
-void MessageComposer::setAllowed(bool allowed, const QString& reason, const QString& way) {
-    m_lock = allowed ? std::nullopt : std::optional(Lock{reason, way});
+void MessageComposer::setAllowed(bool allowed, const QString& reason, const QString& unlockLabel) {
+    m_lock = allowed ? std::nullopt : std::optional(Lock{reason, unlockLabel});
     refresh();
 }
 
-void MessageComposer::setPayloadLimits(const PayloadLimits& raw, const PayloadLimits& envelope) {
-    if (raw == m_rawRoom && envelope == m_envelopeRoom) {
+void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
+                                       const MessageSizeLimits& envelope) {
+    if (raw == m_rawLimits && envelope == m_envelopeLimits) {
         return;
     }
-    m_rawRoom = raw;
-    m_envelopeRoom = envelope;
+    m_rawLimits = raw;
+    m_envelopeLimits = envelope;
     refresh();
 }
 
@@ -233,63 +236,63 @@ void MessageComposer::focusPayload() {
     m_text->setFocus();
 }
 
-void MessageComposer::fitInto(int pageHeight) {
-    const bool low = pageHeight < scaled(kLowPage);
-    m_text->setMaximumHeight(low                              ? kLowEditorHeight
-                             : pageHeight < scaled(kHighPage) ? kCompactEditorHeight
-                                                              : kEditorHeight);
+void MessageComposer::adaptToHeight(int pageHeight) {
+    const bool low = pageHeight < scaled(kShortPageHeight);
+    m_text->setMaximumHeight(low                                    ? kMinEditorHeight
+                             : pageHeight < scaled(kTallPageHeight) ? kCompactEditorHeight
+                                                                    : kEditorHeight);
     auto& grid = static_cast<QGridLayout&>(*layout());
-    for (QWidget* how : {m_howHint->parentWidget(), static_cast<QWidget*>(m_event)}) {
-        grid.removeWidget(how);
-        low ? grid.addWidget(how, 0, 2) : grid.addWidget(how, 1, 1, 1, 2);
+    for (QWidget* delivery : {m_deliveryHint->parentWidget(), static_cast<QWidget*>(m_event)}) {
+        grid.removeWidget(delivery);
+        low ? grid.addWidget(delivery, 0, 2) : grid.addWidget(delivery, 1, 1, 1, 2);
     }
     // What stands below stays where it is when the two change places.
-    grid.setRowMinimumHeight(1, low ? 0 : m_how[0]->sizeHint().height());
+    grid.setRowMinimumHeight(1, low ? 0 : m_deliveryButtons[0]->sizeHint().height());
     grid.setVerticalSpacing(low ? 6 : 10);
     grid.setContentsMargins(16, low ? 6 : 12, 16, low ? 6 : 12);
-    m_howLabel->setVisible(!low);
-    m_howHint->setVisible(!low);
-    m_event->setHintShown(!low);
+    m_deliveryLabel->setVisible(!low);
+    m_deliveryHint->setVisible(!low);
+    m_event->setHintVisible(!low);
 }
 
-MessageComposer::Manner MessageComposer::manner() const {
+MessageComposer::DeliveryMode MessageComposer::deliveryMode() const {
     if (m_toAll->isChecked()) {
-        return room().everyoneIsEvent ? Manner::Event : Manner::Gossip;
+        return limits().broadcastIsUserEvent ? DeliveryMode::Event : DeliveryMode::Gossip;
     }
-    return m_how[0]->isChecked() ? Manner::Stream : Manner::Packet;
+    return m_deliveryButtons[0]->isChecked() ? DeliveryMode::Stream : DeliveryMode::Packet;
 }
 
-const PayloadLimits& MessageComposer::room() const {
-    return m_envelope->isChecked() ? m_envelopeRoom : m_rawRoom;
+const MessageSizeLimits& MessageComposer::limits() const {
+    return m_envelope->isChecked() ? m_envelopeLimits : m_rawLimits;
 }
 
-QString MessageComposer::findRefusal() const {
+QString MessageComposer::recipientError() const {
     using dialect::Application;
     const std::set<Application> recipients =
         m_toAll->isChecked() ? std::set<Application>(m_applications.begin(), m_applications.end())
                              : std::set{m_applications.value(m_nodes->currentText())};
     const QByteArray bytes = payload().value_or(QByteArray());
     for (const Application application : recipients) {
-        // problem() reports an empty message separately, because it is not an input error.
+        // validationError() reports an empty message separately, because it is not an input error.
         const bool acceptsText = application == Application::Unknown ||
                                  application == Application::Swimscope ||
                                  application == Application::SwimscopeOnSerf;
-        if (manner() != Manner::Event && acceptsText && bytes.isEmpty()) {
+        if (deliveryMode() != DeliveryMode::Event && acceptsText && bytes.isEmpty()) {
             continue;
         }
         const base::Status status =
-            manner() == Manner::Event
+            deliveryMode() == DeliveryMode::Event
                 ? dialect::checkUserEvent(application)
-                : dialect::checkMessage(application, viewOf(bytes), m_envelope->isChecked());
+                : dialect::checkMessage(application, toBytesView(bytes), m_envelope->isChecked());
         if (!status) {
-            return engineText(status.error().sentence());
+            return engineText(status.error().phrase());
         }
     }
     return {};
 }
 
 bool MessageComposer::isConsulEvent() const {
-    return manner() == Manner::Event &&
+    return deliveryMode() == DeliveryMode::Event &&
            std::find(m_applications.begin(), m_applications.end(), dialect::Application::Consul) !=
                m_applications.end();
 }
@@ -305,11 +308,12 @@ std::optional<QByteArray> MessageComposer::payload() const {
     return isHex() ? parseHex(text) : std::optional(text.toUtf8());
 }
 
-int MessageComposer::sizeOf(const QByteArray& payload) const {
-    if (manner() != Manner::Event) {
+int MessageComposer::encodedSize(const QByteArray& payload) const {
+    if (deliveryMode() != DeliveryMode::Event) {
         return static_cast<int>(payload.size());
     }
-    dialect::SerfSlotEvent event{m_event->name().toStdString(), base::toBytes(viewOf(payload))};
+    dialect::SerfSlotEvent event{m_event->name().toStdString(),
+                                 base::toBytes(toBytesView(payload))};
     if (isConsulEvent()) {
         // Every event ID has the same length.
         base::Random random(1);
@@ -320,126 +324,130 @@ int MessageComposer::sizeOf(const QByteArray& payload) const {
 }
 
 int MessageComposer::limit() const {
-    switch (manner()) {
-        case Manner::Gossip:
-            return room().everyone;
-        case Manner::Event:
+    switch (deliveryMode()) {
+        case DeliveryMode::Gossip:
+            return limits().broadcast;
+        case DeliveryMode::Event:
             return static_cast<int>(dialect::kUserEventLimit);
-        case Manner::Packet:
-            return room().bestEffort;
-        case Manner::Stream:
+        case DeliveryMode::Packet:
+            return limits().bestEffort;
+        case DeliveryMode::Stream:
             break;
     }
-    return room().reliable;
+    return limits().reliable;
 }
 
-QString MessageComposer::problem() const {
+QString MessageComposer::validationError() const {
     if (m_lock) {
         return m_lock->reason;
     }
-    const Manner how = manner();
+    const DeliveryMode delivery = deliveryMode();
     if (!m_toAll->isChecked() && m_nodes->currentText().isEmpty()) {
         return tr("There is no other node to write to yet.");
     }
-    if (QString refusal = findRefusal(); !refusal.isEmpty()) {
+    if (QString refusal = recipientError(); !refusal.isEmpty()) {
         return refusal;
     }
-    if (how == Manner::Event && m_event->name().isEmpty()) {
+    if (delivery == DeliveryMode::Event && m_event->name().isEmpty()) {
         return tr("A user event needs a name.");
     }
     const auto bytes = payload();
     if (!bytes) {
         return tr("This is not hexadecimal: pairs of the digits 0-9 and a-f are expected.");
     }
-    if (bytes->isEmpty() && how != Manner::Event) {
+    if (bytes->isEmpty() && delivery != DeliveryMode::Event) {
         return tr("The message is empty.");
     }
-    return sizeOf(*bytes) > limit() ? tooLongSentence() : QString();
+    return encodedSize(*bytes) > limit() ? tooLongError() : QString();
 }
 
-QString MessageComposer::tooLongSentence() const {
-    switch (manner()) {
-        case Manner::Gossip:
+QString MessageComposer::tooLongError() const {
+    switch (deliveryMode()) {
+        case DeliveryMode::Gossip:
             return tr("Gossip carries no message this long; send less, or to single nodes.");
-        case Manner::Event:
+        case DeliveryMode::Event:
             return tr("Serf refuses a user event this long; shorten its name or its payload.");
-        case Manner::Packet:
+        case DeliveryMode::Packet:
             return tr("A packet this long is cut off on the way; send it reliably or send less.");
-        case Manner::Stream:
+        case DeliveryMode::Stream:
             break;
     }
     return tr("Receivers close a stream this long; send less.");
 }
 
-QString MessageComposer::sizeSentence(int bytes) const {
+QString MessageComposer::formatSize(int bytes) const {
     const QString size = QLocale().toString(bytes);
-    const Manner how = manner();
-    if (how == Manner::Event) {
+    const DeliveryMode delivery = deliveryMode();
+    if (delivery == DeliveryMode::Event) {
         return tr("%1 of %2 B with name and header").arg(size, QLocale().toString(limit()));
     }
-    if (room().bestEffort == 0) {
+    if (limits().bestEffort == 0) {
         return tr("%1 B").arg(size);
     }
-    if (how == Manner::Packet || how == Manner::Gossip) {
+    if (delivery == DeliveryMode::Packet || delivery == DeliveryMode::Gossip) {
         return tr("%1 of %2 B, one packet").arg(size, QLocale().toString(limit()));
     }
-    const QString most = QLocale().toString(room().bestEffort);
-    return bytes <= room().bestEffort ? tr("%1 B, also fits best effort (%2 B)").arg(size, most)
-                                      : tr("%1 B, too long for best effort (%2 B)").arg(size, most);
+    const QString maximum = QLocale().toString(limits().bestEffort);
+    return bytes <= limits().bestEffort
+               ? tr("%1 B, also fits best effort (%2 B)").arg(size, maximum)
+               : tr("%1 B, too long for best effort (%2 B)").arg(size, maximum);
 }
 
 void MessageComposer::send() {
     const auto bytes = payload();
-    if (!problem().isEmpty() || !bytes) {
+    if (!validationError().isEmpty() || !bytes) {
         return;
     }
-    const Manner how = manner();
-    const bool event = how == Manner::Event;
+    const DeliveryMode delivery = deliveryMode();
+    const bool event = delivery == DeliveryMode::Event;
     Q_EMIT sendRequested({m_toAll->isChecked() ? QString() : m_nodes->currentText(), *bytes,
-                          how == Manner::Stream, !isHex(), event ? m_event->name() : QString(),
-                          event && m_event->coalesces(), !event && m_envelope->isChecked()});
+                          delivery == DeliveryMode::Stream, !isHex(),
+                          event ? m_event->name() : QString(), event && m_event->coalesces(),
+                          !event && m_envelope->isChecked()});
 }
 
 void MessageComposer::refresh() {
     const auto bytes = payload();
-    const int size = bytes ? sizeOf(*bytes) : 0;
-    const QString trouble = problem();
+    const int size = bytes ? encodedSize(*bytes) : 0;
+    const QString error = validationError();
     const bool everyone = m_toAll->isChecked();
     m_nodes->setEnabled(!everyone);
-    m_how[0]->setEnabled(!everyone);
-    const Manner how = manner();
-    m_event->setVisible(how == Manner::Event);
-    m_howHint->parentWidget()->setVisible(how != Manner::Event);
-    m_howLabel->setText(how == Manner::Event ? tr("Event") : tr("How"));
-    const bool refused = !findRefusal().isEmpty();
+    m_deliveryButtons[0]->setEnabled(!everyone);
+    const DeliveryMode delivery = deliveryMode();
+    m_event->setVisible(delivery == DeliveryMode::Event);
+    m_deliveryHint->parentWidget()->setVisible(delivery != DeliveryMode::Event);
+    m_deliveryLabel->setText(delivery == DeliveryMode::Event ? tr("Event") : tr("How"));
+    const bool refused = !recipientError().isEmpty();
     m_event->setConsul(isConsulEvent());
-    m_envelope->setVisible(how != Manner::Event);
-    m_howHint->setText(refused                 ? tr("not accepted by the recipient")
-                       : how == Manner::Stream ? tr("over TCP; arrives or says why not")
-                       : how == Manner::Packet ? tr("one UDP packet; no receipt exists")
-                       : m_envelope->isChecked()
-                           ? tr("gossip takes it to some; only Swimscope’s nodes pass it on")
-                           : tr("gossip; memberlist does not forward it"));
-    m_howHint->parentWidget()->setToolTip(m_howHint->text());
-    m_unlock->setText(m_lock ? m_lock->way : tr("Send a user event…"));
+    m_envelope->setVisible(delivery != DeliveryMode::Event);
+    m_deliveryHint->setText(
+        refused                            ? tr("not accepted by the recipient")
+        : delivery == DeliveryMode::Stream ? tr("over TCP; arrives or says why not")
+        : delivery == DeliveryMode::Packet ? tr("one UDP packet; no receipt exists")
+        : m_envelope->isChecked() ? tr("gossip takes it to some; only Swimscope’s nodes pass it on")
+                                  : tr("gossip; memberlist does not forward it"));
+    m_deliveryHint->parentWidget()->setToolTip(m_deliveryHint->text());
+    m_unlock->setText(m_lock ? m_lock->unlockLabel : tr("Send a user event…"));
     m_unlock->setAccessibleName(m_unlock->text());
-    m_unlock->setAccessibleDescription(trouble);
-    m_unlock->setVisible(m_lock ? !m_lock->way.isEmpty()
-                                : refused && !everyone && room().everyoneIsEvent);
-    m_size->setText(sizeSentence(size));
+    m_unlock->setAccessibleDescription(error);
+    m_unlock->setVisible(m_lock ? !m_lock->unlockLabel.isEmpty()
+                                : refused && !everyone && limits().broadcastIsUserEvent);
+    m_size->setText(formatSize(size));
     // Whoever has not begun to write, or may not send at all, has made no mistake.
-    const bool isMistake =
-        !m_lock && !trouble.isEmpty() && (refused || !m_text->document()->isEmpty());
-    setLook(*m_size, "tone",
-            isMistake && size > limit() ? QStringLiteral("error") : QStringLiteral("secondary"));
-    setLook(*m_verdict, "tone", isMistake ? QStringLiteral("error") : QStringLiteral("secondary"));
-    m_verdict->setText(trouble);
-    m_send->setEnabled(trouble.isEmpty());
-    const QString object = everyone ? tr("everyone") : m_nodes->currentText();
-    m_send->setText(object.isEmpty() ? tr("Send") : tr("Send to %1").arg(object));
-    m_send->setToolTip(trouble);
+    const bool isInputError =
+        !m_lock && !error.isEmpty() && (refused || !m_text->document()->isEmpty());
+    setStyleProperty(
+        *m_size, "tone",
+        isInputError && size > limit() ? QStringLiteral("error") : QStringLiteral("secondary"));
+    setStyleProperty(*m_errorLabel, "tone",
+                     isInputError ? QStringLiteral("error") : QStringLiteral("secondary"));
+    m_errorLabel->setText(error);
+    m_send->setEnabled(error.isEmpty());
+    const QString recipient = everyone ? tr("everyone") : m_nodes->currentText();
+    m_send->setText(recipient.isEmpty() ? tr("Send") : tr("Send to %1").arg(recipient));
+    m_send->setToolTip(error);
     m_send->setAccessibleName(m_send->text());
-    m_send->setAccessibleDescription(trouble);
+    m_send->setAccessibleDescription(error);
 }
 
 /// Ctrl+Enter sends, from each field that is written in.
@@ -460,8 +468,8 @@ void MessageComposer::retranslate() {
     m_toNode->setText(tr("One node"));
     m_toAll->setText(tr("Everyone"));
     m_nodes->setAccessibleName(tr("Node to write to"));
-    m_how[0]->setText(tr("Reliable"));
-    m_how[1]->setText(tr("Best effort"));
+    m_deliveryButtons[0]->setText(tr("Reliable"));
+    m_deliveryButtons[1]->setText(tr("Best effort"));
     m_format[0]->setText(tr("Text"));
     m_format[1]->setText(tr("Hex"));
     m_envelope->setText(tr("Envelope"));
@@ -471,8 +479,9 @@ void MessageComposer::retranslate() {
     m_envelope->setAccessibleDescription(m_envelope->toolTip());
     m_text->setAccessibleName(tr("Payload of the message"));
     m_text->setPlaceholderText(tr("What to send"));
-    for (QAbstractButton* button : QList<QAbstractButton*>{m_toNode, m_toAll, m_how[0], m_how[1],
-                                                           m_format[0], m_format[1], m_envelope}) {
+    for (QAbstractButton* button :
+         QList<QAbstractButton*>{m_toNode, m_toAll, m_deliveryButtons[0], m_deliveryButtons[1],
+                                 m_format[0], m_format[1], m_envelope}) {
         button->setAccessibleName(button->text());
     }
     refresh();

@@ -44,14 +44,14 @@ public:
     void setContent(const QByteArray& payload);
     /// False: the strip has locked sending, or there is no session; `reason` says which.
     /// `way` names the button that leads out of it; empty: there is none.
-    void setAllowed(bool allowed, const QString& reason, const QString& way = {});
+    void setAllowed(bool allowed, const QString& reason, const QString& unlockLabel = {});
     /// Sets the size limits without and with the Swimscope envelope.
-    void setPayloadLimits(const PayloadLimits& raw, const PayloadLimits& envelope);
+    void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
     void focusPayload();
     /// Leaves the history what room there is on a page of this height.
-    void fitInto(int pageHeight);
+    void adaptToHeight(int pageHeight);
     /// Empty when the message can go.
-    QString problem() const;
+    QString validationError() const;
 
 Q_SIGNALS:
     /// The way out was pressed.
@@ -62,29 +62,29 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    enum class Manner { Stream, Packet, Gossip, Event };
+    enum class DeliveryMode { Stream, Packet, Gossip, Event };
     /// Why nothing can be sent, and what leads out of that.
     struct Lock {
         QString reason;
-        QString way;
+        QString unlockLabel;
     };
 
     QWidget* makeTargetRow();
-    QWidget* makeHowRow();
+    QWidget* makeDeliveryRow();
     QWidget* makePayloadBox();
-    Manner manner() const;
+    DeliveryMode deliveryMode() const;
     bool isHex() const;
     /// Returns why a recipient would discard or misread the message, or an empty string.
-    QString findRefusal() const;
+    QString recipientError() const;
     bool isConsulEvent() const;
-    const PayloadLimits& room() const;
+    const MessageSizeLimits& limits() const;
     std::optional<QByteArray> payload() const;
     /// What counts against the limit.
-    int sizeOf(const QByteArray& payload) const;
+    int encodedSize(const QByteArray& payload) const;
     /// Only of what could be sent now.
     int limit() const;
-    QString sizeSentence(int bytes) const;
-    QString tooLongSentence() const;
+    QString formatSize(int bytes) const;
+    QString tooLongError() const;
     void send();
     void refresh();
     void retranslate();
@@ -92,20 +92,20 @@ private:
     QRadioButton* m_toNode;
     QRadioButton* m_toAll;
     QComboBox* m_nodes;
-    QLabel* m_howLabel;
-    QList<QToolButton*> m_how;
-    QLabel* m_howHint;
+    QLabel* m_deliveryLabel;
+    QList<QToolButton*> m_deliveryButtons;
+    QLabel* m_deliveryHint;
     UserEventFields* m_event;
     QList<QToolButton*> m_format;
     QPlainTextEdit* m_text;
-    QLabel* m_verdict;
+    QLabel* m_errorLabel;
     QLabel* m_size;
     QPushButton* m_unlock;
     QPushButton* m_send;
     QCheckBox* m_envelope;
 
-    PayloadLimits m_rawRoom;
-    PayloadLimits m_envelopeRoom;
+    MessageSizeLimits m_rawLimits;
+    MessageSizeLimits m_envelopeLimits;
     Applications m_applications;
     bool m_wasReliable = true;
     std::optional<Lock> m_lock = Lock();

@@ -74,7 +74,7 @@ private:
 
 }  // namespace
 
-MessagesView::MessagesView(MessageLogModel& model, QWidget* parent)
+MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("messagesView"));
     m_composer = new MessageComposer(this);
@@ -100,19 +100,19 @@ MessagesView::MessagesView(MessageLogModel& model, QWidget* parent)
         m_table->scrollToBottom();
         refresh();
     });
-    connect(&model, &QAbstractItemModel::modelReset, this, &MessagesView::refresh);
+    connect(&model, &QAbstractItemModel::modelReset, this, &MessagesPage::refresh);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &MessagesView::refresh);
-    connect(m_table, &QTableView::doubleClicked, this, &MessagesView::editAsNew);
-    followLanguage(*this, [this] {
+            &MessagesPage::refresh);
+    connect(m_table, &QTableView::doubleClicked, this, &MessagesPage::editAsNew);
+    onLanguageChange(*this, [this] {
         retranslate();
         m_table->horizontalHeader()->viewport()->update();
     });
 }
 
-QWidget* MessagesView::makeHistoryBar() {
+QWidget* MessagesPage::makeHistoryBar() {
     QFrame* bar = makePanel(this, QStringLiteral("historyBar"), "surface");
-    fixHeight(*bar, kMessagesBarHeight);
+    setScaledHeight(*bar, kMessagesBarHeight);
     m_title = makeLabel(bar, QStringLiteral("historyTitle"), TypeRole::Heading);
     m_filter = new QLineEdit(bar);
     m_filter->setObjectName(QStringLiteral("historyFilter"));
@@ -120,49 +120,49 @@ QWidget* MessagesView::makeHistoryBar() {
     addClearButton(*m_filter);
     m_filter->addAction(icon(QStringLiteral("filter"), IconTone::Secondary),
                         QLineEdit::LeadingPosition);
-    m_older = makeLabel(bar, QStringLiteral("historyOlder"), TypeRole::Small, "secondary");
+    m_truncatedNote = makeLabel(bar, QStringLiteral("historyOlder"), TypeRole::Small, "secondary");
     m_edit = makeButton(bar, QStringLiteral("editAsNewButton"), "flat", QStringLiteral("copy"));
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(8);
     row->addWidget(m_title);
     row->addWidget(m_filter);
-    row->addWidget(m_older);
+    row->addWidget(m_truncatedNote);
     row->addStretch(1);
     row->addWidget(m_edit);
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString& text) {
         m_model.setFilter(text);
         refresh();
     });
-    connect(m_edit, &QPushButton::clicked, this, &MessagesView::editAsNew);
+    connect(m_edit, &QPushButton::clicked, this, &MessagesPage::editAsNew);
     return bar;
 }
 
-void MessagesView::focusFilter() {
+void MessagesPage::focusFilter() {
     m_filter->setFocus(Qt::ShortcutFocusReason);
     m_filter->selectAll();
 }
 
-PlainTable MessagesView::plainRows(Rows which) const {
-    return m_model.plainRows(rowsOf(*m_table, which));
+ExportTable MessagesPage::plainRows(Rows which) const {
+    return m_model.exportRows(rowIndexes(*m_table, which));
 }
 
-TablePage::Subject MessagesView::subject() const {
+TablePage::RowContext MessagesPage::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
     QStringList members{cell.data(MessageLogModel::PeerRole).toString(),
-                        cell.data(MessageLogModel::TellerRole).toString()};
+                        cell.data(MessageLogModel::ReceiverRole).toString()};
     members.removeAll(QString());
-    const QString shown = cell.data().toString();
-    return {members, shown == TextFormat::none() ? QString() : shown};
+    const QString text = cell.data().toString();
+    return {members, text == TextFormat::placeholder() ? QString() : text};
 }
 
-void MessagesView::filterBy(const QString& term) {
+void MessagesPage::filterBy(const QString& term) {
     m_filter->setText(term);
 }
 
-void MessagesView::editAsNew() {
+void MessagesPage::editAsNew() {
     const QModelIndex index = m_table->currentIndex();
-    if (!index.isValid() || index.data(MessageLogModel::CutRole).toBool()) {
+    if (!index.isValid() || index.data(MessageLogModel::TruncatedRole).toBool()) {
         return;
     }
     m_composer->setTarget(index.data(MessageLogModel::PeerRole).toString(),
@@ -171,29 +171,29 @@ void MessagesView::editAsNew() {
     m_composer->focusPayload();
 }
 
-void MessagesView::refresh() {
+void MessagesPage::refresh() {
     // Half a message sent again would be another one.
-    const bool cut = m_table->currentIndex().data(MessageLogModel::CutRole).toBool();
-    m_edit->setEnabled(m_table->selectionModel()->hasSelection() && !cut);
-    m_edit->setToolTip(cut ? tr("Only the beginning of this message was kept")
-                           : tr("Copies the selected message into the fields above"));
-    m_older->setVisible(m_model.lacksOldest());
+    const bool truncated = m_table->currentIndex().data(MessageLogModel::TruncatedRole).toBool();
+    m_edit->setEnabled(m_table->selectionModel()->hasSelection() && !truncated);
+    m_edit->setToolTip(truncated ? tr("Only the beginning of this message was kept")
+                                 : tr("Copies the selected message into the fields above"));
+    m_truncatedNote->setVisible(m_model.hasDroppedLines());
     m_empty->setVisible(m_model.rowCount() == 0);
     m_empty->setText(m_filter->text().isEmpty() ? tr("Nothing sent or received yet.")
                                                 : tr("No message matches the filter."));
 }
 
-void MessagesView::resizeEvent(QResizeEvent* event) {
+void MessagesPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    m_composer->fitInto(height());
+    m_composer->adaptToHeight(height());
 }
 
-void MessagesView::retranslate() {
+void MessagesPage::retranslate() {
     setAccessibleName(tr("Messages"));
     m_title->setText(tr("History"));
     m_filter->setPlaceholderText(tr("Filter"));
     m_filter->setAccessibleName(tr("Filter the history"));
-    m_older->setText(tr("Older messages are no longer kept"));
+    m_truncatedNote->setText(tr("Older messages are no longer kept"));
     m_edit->setText(tr("Edit as new"));
     m_edit->setAccessibleName(tr("Edit the selected message as a new one"));
     m_table->setAccessibleName(tr("Messages in and out, oldest first"));

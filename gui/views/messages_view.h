@@ -15,16 +15,16 @@ class MessageComposer;
 class MessageLogModel;
 
 /// Composer above, history below; results claim nothing that nobody confirmed.
-class MessagesView final : public QWidget, public TablePage {
+class MessagesPage final : public QWidget, public TablePage {
     Q_OBJECT
 
 public:
-    explicit MessagesView(MessageLogModel& model, QWidget* parent = nullptr);
+    explicit MessagesPage(MessageLogModel& model, QWidget* parent = nullptr);
     MessageComposer& composer() { return *m_composer; }
     void focusFilter();
     QTableView& table() { return *m_table; }
-    PlainTable plainRows(Rows which) const override;
-    Subject subject() const override;
+    ExportTable plainRows(Rows which) const override;
+    RowContext rowContext() const override;
     void filterBy(const QString& term) override;
 
 protected:
@@ -40,7 +40,7 @@ private:
     MessageComposer* m_composer;
     QLabel* m_title;
     QLineEdit* m_filter;
-    QLabel* m_older;
+    QLabel* m_truncatedNote;
     QPushButton* m_edit;
     QTableView* m_table;
     QLabel* m_empty;

@@ -10,7 +10,7 @@ namespace swimscope::gui {
 namespace {
 
 /// GTK's file of settings, which GNOME and Xfce write too.
-bool gtkForbidsAnimations() {
+bool gtkDisablesAnimations() {
     const QString file = QStandardPaths::locate(QStandardPaths::GenericConfigLocation,
                                                 QStringLiteral("gtk-3.0/settings.ini"));
     if (file.isEmpty()) {
@@ -20,7 +20,7 @@ bool gtkForbidsAnimations() {
     return !settings.value(QStringLiteral("Settings/gtk-enable-animations"), true).toBool();
 }
 
-bool kdeForbidsAnimations() {
+bool kdeDisablesAnimations() {
     const QString file =
         QStandardPaths::locate(QStandardPaths::GenericConfigLocation, QStringLiteral("kdeglobals"));
     if (file.isEmpty()) {
@@ -30,57 +30,58 @@ bool kdeForbidsAnimations() {
     return settings.value(QStringLiteral("KDE/AnimationDurationFactor"), 1.0).toDouble() <= 0;
 }
 
-bool desktopForbidsAnimations() {
-    const QByteArray said = qgetenv("SWIMSCOPE_REDUCED_MOTION");
-    if (!said.isEmpty()) {
-        return said != "0";
+bool desktopDisablesAnimations() {
+    const QByteArray value = qgetenv("SWIMSCOPE_REDUCED_MOTION");
+    if (!value.isEmpty()) {
+        return value != "0";
     }
-    return gtkForbidsAnimations() || kdeForbidsAnimations();
+    return gtkDisablesAnimations() || kdeDisablesAnimations();
 }
 
 }  // namespace
 
-Motion& Motion::instance() {
-    static Motion motion;
+MotionSettings& MotionSettings::instance() {
+    static MotionSettings motion;
     return motion;
 }
 
-Motion::Motion() : m_desktop(desktopForbidsAnimations()) {}
+MotionSettings::MotionSettings() : m_systemReduced(desktopDisablesAnimations()) {}
 
-bool Motion::reduced() const {
-    return m_choice == Choice::System ? m_desktop : m_choice == Choice::Reduced;
+bool MotionSettings::isReduced() const {
+    return m_preference == Preference::System ? m_systemReduced
+                                              : m_preference == Preference::Reduced;
 }
 
-void Motion::choose(Choice choice) {
-    set(choice, m_desktop);
+void MotionSettings::setPreference(Preference preference) {
+    set(preference, m_systemReduced);
 }
 
-void Motion::setDesktop(bool reduced) {
-    set(m_choice, reduced);
+void MotionSettings::setSystemReduced(bool isReduced) {
+    set(m_preference, isReduced);
 }
 
-void Motion::set(Choice choice, bool desktop) {
-    const bool before = reduced();
-    m_choice = choice;
-    m_desktop = desktop;
-    if (reduced() != before) {
+void MotionSettings::set(Preference preference, bool desktop) {
+    const bool before = isReduced();
+    m_preference = preference;
+    m_systemReduced = desktop;
+    if (isReduced() != before) {
         Q_EMIT changed();
     }
 }
 
-Motion::Choice Motion::choiceOf(const QString& word) {
-    return word == QLatin1String("full")      ? Choice::Full
-           : word == QLatin1String("reduced") ? Choice::Reduced
-                                              : Choice::System;
+MotionSettings::Preference MotionSettings::parsePreference(const QString& name) {
+    return name == QLatin1String("full")      ? Preference::Full
+           : name == QLatin1String("reduced") ? Preference::Reduced
+                                              : Preference::System;
 }
 
-QString Motion::wordOf(Choice choice) {
-    switch (choice) {
-        case Choice::Full:
+QString MotionSettings::preferenceName(Preference preference) {
+    switch (preference) {
+        case Preference::Full:
             return QStringLiteral("full");
-        case Choice::Reduced:
+        case Preference::Reduced:
             return QStringLiteral("reduced");
-        case Choice::System:
+        case Preference::System:
             break;
     }
     return QStringLiteral("system");

@@ -6,37 +6,37 @@ namespace swimscope::gui {
 
 /// Whether things may move by themselves. The desktop is asked once (GTK's and KDE's settings, the
 /// variable SWIMSCOPE_REDUCED_MOTION); a person's choice stands above it.
-class Motion final : public QObject {
+class MotionSettings final : public QObject {
     Q_OBJECT
 
 public:
-    enum class Choice { System, Full, Reduced };
+    enum class Preference { System, Full, Reduced };
 
-    static Motion& instance();
-    bool reduced() const;
-    Choice choice() const { return m_choice; }
-    void choose(Choice choice);
+    static MotionSettings& instance();
+    bool isReduced() const;
+    Preference preference() const { return m_preference; }
+    void setPreference(Preference preference);
     /// What the desktop says; for tests, and at the start.
-    void setDesktop(bool reduced);
+    void setSystemReduced(bool isReduced);
     /// "system", "full", "reduced"; anything else is System.
-    static Choice choiceOf(const QString& word);
-    static QString wordOf(Choice choice);
+    static Preference parsePreference(const QString& name);
+    static QString preferenceName(Preference preference);
 
 Q_SIGNALS:
     void changed();
 
 private:
-    Motion();
+    MotionSettings();
 
-    void set(Choice choice, bool desktop);
+    void set(Preference preference, bool desktop);
 
-    Choice m_choice = Choice::System;
-    bool m_desktop = false;
+    Preference m_preference = Preference::System;
+    bool m_systemReduced = false;
 };
 
 /// Short for painters.
 inline bool reducedMotion() {
-    return Motion::instance().reduced();
+    return MotionSettings::instance().isReduced();
 }
 
 }  // namespace swimscope::gui

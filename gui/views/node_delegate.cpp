@@ -20,41 +20,41 @@ constexpr int kGlyphSize = 14;
 constexpr int kGlyphGap = 6;
 constexpr int kSparkWidth = 52;
 constexpr int kSparkHeight = 13;
-constexpr int kNumberRoom = 52;
+constexpr int kNumberWidth = 52;
 constexpr int kChipHeight = 18;
 constexpr int kChipPadding = 4;
 constexpr int kChipGap = 4;
 constexpr int kNodeBarWidth = 26;
 constexpr int kBarHeight = 4;
 /// A shorter bar says nothing.
-constexpr int kBarLeast = 10;
-constexpr double kPastRowOpacity = 0.75;
+constexpr int kMinBarWidth = 10;
+constexpr double kStaleRowOpacity = 0.75;
 
 using Record = const NodeRecord&;
 
 bool isFaded(Record record) {
-    return record.forgottenSince || record.isAcknowledged() || record.state() == MemberState::Left;
+    return record.reapedAt || record.isAcknowledged() || record.state() == MemberState::Left;
 }
 
-QColor bodyColour(Record record) {
+QColor bodyColor(Record record) {
     return isFaded(record) ? theme().text3 : theme().text;
 }
 
-void paintState(QPainter& painter, const QRect& content, Record record, const QString& word,
-                bool past) {
+void paintState(QPainter& painter, const QRect& content, Record record, const QString& text,
+                bool stale) {
     const QRect glyph(content.left(), content.center().y() - kGlyphSize / 2 + 1, kGlyphSize,
                       kGlyphSize);
-    paintGlyph(painter, QRectF(glyph), glyphOf(record.state()), past || record.forgottenSince);
+    paintGlyph(painter, QRectF(glyph), glyphOf(record.state()), stale || record.reapedAt);
     const QRect rest = content.adjusted(kGlyphSize + kGlyphGap, 0, 0, 0);
-    paintRuns(painter, rest, {{word, coloursOf(record.state()).text, typeFont(TypeRole::Body)}});
+    paintRuns(painter, rest, {{text, stateColors(record.state()).text, typeFont(TypeRole::Body)}});
 }
 
 void paintName(QPainter& painter, const QRect& content, Record record) {
     const QFont font = typeFont(TypeRole::BodyStrong);
-    const int starRoom = record.self ? kGlyphSize + kGlyphGap : 0;
-    const QString text = elideMiddle(record.name, font, content.width() - starRoom);
-    paintRuns(painter, content, {{text, bodyColour(record), font}});
-    if (record.self) {
+    const int starWidth = record.isLocal ? kGlyphSize + kGlyphGap : 0;
+    const QString text = elideMiddle(record.name, font, content.width() - starWidth);
+    paintRuns(painter, content, {{text, bodyColor(record), font}});
+    if (record.isLocal) {
         const int left = content.left() + QFontMetrics(font).horizontalAdvance(text) + kGlyphGap;
         paintGlyph(painter,
                    QRectF(left, content.center().y() - kGlyphSize / 2.0, kGlyphSize, kGlyphSize),
@@ -75,26 +75,26 @@ void paintAddress(QPainter& painter, const QRect& content, Record record) {
                {record.address.mid(colon), theme().text3, font}});
 }
 
-double scaleOf(const QModelIndex& index) {
+double sparklineScale(const QModelIndex& index) {
     const auto* model = qobject_cast<const NodeTableModel*>(index.model());
     return model != nullptr ? model->sparklineScale() : 1.0;
 }
 
 /// Nobody answers us: what the row says was so, and may not be so any more.
-bool isPast(const QModelIndex& index) {
+bool isStale(const QModelIndex& index) {
     const auto* model = qobject_cast<const NodeTableModel*>(index.model());
-    return model != nullptr && model->blindSince();
+    return model != nullptr && model->connectionLostSince();
 }
 
 void paintRtt(QPainter& painter, const QRect& content, Record record, const QString& text,
               double scale) {
     const auto blank = text.lastIndexOf(QLatin1Char(' '));
-    if (!shownRtt(record) || blank < 0) {
+    if (!displayedRtt(record) || blank < 0) {
         paintRunsRight(painter, content, {{text, theme().text2, typeFont(TypeRole::Body)}});
         return;
     }
     const QColor line = record.state() == MemberState::Suspect ? theme().suspO : theme().s6;
-    const int sparkRight = content.right() - scaled(kNumberRoom);
+    const int sparkRight = content.right() - scaled(kNumberWidth);
     const QRectF spark(sparkRight - kSparkWidth, content.center().y() - kSparkHeight / 2.0,
                        kSparkWidth, kSparkHeight);
     if (spark.left() >= content.left()) {
@@ -106,13 +106,13 @@ void paintRtt(QPainter& painter, const QRect& content, Record record, const QStr
 }
 
 void paintNumber(QPainter& painter, const QRect& content, const QModelIndex& index,
-                 const QColor& colour) {
+                 const QColor& color) {
     paintRunsRight(painter, content,
-                   {{index.data(Qt::DisplayRole).toString(), colour, typeFont(TypeRole::Body)}});
+                   {{index.data(Qt::DisplayRole).toString(), color, typeFont(TypeRole::Body)}});
 }
 
-QColor lossColour(Record record) {
-    if (shownLoss(record).value_or(0) > 0) {
+QColor lossColor(Record record) {
+    if (displayedLoss(record).value_or(0) > 0) {
         return record.state() == MemberState::Dead ? theme().deadT : theme().suspT;
     }
     return theme().text2;
@@ -120,49 +120,51 @@ QColor lossColour(Record record) {
 
 /// How many agree, in a number; in a bar too when they are not all.
 void paintAgreement(QPainter& painter, const QRect& content, Record record, const QString& text) {
-    const bool differs = record.disagreed();
+    const bool differs = record.hasDisagreement();
     paintRunsRight(painter, content,
                    {{text, differs ? theme().suspT : theme().text2, typeFont(TypeRole::Body)}});
-    const int room =
+    const int available =
         content.width() - QFontMetrics(typeFont(TypeRole::Body)).horizontalAdvance(text) - kChipGap;
-    const int width = std::min(kNodeBarWidth, room);
-    if (!differs || width < kBarLeast) {
+    const int width = std::min(kNodeBarWidth, available);
+    if (!differs || width < kMinBarWidth) {
         return;
     }
-    const QRectF bar(content.left() + room - width, content.center().y() - kBarHeight / 2.0 + 1,
-                     width, kBarHeight);
+    const QRectF bar(content.left() + available - width,
+                     content.center().y() - kBarHeight / 2.0 + 1, width, kBarHeight);
     painter.setPen(Qt::NoPen);
     painter.setBrush(theme().borderStrong);
     painter.drawRect(bar);
     painter.setBrush(theme().suspF);
-    painter.drawRect(QRectF(
-        bar.topLeft(), QSizeF(bar.width() * record.agreeing() / record.observers(), kBarHeight)));
+    painter.drawRect(
+        QRectF(bar.topLeft(),
+               QSizeF(bar.width() * record.agreeingCount() / record.observerCount(), kBarHeight)));
 }
 
 /// As many whole names as fit, then how many did not; who told us itself stands out.
-void paintAccusers(QPainter& painter, const QRect& content, Record record) {
+void paintSuspectedBy(QPainter& painter, const QRect& content, Record record) {
     QVector<TextRun> runs;
     int left = content.width();
-    int shown = 0;
-    for (const Accuser& accuser : record.accusers) {
-        const bool own = accuser.hand == Accuser::Hand::First;
-        const QFont font = typeFont(own ? TypeRole::BodyStrong : TypeRole::Body);
-        const QString text = (shown > 0 ? QStringLiteral(", ") : QString()) + accuser.name;
+    int paintedCount = 0;
+    for (const Suspecter& suspecter : record.suspectedBy) {
+        const bool firstHand = suspecter.source == Suspecter::Source::Direct;
+        const QFont font = typeFont(firstHand ? TypeRole::BodyStrong : TypeRole::Body);
+        const QString text = (paintedCount > 0 ? QStringLiteral(", ") : QString()) + suspecter.name;
         const QFontMetrics metrics(font);
-        const int more =
-            shown + 1 < record.accuserCount ? metrics.horizontalAdvance(QStringLiteral(" +99")) : 0;
-        if (shown > 0 && metrics.horizontalAdvance(text) + more > left) {
+        const int more = paintedCount + 1 < record.suspecterCount
+                             ? metrics.horizontalAdvance(QStringLiteral(" +99"))
+                             : 0;
+        if (paintedCount > 0 && metrics.horizontalAdvance(text) + more > left) {
             break;
         }
         // A single long name is cut rather than left out.
-        const QString fits = shown > 0 ? text : elideMiddle(text, font, left - more);
-        runs.append({fits, own ? theme().text : theme().text2, font});
+        const QString fits = paintedCount > 0 ? text : elideMiddle(text, font, left - more);
+        runs.append({fits, firstHand ? theme().text : theme().text2, font});
         left -= metrics.horizontalAdvance(fits);
-        ++shown;
+        ++paintedCount;
     }
-    if (shown < record.accuserCount) {
-        runs.append({QStringLiteral(" +%1").arg(record.accuserCount - shown), theme().text2,
-                     typeFont(TypeRole::Tiny)});
+    if (paintedCount < record.suspecterCount) {
+        runs.append({QStringLiteral(" +%1").arg(record.suspecterCount - paintedCount),
+                     theme().text2, typeFont(TypeRole::Tiny)});
     }
     paintRuns(painter, content, runs);
 }
@@ -188,14 +190,14 @@ void paintChip(QPainter& painter, const QRect& chip, const QString& key, const Q
 void paintTags(QPainter& painter, const QRect& content, Record record) {
     const QFontMetrics metrics(typeFont(TypeRole::Tiny));
     int left = content.left();
-    std::size_t shown = 0;
+    std::size_t paintedCount = 0;
     for (const auto& [key, value] : record.tags) {
         QString k = TextFormat::text(key) + QLatin1Char(' ');
         const QString v = TextFormat::text(value);
-        const bool isLast = shown + 1 == record.tags.size();
-        const int moreRoom = isLast ? 0 : metrics.horizontalAdvance(QStringLiteral("+99"));
-        const auto fits = [&] { return left + chipWidth(k, v) + moreRoom <= content.right(); };
-        if (shown == 0 && !fits()) {
+        const bool isLast = paintedCount + 1 == record.tags.size();
+        const int overflowWidth = isLast ? 0 : metrics.horizontalAdvance(QStringLiteral("+99"));
+        const auto fits = [&] { return left + chipWidth(k, v) + overflowWidth <= content.right(); };
+        if (paintedCount == 0 && !fits()) {
             k.clear();
         }
         if (!fits()) {
@@ -207,11 +209,11 @@ void paintTags(QPainter& painter, const QRect& content, Record record) {
                         scaled(kChipHeight)),
                   k, v);
         left += width + kChipGap;
-        ++shown;
+        ++paintedCount;
     }
-    if (shown < record.tags.size()) {
+    if (paintedCount < record.tags.size()) {
         paintRuns(painter, content.adjusted(left - content.left(), 0, 0, 0),
-                  {{QStringLiteral("+%1").arg(record.tags.size() - shown), theme().text2,
+                  {{QStringLiteral("+%1").arg(record.tags.size() - paintedCount), theme().text2,
                     typeFont(TypeRole::Tiny)}});
     }
 }
@@ -226,8 +228,8 @@ void paintMeta(QPainter& painter, const QRect& content, Record record) {
 
 }  // namespace
 
-bool NodeDelegate::isFresh(const QModelIndex& index) const {
-    return index.data(NodeTableModel::FreshRole).toBool();
+bool NodeDelegate::isRecentlyChanged(const QModelIndex& index) const {
+    return index.data(NodeTableModel::HighlightRole).toBool();
 }
 
 void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
@@ -238,30 +240,31 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
         RowDelegate::paintContent(painter, content, index);
         return;
     }
-    const bool past = isPast(index);
-    painter.setOpacity(past ? kPastRowOpacity : 1);
+    const bool stale = isStale(index);
+    painter.setOpacity(stale ? kStaleRowOpacity : 1);
     switch (index.column()) {
         case NodeTableModel::StateColumn:
             return paintState(painter, content, *record, index.data(Qt::DisplayRole).toString(),
-                              past);
+                              stale);
         case NodeTableModel::Name:
             return paintName(painter, content, *record);
         case NodeTableModel::Address:
             return paintAddress(painter, content, *record);
         case NodeTableModel::Rtt:
             return paintRtt(painter, content, *record, index.data(Qt::DisplayRole).toString(),
-                            scaleOf(index));
+                            sparklineScale(index));
         case NodeTableModel::Loss:
-            return paintNumber(painter, content, index, lossColour(*record));
-        case NodeTableModel::Agree:
+            return paintNumber(painter, content, index, lossColor(*record));
+        case NodeTableModel::Agreement:
             return paintAgreement(painter, content, *record,
                                   index.data(Qt::DisplayRole).toString());
-        case NodeTableModel::Accusers:
-            return paintAccusers(painter, content, *record);
+        case NodeTableModel::SuspectedBy:
+            return paintSuspectedBy(painter, content, *record);
         case NodeTableModel::Flaps:
-            return paintNumber(
-                painter, content, index,
-                record->told && record->told->flaps() > 0 ? theme().suspT : theme().text3);
+            return paintNumber(painter, content, index,
+                               record->memberStatus && record->memberStatus->flaps() > 0
+                                   ? theme().suspT
+                                   : theme().text3);
         case NodeTableModel::Tags:
             return paintMeta(painter, content, *record);
         default:
@@ -277,7 +280,7 @@ QSize NodeDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelInd
         size.rwidth() += kGlyphSize + kGlyphGap;
     }
     if (index.column() == NodeTableModel::Rtt) {
-        size.setWidth(kSparkWidth + scaled(kNumberRoom) + 2 * kCellPadding);
+        size.setWidth(kSparkWidth + scaled(kNumberWidth) + 2 * kCellPadding);
     }
     return size;
 }

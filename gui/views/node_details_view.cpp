@@ -23,7 +23,7 @@ namespace {
 
 constexpr int kNameGlyph = 18;
 
-QHBoxLayout* headingRow(QLabel* title, QLabel* numbers) {
+QHBoxLayout* makeHeadingRow(QLabel* title, QLabel* numbers) {
     auto* row = new QHBoxLayout;
     row->addWidget(title);
     row->addStretch(1);
@@ -44,94 +44,96 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
     auto* sections = new QVBoxLayout(m_body);
     sections->setContentsMargins(12, 12, 12, 12);
     sections->setSpacing(16);
-    sections->addWidget(makeHead());
+    sections->addWidget(makeHeader());
     m_roundTrip = new RoundTripSection(m_body);
     sections->addWidget(m_roundTrip);
     sections->addWidget(makeHistorySection());
-    m_whoSays = new WhoSaysList(m_body);
-    sections->addWidget(m_whoSays);
-    connect(m_whoSays, &WhoSaysList::observerChosen, this,
-            [this](const QString& observer) { Q_EMIT beliefRequested(QString(m_node), observer); });
-    m_facts = new NodeFacts(m_body);
-    sections->addWidget(m_facts);
+    m_reportedStates = new ReportedStatesView(m_body);
+    sections->addWidget(m_reportedStates);
+    connect(
+        m_reportedStates, &ReportedStatesView::observerSelected, this,
+        [this](const QString& observer) { Q_EMIT memberViewRequested(QString(m_node), observer); });
+    m_properties = new NodeProperties(m_body);
+    sections->addWidget(m_properties);
     sections->addStretch(1);
-    QScrollArea* scroll = makeScroll(this, QStringLiteral("nodeDetailsScroll"), m_body);
+    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("nodeDetailsScroll"), m_body);
     m_empty = makeLabel(this, QStringLiteral("nodeDetailsEmpty"), TypeRole::Body, "secondary");
     m_empty->setWordWrap(true);
     m_empty->setContentsMargins(12, 12, 12, 12);
     auto* column = makeColumn(this);
     column->addWidget(m_empty);
     column->addWidget(scroll, 1);
-    column->addWidget(makeFoot());
+    column->addWidget(makeFooter());
     connect(&model, &NodeTableModel::nodeChanged, this, [this](const QString& name) {
         if (name == m_node) {
-            tick(m_model.clock());
+            tick(m_model.referenceTime());
         }
     });
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* NodeDetailsView::makeHead() {
-    auto* head = new QWidget(this);
-    head->setObjectName(QStringLiteral("nodeHead"));
-    m_glyph = new GlyphLabel(Glyph::Unknown, kNameGlyph, head);
-    m_name = makeLabel(head, QStringLiteral("nodeName"), TypeRole::Page);
+QWidget* NodeDetailsView::makeHeader() {
+    auto* header = new QWidget(this);
+    header->setObjectName(QStringLiteral("nodeHead"));
+    m_glyph = new GlyphLabel(Glyph::Unknown, kNameGlyph, header);
+    m_name = makeLabel(header, QStringLiteral("nodeName"), TypeRole::Page);
     m_name->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_summary = makeLabel(head, QStringLiteral("nodeSummary"), TypeRole::Small, "secondary");
+    m_summary = makeLabel(header, QStringLiteral("nodeSummary"), TypeRole::Small, "secondary");
     m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_summary->setWordWrap(true);
-    auto* banner = new QFrame(head);
+    auto* banner = new QFrame(header);
     banner->setObjectName(QStringLiteral("nodeBanner"));
-    m_sentence = makeLabel(banner, QStringLiteral("nodeSentence"));
-    m_sentence->setTextFormat(Qt::RichText);
-    m_sentence->setWordWrap(true);
+    m_statusText = makeLabel(banner, QStringLiteral("nodeSentence"));
+    m_statusText->setTextFormat(Qt::RichText);
+    m_statusText->setWordWrap(true);
     auto* inside = new QVBoxLayout(banner);
     inside->setContentsMargins(10, 8, 10, 8);
-    inside->addWidget(m_sentence);
+    inside->addWidget(m_statusText);
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(m_glyph);
     row->addWidget(m_name, 1);
-    auto* column = new QVBoxLayout(head);
+    auto* column = new QVBoxLayout(header);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
     column->addLayout(row);
     column->addWidget(m_summary);
     column->addSpacing(6);
     column->addWidget(banner);
-    return head;
+    return header;
 }
 
 QWidget* NodeDetailsView::makeHistorySection() {
     auto* section = new QWidget(this);
     section->setObjectName(QStringLiteral("historySection"));
     QLabel* title = makeLabel(section, QStringLiteral("historyTitle"), TypeRole::Heading);
-    followLanguage(*title, [title] { title->setText(tr("State")); });
+    onLanguageChange(*title, [title] { title->setText(tr("State")); });
     m_historyNumbers =
         makeLabel(section, QStringLiteral("historyNumbers"), TypeRole::Small, "secondary");
-    m_strip = new StateStrip(section);
+    m_strip = new StateHistoryBar(section);
     auto* column = new QVBoxLayout(section);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
-    column->addLayout(headingRow(title, m_historyNumbers));
+    column->addLayout(makeHeadingRow(title, m_historyNumbers));
     column->addWidget(m_strip);
     return section;
 }
 
-QWidget* NodeDetailsView::makeFoot() {
-    QFrame* foot = makePanel(this, QStringLiteral("nodeFoot"), "foot");
-    m_ping = makeButton(foot, QStringLiteral("pingButton"), nullptr, QStringLiteral("send"));
-    m_message = makeButton(foot, QStringLiteral("messageButton"));
-    m_kill = makeButton(foot, QStringLiteral("killButton"), nullptr, QStringLiteral("kill"));
-    m_why = makeLabel(foot, QStringLiteral("nodeFootWhy"), TypeRole::Small, "secondary");
-    m_why->setWordWrap(true);
-    auto* column = new QVBoxLayout(foot);
+QWidget* NodeDetailsView::makeFooter() {
+    QFrame* footer = makePanel(this, QStringLiteral("nodeFoot"), "foot");
+    m_ping = makeButton(footer, QStringLiteral("pingButton"), nullptr, QStringLiteral("send"));
+    m_message = makeButton(footer, QStringLiteral("messageButton"));
+    m_kill = makeButton(footer, QStringLiteral("killButton"), nullptr, QStringLiteral("kill"));
+    m_disabledReason =
+        makeLabel(footer, QStringLiteral("nodeFootWhy"), TypeRole::Small, "secondary");
+    m_disabledReason->setWordWrap(true);
+    auto* column = new QVBoxLayout(footer);
     column->setContentsMargins(12, 10, 12, 10);
     column->setSpacing(6);
     auto* row = new QHBoxLayout;
     row->setSpacing(6);
     column->addLayout(row);
-    column->addWidget(m_why);
+    column->addWidget(m_disabledReason);
     row->addWidget(m_ping);
     row->addWidget(m_message);
     row->addWidget(m_kill);
@@ -144,12 +146,12 @@ QWidget* NodeDetailsView::makeFoot() {
         const bool isUp = record != nullptr && record->running;
         isUp ? Q_EMIT killRequested(QString(m_node)) : Q_EMIT restartRequested(QString(m_node));
     });
-    return foot;
+    return footer;
 }
 
 void NodeDetailsView::setNode(const QString& name) {
     m_node = name;
-    tick(m_model.clock());
+    tick(m_model.referenceTime());
 }
 
 void NodeDetailsView::tick(qint64 now) {
@@ -165,57 +167,58 @@ void NodeDetailsView::tick(qint64 now) {
 
 void NodeDetailsView::showRecord(const NodeRecord& record) {
     m_glyph->setGlyph(glyphOf(record.state()));
-    m_glyph->setAccessibleName(TextFormat::stateWord(record.state()));
+    m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
     m_name->setText(record.name);
     m_name->setToolTip(TextFormat::toolTip(record.name));
     QStringList summary{record.address.isEmpty() ? tr("address not known") : record.address,
                         stateText(record)};
-    if (!record.onlyNamed()) {
+    if (!record.isListedOnlyByApp()) {
         summary << tr("incarnation %1").arg(record.incarnation);
     }
-    if (record.self) {
+    if (record.isLocal) {
         summary << tr("this is us");
     }
-    const std::vector<WhoSays> words = m_model.whoSays(record.name);
-    const bool isListed = std::any_of(words.begin(), words.end(), [](const WhoSays& word) {
-        return word.present && word.listed;
-    });
-    if (record.observers() > 0) {
+    const std::vector<ReportedStateRow> reports = m_model.reportedStates(record.name);
+    const bool isListed = std::any_of(
+        reports.begin(), reports.end(),
+        [](const ReportedStateRow& report) { return report.isResponding && report.listed; });
+    if (record.observerCount() > 0) {
         // To list it no more is to hold it for gone, and reads like the contrary of agreeing.
-        summary
-            << (isListed
-                    ? tr("%1 of %2 observers agree").arg(record.agreeing()).arg(record.observers())
-                    : tr("no observer lists it any more"));
+        summary << (isListed ? tr("%1 of %2 observers agree")
+                                   .arg(record.agreeingCount())
+                                   .arg(record.observerCount())
+                             : tr("no observer lists it any more"));
     }
-    if (const auto blind = m_model.blindSince()) {
-        summary << tr("as of %1, nobody has answered since").arg(TextFormat::moment(*blind));
+    if (const auto lostSince = m_model.connectionLostSince()) {
+        summary << tr("as of %1, nobody has answered since").arg(TextFormat::shortTime(*lostSince));
     }
     m_summary->setText(summary.join(QStringLiteral("  ·  ")));
     showBanner(record);
-    m_roundTrip->show(record, m_now);
+    m_roundTrip->showNode(record, m_now);
     m_strip->setHistory(record.history, m_now);
     // What one of many doubts is no state of its history.
-    const int doubted = m_strip->suspicions();
-    m_historyNumbers->setText(doubted > 0 ? tr("%n suspicion(s)", nullptr, doubted) : QString());
-    m_facts->show(record);
-    m_whoSays->setWords(words, m_now);
+    const int suspicions = m_strip->suspicionCount();
+    m_historyNumbers->setText(suspicions > 0 ? tr("%n suspicion(s)", nullptr, suspicions)
+                                             : QString());
+    m_properties->show(record);
+    m_reportedStates->setReports(reports, m_now);
     // A screen reader says a label's name in place of its text, so the name is the text.
     for (QLabel* label : {m_name, m_summary}) {
         label->setAccessibleName(label->text());
     }
-    const bool watched = record.read;
-    const QString reason = !m_noSession.isEmpty() ? m_noSession
-                           : record.self          ? tr("This is our own node")
-                           : watched ? tr("This session only reads: it sends nothing by hand")
-                                     : QString();
+    const bool polled = record.isPolled;
+    const QString reason = !m_noSessionReason.isEmpty() ? m_noSessionReason
+                           : record.isLocal             ? tr("This is our own node")
+                           : polled ? tr("This session only reads: it sends nothing by hand")
+                                    : QString();
     for (QPushButton* button : {m_ping, m_message}) {
-        const QString& why = button == m_ping && reason.isEmpty() ? m_noPing : reason;
-        button->setEnabled(why.isEmpty());
-        button->setToolTip(why);
-        button->setAccessibleDescription(why);
+        const QString& tooltip = button == m_ping && reason.isEmpty() ? m_noPingReason : reason;
+        button->setEnabled(tooltip.isEmpty());
+        button->setToolTip(tooltip);
+        button->setAccessibleDescription(tooltip);
     }
-    m_why->setText(reason.isEmpty() ? m_noPing : reason);
-    m_why->setVisible(!m_why->text().isEmpty());
+    m_disabledReason->setText(reason.isEmpty() ? m_noPingReason : reason);
+    m_disabledReason->setVisible(!m_disabledReason->text().isEmpty());
     m_kill->setVisible(record.demo);
     m_kill->setText(record.running ? tr("Kill") : tr("Restart"));
     m_kill->setIcon(icon(record.running ? QStringLiteral("kill") : QStringLiteral("restart")));
@@ -224,12 +227,12 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
 }
 
 void NodeDetailsView::showBanner(const NodeRecord& record) {
-    const QString sentence = nodeSentence(record, m_now);
-    setLook(*m_sentence->parentWidget(), "banner",
-            QString::fromLatin1(memberStateName(record.state())));
-    m_sentence->setText(sentence);
-    m_sentence->setAccessibleName(sentence);
-    m_sentence->parentWidget()->setVisible(!sentence.isEmpty());
+    const QString text = nodeStatusText(record, m_now);
+    setStyleProperty(*m_statusText->parentWidget(), "banner",
+                     QString::fromLatin1(memberStateName(record.state())));
+    m_statusText->setText(text);
+    m_statusText->setAccessibleName(text);
+    m_statusText->parentWidget()->setVisible(!text.isEmpty());
 }
 
 void NodeDetailsView::retranslate() {
@@ -242,7 +245,7 @@ void NodeDetailsView::retranslate() {
     m_ping->setAccessibleName(tr("Ping this node now"));
     m_message->setText(tr("Message…"));
     m_message->setAccessibleName(tr("Send a message to this node"));
-    tick(m_model.clock());
+    tick(m_model.referenceTime());
 }
 
 }  // namespace swimscope::gui

@@ -8,11 +8,11 @@ class QPushButton;
 namespace swimscope::gui {
 
 class GlyphLabel;
-class NodeFacts;
+class NodeProperties;
 class NodeTableModel;
 class RoundTripSection;
-class StateStrip;
-class WhoSaysList;
+class StateHistoryBar;
+class ReportedStatesView;
 struct NodeRecord;
 
 /// The dock about one node: the sentence, then the numbers, then the evidence. It is one class
@@ -25,9 +25,9 @@ public:
     void setNode(const QString& name);
     QString node() const { return m_node; }
     /// Why nobody can be pinged, and why nothing can be sent at all; empty when it can.
-    void setWhyNot(const QString& noPing, const QString& noSession) {
-        m_noPing = noPing;
-        m_noSession = noSession;
+    void setUnavailableReasons(const QString& noPing, const QString& noSession) {
+        m_noPingReason = noPing;
+        m_noSessionReason = noSession;
     }
     /// What is shown anew; `now` in milliseconds since the epoch.
     void tick(qint64 now);
@@ -38,19 +38,19 @@ Q_SIGNALS:
     void killRequested(const QString& name);
     void restartRequested(const QString& name);
     /// What the observer says of the node is wanted in the Beliefs view; any observer when empty.
-    void beliefRequested(const QString& node, const QString& observer);
+    void memberViewRequested(const QString& node, const QString& observer);
 
 private:
-    QWidget* makeHead();
+    QWidget* makeHeader();
     QWidget* makeHistorySection();
-    QWidget* makeFoot();
+    QWidget* makeFooter();
     void showRecord(const NodeRecord& record);
     void showBanner(const NodeRecord& record);
     void retranslate();
 
     const NodeTableModel& m_model;
-    QString m_noPing;
-    QString m_noSession;
+    QString m_noPingReason;
+    QString m_noSessionReason;
     QString m_node;
     qint64 m_now = 0;
 
@@ -59,14 +59,14 @@ private:
     GlyphLabel* m_glyph;
     QLabel* m_name;
     QLabel* m_summary;
-    QLabel* m_sentence;
+    QLabel* m_statusText;
     RoundTripSection* m_roundTrip;
     QLabel* m_historyNumbers;
-    StateStrip* m_strip;
-    WhoSaysList* m_whoSays;
-    NodeFacts* m_facts;
+    StateHistoryBar* m_strip;
+    ReportedStatesView* m_reportedStates;
+    NodeProperties* m_properties;
     /// Why a button above it is off.
-    QLabel* m_why;
+    QLabel* m_disabledReason;
     QPushButton* m_ping;
     QPushButton* m_message;
     QPushButton* m_kill;

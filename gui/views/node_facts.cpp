@@ -11,23 +11,23 @@ namespace swimscope::gui {
 namespace {
 
 /// More of them are only listed among the observers.
-constexpr int kAccusersListed = 5;
+constexpr int kMaxSuspectersListed = 5;
 
-QString metaName(const NodeRecord& record) {
+QString metadataText(const NodeRecord& record) {
     const QString text = tagsText(record);
-    return record.onlyNamed() ? NodeFacts::tr("not known")
-           : text.isEmpty()   ? NodeFacts::tr("none")
-                              : text;
+    return record.isListedOnlyByApp() ? NodeProperties::tr("not known")
+           : text.isEmpty()           ? NodeProperties::tr("none")
+                                      : text;
 }
 
 /// What its application's state holds and nobody here can show: a line for each part.
-QString unreadText(const NodeRecord& record) {
+QString undecodedStateText(const NodeRecord& record) {
     QStringList lines;
-    if (record.told) {
-        for (const dialect::UnreadPart& part : record.told->unreadParts()) {
+    if (record.memberStatus) {
+        for (const dialect::UndecodedPart& part : record.memberStatus->undecodedParts()) {
             const QString size = TextFormat::size(static_cast<qint64>(part.size));
             lines << (part.name.empty() ? size
-                                        : NodeFacts::tr("%1, %2", "the name of a part, 5 KB")
+                                        : NodeProperties::tr("%1, %2", "the name of a part, 5 KB")
                                               .arg(TextFormat::text(part.name), size));
         }
     }
@@ -35,11 +35,11 @@ QString unreadText(const NodeRecord& record) {
 }
 
 QString versionText(const NodeRecord& record) {
-    if (record.onlyNamed()) {
-        return NodeFacts::tr("not known");
+    if (record.isListedOnlyByApp()) {
+        return NodeProperties::tr("not known");
     }
     const swim::Versions& v = record.versions;
-    return NodeFacts::tr("protocol %1 to %2, speaks %3; delegate %4 to %5, speaks %6")
+    return NodeProperties::tr("protocol %1 to %2, speaks %3; delegate %4 to %5, speaks %6")
         .arg(v.pMin)
         .arg(v.pMax)
         .arg(v.pCur)
@@ -50,53 +50,55 @@ QString versionText(const NodeRecord& record) {
 
 }  // namespace
 
-NodeFacts::NodeFacts(QWidget* parent) : QWidget(parent) {
+NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("factsSection"));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(4);
-    m_accusers = makeFact(QStringLiteral("accusers"));
-    m_meta = makeFact(QStringLiteral("meta"));
+    m_suspectedBy = makeSection(QStringLiteral("accusers"));
+    m_meta = makeSection(QStringLiteral("meta"));
     m_meta.value->setTextFormat(Qt::RichText);
-    m_unread = makeFact(QStringLiteral("unread"));
-    m_versions = makeFact(QStringLiteral("versions"));
-    followLanguage(*this, [this] { retranslate(); });
+    m_undecoded = makeSection(QStringLiteral("unread"));
+    m_versions = makeSection(QStringLiteral("versions"));
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-NodeFacts::Fact NodeFacts::makeFact(const QString& name) {
-    const Fact fact{makeLabel(this, name + QStringLiteral("Title"), TypeRole::Heading),
-                    makeLabel(this, name + QStringLiteral("Value"), TypeRole::Body, "secondary")};
-    fact.value->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    fact.value->setWordWrap(true);
+NodeProperties::Section NodeProperties::makeSection(const QString& name) {
+    const Section section{
+        makeLabel(this, name + QStringLiteral("Title"), TypeRole::Heading),
+        makeLabel(this, name + QStringLiteral("Value"), TypeRole::Body, "secondary")};
+    section.value->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    section.value->setWordWrap(true);
     auto& column = static_cast<QVBoxLayout&>(*layout());
-    column.addWidget(fact.title);
-    column.addWidget(fact.value);
+    column.addWidget(section.title);
+    column.addWidget(section.value);
     column.addSpacing(10);
-    return fact;
+    return section;
 }
 
-void NodeFacts::show(const NodeRecord& record) {
-    QStringList accusers;
-    for (const Accuser& accuser : record.accusers) {
-        accusers << accuserText(accuser);
+void NodeProperties::show(const NodeRecord& record) {
+    QStringList suspecters;
+    for (const Suspecter& suspecter : record.suspectedBy) {
+        suspecters << describeSuspecter(suspecter);
     }
     // Many of them are only listed among the observers, above.
-    const bool told = record.observers() == 0 || record.accuserCount <= kAccusersListed;
-    m_accusers.value->setText(accusers.join(QLatin1Char('\n')));
-    m_accusers.value->setVisible(!accusers.isEmpty() && told);
-    m_accusers.title->setVisible(!m_accusers.value->isHidden());
+    const bool showSuspecters =
+        record.observerCount() == 0 || record.suspecterCount <= kMaxSuspectersListed;
+    m_suspectedBy.value->setText(suspecters.join(QLatin1Char('\n')));
+    m_suspectedBy.value->setVisible(!suspecters.isEmpty() && showSuspecters);
+    m_suspectedBy.title->setVisible(!m_suspectedBy.value->isHidden());
     showMetadata(record);
-    m_unread.value->setText(unreadText(record));
-    m_unread.value->setVisible(!m_unread.value->text().isEmpty());
-    m_unread.title->setVisible(!m_unread.value->isHidden());
+    m_undecoded.value->setText(undecodedStateText(record));
+    m_undecoded.value->setVisible(!m_undecoded.value->text().isEmpty());
+    m_undecoded.title->setVisible(!m_undecoded.value->isHidden());
     m_versions.value->setText(versionText(record));
     // A screen reader says a label's name in place of its text, so the name is the text.
-    for (QLabel* label : {m_accusers.value, m_unread.value, m_versions.value}) {
+    for (QLabel* label : {m_suspectedBy.value, m_undecoded.value, m_versions.value}) {
         label->setAccessibleName(label->text().isEmpty() ? tr("Node details") : label->text());
     }
 }
 
-void NodeFacts::showMetadata(const NodeRecord& record) {
+void NodeProperties::showMetadata(const NodeRecord& record) {
     QStringList lines;
     for (const auto& [key, value] : record.tags) {
         lines << QStringLiteral("%1 <b>%2</b>")
@@ -104,23 +106,23 @@ void NodeFacts::showMetadata(const NodeRecord& record) {
                           TextFormat::text(value).toHtmlEscaped());
     }
     if (lines.isEmpty()) {
-        lines << metaName(record).toHtmlEscaped();
+        lines << metadataText(record).toHtmlEscaped();
     }
     m_meta.value->setText(lines.join(QStringLiteral("<br>")));
-    const bool inRings = record.told && !record.told->ring()->empty();
+    const bool inRings = record.memberStatus && !record.memberStatus->ring()->empty();
     m_meta.title->setText(
-        record.onlyNamed() ? tr("Metadata")
-        : inRings          ? tr("Tags")
-                           : tr("Metadata, %1").arg(TextFormat::size(qint64(record.meta.size()))));
-    m_meta.value->setAccessibleName(metaName(record));
+        record.isListedOnlyByApp() ? tr("Metadata")
+        : inRings                  ? tr("Tags")
+                  : tr("Metadata, %1").arg(TextFormat::size(qint64(record.meta.size()))));
+    m_meta.value->setAccessibleName(metadataText(record));
 }
 
-void NodeFacts::retranslate() {
-    for (const Fact& fact : {m_accusers, m_meta, m_unread, m_versions}) {
-        fact.value->setAccessibleName(tr("Node details"));
+void NodeProperties::retranslate() {
+    for (const Section& section : {m_suspectedBy, m_meta, m_undecoded, m_versions}) {
+        section.value->setAccessibleName(tr("Node details"));
     }
-    m_accusers.title->setText(tr("Who accuses"));
-    m_unread.title->setText(tr("Application state that is not read"));
+    m_suspectedBy.title->setText(tr("Who accuses"));
+    m_undecoded.title->setText(tr("Application state that is not read"));
     m_versions.title->setText(tr("Versions"));
 }
 

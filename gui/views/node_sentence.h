@@ -8,6 +8,6 @@ namespace swimscope::gui {
 
 /// One or two sentences about a node in trouble, as rich text; empty for one that is alive and
 /// well. `now` in milliseconds since the epoch, or of the lab's time.
-QString nodeSentence(const NodeRecord& record, qint64 now);
+QString nodeStatusText(const NodeRecord& record, qint64 now);
 
 }  // namespace swimscope::gui

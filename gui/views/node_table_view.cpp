@@ -14,32 +14,32 @@ namespace {
 
 /// Columns that are not shown at first: what a contact level never fills, and what its other
 /// columns leave no room for. Of Consul and Nomad what their own lists show stands in for the tags.
-QList<int> hiddenAtFirst(ContactLevel contact, const NodeTableModel& model) {
+QList<int> defaultHiddenColumns(AccessMode mode, const NodeTableModel& model) {
     using Model = NodeTableModel;
     QList<int> hidden{Model::Flaps};
     for (int column = Model::Type; column <= Model::Segment; ++column) {
-        if (!model.isTold(column)) {
+        if (!model.hasColumnData(column)) {
             hidden << column;
         }
     }
-    if (model.isTold(Model::Type)) {
-        hidden << Model::Tags << Model::LastHeard;
+    if (model.hasColumnData(Model::Type)) {
+        hidden << Model::Tags << Model::LastSeen;
     }
-    switch (contact) {
-        case ContactLevel::Join:
-            return hidden << Model::Agree << Model::Accusers << Model::LastHeard;
-        case ContactLevel::Peek:
+    switch (mode) {
+        case AccessMode::Join:
+            return hidden << Model::Agreement << Model::SuspectedBy << Model::LastSeen;
+        case AccessMode::ObserveTcp:
             return hidden << Model::Rtt << Model::Loss << Model::Incarnation;
-        case ContactLevel::Tap:
+        case AccessMode::Observe:
             break;
     }
-    return hidden << Model::Loss << Model::StateFor << Model::Incarnation;
+    return hidden << Model::Loss << Model::TimeInState << Model::Incarnation;
 }
 
 /// A pointer that has rested this long is not aiming at a row any more.
-constexpr int kRestMilliseconds = 4000;
+constexpr int kUnfreezeDelayMs = 4000;
 /// A changed value stands out for one to two of these.
-constexpr int kCoolMilliseconds = 250;
+constexpr int kHighlightIntervalMs = 250;
 
 }  // namespace
 
@@ -47,14 +47,14 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
     setUpTable(*this, QStringLiteral("nodeTable"));
     setItemDelegate(new NodeDelegate(this));
     setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_thaw.setSingleShot(true);
-    m_thaw.setInterval(kRestMilliseconds);
-    connect(&m_thaw, &QTimer::timeout, this, [this] { freezeOrder(false); });
-    m_cool.setInterval(kCoolMilliseconds);
-    connect(&m_cool, &QTimer::timeout, this, [this] {
-        m_model->cool();
-        if (!m_model->isWarm()) {
-            m_cool.stop();
+    m_unfreezeTimer.setSingleShot(true);
+    m_unfreezeTimer.setInterval(kUnfreezeDelayMs);
+    connect(&m_unfreezeTimer, &QTimer::timeout, this, [this] { freezeOrder(false); });
+    m_highlightTimer.setInterval(kHighlightIntervalMs);
+    connect(&m_highlightTimer, &QTimer::timeout, this, [this] {
+        m_model->fadeHighlights();
+        if (!m_model->hasHighlights()) {
+            m_highlightTimer.stop();
         }
     });
     setSortingEnabled(true);
@@ -65,12 +65,12 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
     connect(this, &QTableView::doubleClicked, this,
             [this] { Q_EMIT detailsRequested(QString(m_selected)); });
     connect(horizontalHeader(), &QHeaderView::sectionResized, this, [this](int column) {
-        const bool dragged = QGuiApplication::mouseButtons() != Qt::NoButton && !m_widens;
-        if (dragged && column == NodeTableModel::Accusers) {
-            m_columnStates[m_kind.draggedKey()] = true;
+        const bool dragged = QGuiApplication::mouseButtons() != Qt::NoButton && !m_fitting;
+        if (dragged && column == NodeTableModel::SuspectedBy) {
+            m_columnStates[m_columnSet.userResizedKey()] = true;
         }
     });
-    followLanguage(*this, [this] {
+    onLanguageChange(*this, [this] {
         retranslate();
         horizontalHeader()->viewport()->update();
     });
@@ -84,45 +84,47 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
     horizontalHeader()->setSortIndicator(NodeTableModel::StateColumn, Qt::AscendingOrder);
     setSortingEnabled(true);
     resetColumns();
-    connect(model, &NodeTableModel::warmed, this, [this] {
-        if (!m_cool.isActive()) {
-            m_cool.start();
+    connect(model, &NodeTableModel::highlightsAdded, this, [this] {
+        if (!m_highlightTimer.isActive()) {
+            m_highlightTimer.start();
         }
     });
-    connect(model, &NodeTableModel::countsChanged, this, &NodeTableView::followProduct);
+    connect(model, &NodeTableModel::countsChanged, this, &NodeTableView::updateProductColumns);
     connect(model, &QAbstractItemModel::modelReset, this, &NodeTableView::restoreSelection);
     connect(model, &QAbstractItemModel::layoutChanged, this, &NodeTableView::restoreSelection);
     connect(model, &QAbstractItemModel::rowsInserted, this, &NodeTableView::restoreSelection);
 }
 
-int NodeTableView::usualWidth(int column) const {
+int NodeTableView::defaultWidth(int column) const {
     return qRound(nodeColumn(column).width * qMax(1.0, fontMetrics().height() / 18.0));
 }
 
 void NodeTableView::fitColumns() {
-    constexpr int kAccusers = NodeTableModel::Accusers;
+    constexpr int kSuspectedBy = NodeTableModel::SuspectedBy;
     const QHeaderView& header = *horizontalHeader();
     if (m_model == nullptr || header.hiddenSectionCount() == header.count()) {
         return;
     }
-    int place = header.count() - 1;
-    while (header.isSectionHidden(header.logicalIndex(place))) {
-        --place;
+    int index = header.count() - 1;
+    while (header.isSectionHidden(header.logicalIndex(index))) {
+        --index;
     }
-    const int last = header.logicalIndex(place);
-    m_widens = true;
-    if (!isColumnHidden(kAccusers) && !m_columnStates.contains(m_kind.draggedKey())) {
+    const int last = header.logicalIndex(index);
+    m_fitting = true;
+    if (!isColumnHidden(kSuspectedBy) && !m_columnStates.contains(m_columnSet.userResizedKey())) {
         int spare = viewport()->width();
         for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
-            const bool fixed = column != kAccusers && column != last;
-            spare -= isColumnHidden(column) ? 0 : fixed ? columnWidth(column) : usualWidth(column);
+            const bool fixed = column != kSuspectedBy && column != last;
+            spare -= isColumnHidden(column) ? 0
+                     : fixed                ? columnWidth(column)
+                                            : defaultWidth(column);
         }
-        setColumnWidth(kAccusers, usualWidth(kAccusers) + qMax(0, spare) / 2);
+        setColumnWidth(kSuspectedBy, defaultWidth(kSuspectedBy) + qMax(0, spare) / 2);
     }
     // Qt does so when the table gets another size, and not when its columns do.
-    const int others = header.length() - columnWidth(last);
-    setColumnWidth(last, qMax(header.minimumSectionSize(), viewport()->width() - others));
-    m_widens = false;
+    const int otherWidth = header.length() - columnWidth(last);
+    setColumnWidth(last, qMax(header.minimumSectionSize(), viewport()->width() - otherWidth));
+    m_fitting = false;
 }
 
 void NodeTableView::resizeEvent(QResizeEvent* event) {
@@ -132,58 +134,58 @@ void NodeTableView::resizeEvent(QResizeEvent* event) {
 
 void NodeTableView::resetColumns() {
     for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
-        setColumnWidth(column, usualWidth(column));
+        setColumnWidth(column, defaultWidth(column));
     }
-    const QList<int> hidden = hiddenAtFirst(m_kind.contact, *m_model);
+    const QList<int> hidden = defaultHiddenColumns(m_columnSet.mode, *m_model);
     for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
         setColumnHidden(column, hidden.contains(column));
     }
     fitColumns();
 }
 
-QString NodeTableView::Kind::key() const {
-    const auto level = [this] {
-        switch (contact) {
-            case ContactLevel::Join:
+QString NodeTableView::ColumnSet::key() const {
+    const auto modeName = [this] {
+        switch (mode) {
+            case AccessMode::Join:
                 return QStringLiteral("join");
-            case ContactLevel::Peek:
+            case AccessMode::ObserveTcp:
                 return QStringLiteral("peek");
-            case ContactLevel::Tap:
+            case AccessMode::Observe:
                 break;
         }
         return QStringLiteral("tap");
     };
     // What was kept of a table with other columns is of no use.
     return QStringLiteral("%1-%2%3")
-        .arg(level())
+        .arg(modeName())
         .arg(int(NodeTableModel::ColumnCount))
         .arg(product ? QStringLiteral("-product") : QString());
 }
 
-QString NodeTableView::Kind::draggedKey() const {
+QString NodeTableView::ColumnSet::userResizedKey() const {
     return key() + QStringLiteral("-accusers");
 }
 
-void NodeTableView::followProduct() {
-    const bool product = m_model->isTold(NodeTableModel::Type);
-    if (product != m_kind.product) {
-        m_columnStates[m_kind.key()] = horizontalHeader()->saveState();
-        m_kind.product = product;
+void NodeTableView::updateProductColumns() {
+    const bool product = m_model->hasColumnData(NodeTableModel::Type);
+    if (product != m_columnSet.product) {
+        m_columnStates[m_columnSet.key()] = horizontalHeader()->saveState();
+        m_columnSet.product = product;
         restoreColumns();
     }
 }
 
-void NodeTableView::setContact(ContactLevel contact) {
-    if (contact == m_kind.contact) {
+void NodeTableView::setMode(AccessMode mode) {
+    if (mode == m_columnSet.mode) {
         return;
     }
-    m_columnStates[m_kind.key()] = horizontalHeader()->saveState();
-    m_kind.contact = contact;
+    m_columnStates[m_columnSet.key()] = horizontalHeader()->saveState();
+    m_columnSet.mode = mode;
     restoreColumns();
 }
 
 void NodeTableView::restoreColumns() {
-    const QByteArray state = m_columnStates.value(m_kind.key()).toByteArray();
+    const QByteArray state = m_columnStates.value(m_columnSet.key()).toByteArray();
     const int sorted = horizontalHeader()->sortIndicatorSection();
     const Qt::SortOrder order = horizontalHeader()->sortIndicatorOrder();
     if (state.isEmpty() || !horizontalHeader()->restoreState(state)) {
@@ -197,7 +199,7 @@ void NodeTableView::restoreColumns() {
 
 QVariantMap NodeTableView::columnStates() const {
     QVariantMap states = m_columnStates;
-    states[m_kind.key()] = horizontalHeader()->saveState();
+    states[m_columnSet.key()] = horizontalHeader()->saveState();
     return states;
 }
 
@@ -263,16 +265,17 @@ void NodeTableView::showColumnMenu(const QPoint& globalPos) {
         action->setCheckable(true);
         action->setChecked(!isColumnHidden(column));
         // Without a header there is nothing left to bring the others back.
-        offer(*action,
-              visible > 1 || isColumnHidden(column) ? QString() : tr("One column always stays"));
+        setDisabledReason(*action, visible > 1 || isColumnHidden(column)
+                                       ? QString()
+                                       : tr("One column always stays"));
         connect(action, &QAction::toggled, this,
-                [this, column](bool shown) { setColumnHidden(column, !shown); });
+                [this, column](bool checked) { setColumnHidden(column, !checked); });
     }
     menu.exec(globalPos);
 }
 
 void NodeTableView::freezeOrder(bool frozen) {
-    frozen ? m_thaw.start() : m_thaw.stop();
+    frozen ? m_unfreezeTimer.start() : m_unfreezeTimer.stop();
     if (m_model != nullptr) {
         m_model->setOrderFrozen(frozen);
     }

@@ -21,7 +21,7 @@ public:
 
     /// Columns shown, their widths and order are remembered for each contact level, since none
     /// fills them all.
-    void setContact(ContactLevel contact);
+    void setMode(AccessMode mode);
     /// For the settings: a header state by contact level, and what was chosen by hand.
     QVariantMap columnStates() const;
     void setColumnStates(const QVariantMap& states);
@@ -48,35 +48,35 @@ protected:
 private:
     void freezeOrder(bool frozen);
     void resetColumns();
-    int usualWidth(int column) const;
+    int defaultWidth(int column) const;
     /// Accusers are several long names: they get half of what all columns leave, unless somebody
     /// has dragged them, and the last column the rest. It also yields first, before the table
     /// scrolls.
     void fitColumns();
     /// Consul's and Nomad's clusters have columns of their own, remembered apart.
-    void followProduct();
+    void updateProductColumns();
     void restoreColumns();
     void restoreSelection();
     void retranslate();
 
     NodeTableModel* m_model = nullptr;
     /// What the columns are those of.
-    struct Kind {
-        ContactLevel contact = ContactLevel::Join;
+    struct ColumnSet {
+        AccessMode mode = AccessMode::Join;
         /// A cluster of Consul or Nomad.
         bool product = false;
 
         QString key() const;
         /// Stands for that the accusers' width was chosen by hand.
-        QString draggedKey() const;
+        QString userResizedKey() const;
     };
-    Kind m_kind;
+    ColumnSet m_columnSet;
     QVariantMap m_columnStates;
     QString m_selected;
-    QTimer m_thaw;
-    QTimer m_cool;
+    QTimer m_unfreezeTimer;
+    QTimer m_highlightTimer;
     bool m_restoring = false;
-    bool m_widens = false;
+    bool m_fitting = false;
 };
 
 }  // namespace swimscope::gui

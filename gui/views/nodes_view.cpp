@@ -15,7 +15,7 @@
 
 namespace swimscope::gui {
 
-NodesView::NodesView(NodeTableModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
+NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("nodesView"));
     m_filter = new FilterBar(this);
     m_notAlive = m_filter->addChip(QStringLiteral("chipNotAlive"), QStringLiteral("!state:alive"));
@@ -43,70 +43,70 @@ NodesView::NodesView(NodeTableModel& model, QWidget* parent) : QWidget(parent), 
     m_filter->setCompleter([this](const QString& upToCursor) {
         return completeFilter(upToCursor, m_model.vocabulary());
     });
-    connect(m_filter, &FilterBar::filterChanged, this, &NodesView::applyFilter);
-    connect(m_filter, &FilterBar::left, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_filter, &FilterBar::filterChanged, this, &NodesPage::applyFilter);
+    connect(m_filter, &FilterBar::exitRequested, m_table, qOverload<>(&QWidget::setFocus));
     connect(m_clearFilter, &QPushButton::clicked, this, [this] { m_filter->setText({}); });
     connect(m_columns, &QToolButton::clicked, this, [this] {
         m_table->showColumnMenu(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
     });
-    connect(&model, &NodeTableModel::countsChanged, this, &NodesView::refresh);
-    connect(&model, &QAbstractItemModel::rowsInserted, this, &NodesView::refresh);
-    connect(&model, &QAbstractItemModel::rowsRemoved, this, &NodesView::refresh);
-    connect(&model, &QAbstractItemModel::modelReset, this, &NodesView::refresh);
-    connect(&model, &QAbstractItemModel::layoutChanged, this, &NodesView::refresh);
-    followLanguage(*this, [this] { retranslate(); });
+    connect(&model, &NodeTableModel::countsChanged, this, &NodesPage::refresh);
+    connect(&model, &QAbstractItemModel::rowsInserted, this, &NodesPage::refresh);
+    connect(&model, &QAbstractItemModel::rowsRemoved, this, &NodesPage::refresh);
+    connect(&model, &QAbstractItemModel::modelReset, this, &NodesPage::refresh);
+    connect(&model, &QAbstractItemModel::layoutChanged, this, &NodesPage::refresh);
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-void NodesView::focusFilter() {
+void NodesPage::focusFilter() {
     m_filter->focusField();
 }
 
-void NodesView::setFilter(const QString& text) {
+void NodesPage::setFilter(const QString& text) {
     m_filter->setText(text);
 }
 
-void NodesView::reveal(const QString& name) {
+void NodesPage::revealNode(const QString& name) {
     if (m_model.rowOf(name) < 0 && m_model.record(name) != nullptr) {
         setFilter({});
     }
 }
 
-PlainTable NodesView::plainRows(Rows which) const {
-    return plainNodes(m_model, rowsOf(*m_table, which));
+ExportTable NodesPage::plainRows(Rows which) const {
+    return exportNodes(m_model, rowIndexes(*m_table, which));
 }
 
-TablePage::Subject NodesView::subject() const {
+TablePage::RowContext NodesPage::rowContext() const {
     const QString name = m_table->selectedNode();
     const NodeRecord* node = m_model.record(name);
     return {{name},
-            node ? nodeFilterTerm(*node, m_table->currentIndex().column(), m_model.clock())
+            node ? nodeFilterTerm(*node, m_table->currentIndex().column(), m_model.referenceTime())
                  : QString()};
 }
 
-QStringList NodesView::chosenMembers() const {
+QStringList NodesPage::selectedMembers() const {
     QStringList names;
-    for (const int row : rowsOf(*m_table, Rows::Chosen)) {
+    for (const int row : rowIndexes(*m_table, Rows::Selected)) {
         names << m_model.index(row, 0).data(NodeTableModel::NodeNameRole).toString();
     }
     return names;
 }
 
-void NodesView::filterBy(const QString& term) {
-    setFilter(narrowedFilter(m_filter->text(), term));
+void NodesPage::filterBy(const QString& term) {
+    setFilter(appendFilterTerm(m_filter->text(), term));
 }
 
-QStringList NodesView::filterHistory() const {
+QStringList NodesPage::filterHistory() const {
     return m_filter->history();
 }
 
-void NodesView::setFilterHistory(const QStringList& filters) {
+void NodesPage::setFilterHistory(const QStringList& filters) {
     m_filter->setHistory(filters);
 }
 
-void NodesView::applyFilter(const QString& text) {
+void NodesPage::applyFilter(const QString& text) {
     const QString error = m_model.setFilter(text);
-    m_filter->setError(error, m_model.isFilterIncomplete() ? FilterBar::Trouble::Incomplete
-                                                           : FilterBar::Trouble::Wrong);
+    m_filter->setError(error, m_model.isFilterIncomplete() ? FilterBar::ErrorKind::Incomplete
+                                                           : FilterBar::ErrorKind::Invalid);
     if (!error.isEmpty()) {
         // What is not understood filters nothing; rows of an earlier filter would look like its
         // own.
@@ -115,29 +115,31 @@ void NodesView::applyFilter(const QString& text) {
     refresh();
 }
 
-void NodesView::refresh() {
+void NodesPage::refresh() {
     const int total = m_model.totalCount();
-    const int shown = m_model.rowCount();
-    m_filter->setCount(shown == total ? tr("%n node(s)", nullptr, total)
-                                      : tr("%1 of %n node(s)", nullptr, total).arg(shown));
-    const int suspects = m_model.countOf(MemberState::Suspect);
-    const int notAlive = total - m_model.countOf(MemberState::Alive);
+    const int visibleCount = m_model.rowCount();
+    m_filter->setCount(visibleCount == total
+                           ? tr("%n node(s)", nullptr, total)
+                           : tr("%1 of %n node(s)", nullptr, total).arg(visibleCount));
+    const int suspects = m_model.countByState(MemberState::Suspect);
+    const int notAlive = total - m_model.countByState(MemberState::Alive);
     m_notAlive->setText(tr("not alive %1").arg(notAlive));
     m_suspects->setText(tr("suspect %1").arg(suspects));
-    const QString silent = m_model.silentViewpoint();
-    m_emptyText->setText(!silent.isEmpty() ? tr("%1 does not run; it knows nobody.").arg(silent)
+    const QString stoppedViewpoint = m_model.stoppedViewpoint();
+    m_emptyText->setText(!stoppedViewpoint.isEmpty()
+                             ? tr("%1 does not run; it knows nobody.").arg(stoppedViewpoint)
                          : total == 0 ? tr("No nodes yet. They appear as soon as a member answers.")
                                       : tr("0 of %n node(s) match the filter.", nullptr, total));
     m_clearFilter->setVisible(total > 0);
-    m_empty->setVisible(shown == 0);
+    m_empty->setVisible(visibleCount == 0);
 }
 
-void NodesView::resizeEvent(QResizeEvent* event) {
+void NodesPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     m_empty->setGeometry(0, 0, m_table->viewport()->width(), m_empty->sizeHint().height());
 }
 
-void NodesView::retranslate() {
+void NodesPage::retranslate() {
     setAccessibleName(tr("Nodes"));
     m_filter->setPlaceholder(tr("Filter, such as state:suspect rtt>50"));
     m_filter->setHelp(

@@ -15,19 +15,19 @@ class NodeTableModel;
 class NodeTableView;
 
 /// The Nodes page: filter, table, and the sentence that stands in for an empty table.
-class NodesView final : public QWidget, public TablePage {
+class NodesPage final : public QWidget, public TablePage {
     Q_OBJECT
 
 public:
-    explicit NodesView(NodeTableModel& model, QWidget* parent = nullptr);
+    explicit NodesPage(NodeTableModel& model, QWidget* parent = nullptr);
     NodeTableView& table() { return *m_table; }
     void focusFilter();
     void setFilter(const QString& text);
     /// Clears a filter that hides this node.
-    void reveal(const QString& name);
-    PlainTable plainRows(Rows which) const override;
-    Subject subject() const override;
-    QStringList chosenMembers() const override;
+    void revealNode(const QString& name);
+    ExportTable plainRows(Rows which) const override;
+    RowContext rowContext() const override;
+    QStringList selectedMembers() const override;
     void filterBy(const QString& term) override;
     /// Filters used before, the newest first.
     QStringList filterHistory() const;

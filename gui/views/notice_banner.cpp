@@ -29,7 +29,7 @@ NoticeBanner::NoticeBanner(const SessionStatus& status, QWidget* parent)
         refresh();
     });
     connect(&status, &SessionStatus::changed, this, &NoticeBanner::refresh);
-    followLanguage(*this, [this] { refresh(); });
+    onLanguageChange(*this, [this] { refresh(); });
 }
 
 void NoticeBanner::refresh() {
@@ -37,7 +37,8 @@ void NoticeBanner::refresh() {
     const bool isError = m_status.noticeIsError();
     m_text->setText(text);
     m_glyph->setGlyph(isError ? Glyph::Error : Glyph::Warning);
-    setLook(*this, "banner", isError ? QStringLiteral("error") : QStringLiteral("warning"));
+    setStyleProperty(*this, "banner",
+                     isError ? QStringLiteral("error") : QStringLiteral("warning"));
     m_text->setAccessibleName(text.isEmpty() ? tr("Notice") : text);
     m_dismiss->setToolTip(tr("Dismiss"));
     m_dismiss->setAccessibleName(tr("Dismiss this notice"));
@@ -46,8 +47,8 @@ void NoticeBanner::refresh() {
         m_dismissed.clear();
     }
     // What the doctor says of the same failure says more, and stands right above.
-    const bool told = m_status.failure() != nullptr && !isError;
-    setVisible(!text.isEmpty() && text != m_dismissed && !told);
+    const bool coveredByFailure = m_status.failure() != nullptr && !isError;
+    setVisible(!text.isEmpty() && text != m_dismissed && !coveredByFailure);
 }
 
 }  // namespace swimscope::gui

@@ -29,12 +29,12 @@ void installAccessible() {
 ///     static QRect rect(const Widget&, Key);  // on the screen
 ///     static void mark(const Widget&, Key, QAccessible::State&);  // selected, focused, offscreen
 template <typename Items>
-class PaintedItem : public QAccessibleInterface {
+class AccessibleItem : public QAccessibleInterface {
 public:
     using Widget = typename Items::Widget;
     using Key = typename Items::Key;
 
-    PaintedItem(Widget& widget, Key key) : m_widget(&widget), m_key(key) {}
+    AccessibleItem(Widget& widget, Key key) : m_widget(&widget), m_key(key) {}
 
     bool isValid() const override { return m_widget && Items::has(*m_widget, m_key); }
     QObject* object() const override { return nullptr; }
@@ -45,8 +45,9 @@ public:
     QAccessibleInterface* child(int) const override { return nullptr; }
     int childCount() const override { return 0; }
     int indexOfChild(const QAccessibleInterface*) const override { return -1; }
-    QString text(QAccessible::Text what) const override {
-        return isValid() && what == QAccessible::Name ? Items::text(*m_widget, m_key) : QString();
+    QString text(QAccessible::Text textType) const override {
+        return isValid() && textType == QAccessible::Name ? Items::text(*m_widget, m_key)
+                                                          : QString();
     }
     void setText(QAccessible::Text, const QString&) override {}
     QRect rect() const override { return isValid() ? Items::rect(*m_widget, m_key) : QRect(); }
@@ -74,23 +75,23 @@ private:
 /// Items are made when somebody asks for them. At most kMost are kept, so that a reader that walks
 /// over 25 million cells costs no memory.
 template <typename Item>
-class PaintedItems {
+class AccessibleItemCache {
 public:
-    static constexpr std::size_t kMost = 4096;
+    static constexpr std::size_t kMaxItems = 4096;
     using Key = typename Item::Key;
 
-    PaintedItems() = default;
-    PaintedItems(const PaintedItems&) = delete;
-    PaintedItems& operator=(const PaintedItems&) = delete;
-    ~PaintedItems() { forget(); }
+    AccessibleItemCache() = default;
+    AccessibleItemCache(const AccessibleItemCache&) = delete;
+    AccessibleItemCache& operator=(const AccessibleItemCache&) = delete;
+    ~AccessibleItemCache() { clear(); }
 
     QAccessibleInterface* item(typename Item::Widget& widget, const Key& key) {
         const auto known = m_ids.find(key);
         if (known != m_ids.end()) {
             return QAccessible::accessibleInterface(known->second);
         }
-        if (m_ids.size() >= kMost) {
-            forget();
+        if (m_ids.size() >= kMaxItems) {
+            clear();
         }
         auto* item = new Item(widget, key);
         m_ids[key] = QAccessible::registerAccessibleInterface(item);
@@ -107,7 +108,7 @@ public:
     }
 
 private:
-    void forget() {
+    void clear() {
         for (const auto& entry : m_ids) {
             QAccessible::deleteAccessibleInterface(entry.second);
         }
@@ -123,11 +124,11 @@ private:
 ///     static int current(const Widget&);  // -1: none
 ///     static int at(const Widget&, const QPoint&);  // in the widget; -1: none
 template <typename Items>
-class PaintedList final : public QAccessibleWidget {
+class AccessibleList final : public QAccessibleWidget {
 public:
     using Widget = typename Items::Widget;
 
-    explicit PaintedList(Widget* list) : QAccessibleWidget(list, QAccessible::List) {}
+    explicit AccessibleList(Widget* list) : QAccessibleWidget(list, QAccessible::List) {}
 
     int childCount() const override { return Items::count(list()); }
     QAccessibleInterface* child(int index) const override {
@@ -146,7 +147,7 @@ public:
 private:
     Widget& list() const { return *static_cast<Widget*>(widget()); }
 
-    mutable PaintedItems<PaintedItem<Items>> m_items;
+    mutable AccessibleItemCache<AccessibleItem<Items>> m_items;
 };
 
 }  // namespace swimscope::gui

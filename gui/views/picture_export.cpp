@@ -14,11 +14,11 @@ namespace {
 
 constexpr double kPrintRatio = 2;
 
-struct PictureExport {
-    Q_DECLARE_TR_FUNCTIONS(PictureExport)
+struct ImageExport {
+    Q_DECLARE_TR_FUNCTIONS(ImageExport)
 };
 
-QByteArray asSvg(QWidget& widget) {
+QByteArray renderSvg(QWidget& widget) {
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
     QSvgGenerator generator;
@@ -31,7 +31,7 @@ QByteArray asSvg(QWidget& widget) {
     return buffer.data();
 }
 
-QByteArray asPng(QWidget& widget) {
+QByteArray renderPng(QWidget& widget) {
     QImage image(widget.size() * kPrintRatio, QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(kPrintRatio);
     image.fill(widget.palette().color(QPalette::Window));
@@ -44,15 +44,15 @@ QByteArray asPng(QWidget& widget) {
 
 }  // namespace
 
-QString exportPicture(QWidget& widget, const QString& path) {
+QString exportImage(QWidget& widget, const QString& path) {
     const QString kind = QFileInfo(path).suffix().toLower();
     if (kind != QLatin1String("svg") && kind != QLatin1String("png")) {
-        return PictureExport::tr("A picture's name ends in .png or .svg");
+        return ImageExport::tr("A picture's name ends in .png or .svg");
     }
-    const QByteArray bytes = kind == QLatin1String("svg") ? asSvg(widget) : asPng(widget);
+    const QByteArray bytes = kind == QLatin1String("svg") ? renderSvg(widget) : renderPng(widget);
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit()) {
-        return PictureExport::tr("%1 cannot be written: %2").arg(path, file.errorString());
+        return ImageExport::tr("%1 cannot be written: %2").arg(path, file.errorString());
     }
     return {};
 }

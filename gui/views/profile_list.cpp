@@ -25,7 +25,7 @@ QWidget* makeProfileRow(QWidget* parent, const ClusterProfile& profile, const QS
     row->setObjectName(QStringLiteral("profileRow"));
     row->setAttribute(Qt::WA_TransparentForMouseEvents);
     QLabel* swatch = makeLabel(row, QStringLiteral("profileSwatch"));
-    swatch->setPixmap(clusterSwatch(clusterColour(profile.colour), kSwatchSize));
+    swatch->setPixmap(clusterSwatch(clusterColor(profile.color), kSwatchSize));
     swatch->setAccessibleName(profile.name);
     QLabel* name = makeLabel(row, QStringLiteral("profileRowName"));
     name->setText(profile.name);
@@ -74,14 +74,14 @@ ProfileList::ProfileList(const ProfileStore& store, QWidget* parent)
     column->addWidget(m_problems);
     column->addWidget(makeTools());
     connect(m_list, &QListWidget::currentItemChanged, this, [this](QListWidgetItem* item) {
-        if (item && item->data(Qt::UserRole).toString() != m_chosen) {
-            m_chosen = item->data(Qt::UserRole).toString();
+        if (item && item->data(Qt::UserRole).toString() != m_selectedId) {
+            m_selectedId = item->data(Qt::UserRole).toString();
             retranslate();
-            Q_EMIT profileChosen(QString(m_chosen));
+            Q_EMIT profileSelected(QString(m_selectedId));
         }
     });
     connect(&store, &ProfileStore::changed, this, &ProfileList::rebuild);
-    followLanguage(*this, [this] { rebuild(); });
+    onLanguageChange(*this, [this] { rebuild(); });
 }
 
 QWidget* ProfileList::makeTools() {
@@ -113,24 +113,24 @@ QWidget* ProfileList::makeTools() {
     return tools;
 }
 
-void ProfileList::setChosen(const QString& id) {
+void ProfileList::setSelectedId(const QString& id) {
     // The list may be just telling of this choice, and has to outlive that.
-    if (m_chosen != id) {
-        m_chosen = id;
+    if (m_selectedId != id) {
+        m_selectedId = id;
         rebuild();
     }
 }
 
 void ProfileList::rebuild() {
-    const QSignalBlocker quiet(m_list);
+    const QSignalBlocker blocker(m_list);
     m_list->clear();
     const int height = fontMetrics().height() + 14;
-    auto* fresh = new QListWidgetItem(icon(QStringLiteral("plus"), IconTone::Secondary),
-                                      tr("New connection"), m_list);
-    fresh->setData(Qt::UserRole, QString());
-    fresh->setToolTip(fresh->text());
-    fresh->setSizeHint({0, height});
-    m_list->setCurrentItem(fresh);
+    auto* newItem = new QListWidgetItem(icon(QStringLiteral("plus"), IconTone::Secondary),
+                                        tr("New connection"), m_list);
+    newItem->setData(Qt::UserRole, QString());
+    newItem->setToolTip(newItem->text());
+    newItem->setSizeHint({0, height});
+    m_list->setCurrentItem(newItem);
     for (const ClusterProfile& profile : m_store.profiles()) {
         // The text is for the keyboard's search and for screen readers; the row paints it.
         auto* item = new QListWidgetItem(m_list);
@@ -141,7 +141,7 @@ void ProfileList::rebuild() {
             (QStringList{profile.name} + profile.settings.seeds).join(QLatin1Char('\n'))));
         item->setSizeHint({0, height});
         m_list->setItemWidget(item, makeProfileRow(m_list, profile, tr("prod")));
-        if (profile.id == m_chosen) {
+        if (profile.id == m_selectedId) {
             m_list->setCurrentItem(item);
         }
     }
@@ -153,24 +153,24 @@ void ProfileList::retranslate() {
     m_list->setAccessibleName(m_title->text());
     m_empty->setText(tr("None yet. Save keeps a connection under a name."));
     m_empty->setVisible(m_store.profiles().isEmpty());
-    const QStringList& problems = m_store.problems();
+    const QStringList& problems = m_store.loadErrors();
     m_problems->setVisible(!problems.isEmpty());
     m_problems->setText(problems.value(0));
     m_problems->setToolTip(problems.join(QLatin1Char('\n')));
-    const bool any = !m_chosen.isEmpty();
+    const bool any = !m_selectedId.isEmpty();
     const QString none = tr("Choose a profile first");
-    const auto say = [&](QWidget& button, const QString& words, bool needsOne) {
-        button.setEnabled(any || !needsOne);
-        button.setToolTip(any || !needsOne ? words : none);
-        button.setAccessibleName(words);
-        button.setAccessibleDescription(any || !needsOne ? QString() : none);
+    const auto setUpButton = [&](QWidget& button, const QString& label, bool needsProfile) {
+        button.setEnabled(any || !needsProfile);
+        button.setToolTip(any || !needsProfile ? label : none);
+        button.setAccessibleName(label);
+        button.setAccessibleDescription(any || !needsProfile ? QString() : none);
     };
-    say(*m_copy, tr("Copy the profile, without its keys"), true);
-    say(*m_delete, tr("Delete the profile…"), true);
+    setUpButton(*m_copy, tr("Copy the profile, without its keys"), true);
+    setUpButton(*m_delete, tr("Delete the profile…"), true);
     m_import->setText(tr("Import…"));
     m_export->setText(tr("Export…"));
-    say(*m_import, tr("Import a profile from a file"), false);
-    say(*m_export, tr("Export the profile to a file, without its keys"), true);
+    setUpButton(*m_import, tr("Import a profile from a file"), false);
+    setUpButton(*m_export, tr("Export the profile to a file, without its keys"), true);
 }
 
 }  // namespace swimscope::gui

@@ -20,11 +20,11 @@ class ProfileList final : public QFrame {
 public:
     explicit ProfileList(const ProfileStore& store, QWidget* parent = nullptr);
     /// Empty: the new connection.
-    QString chosen() const { return m_chosen; }
-    void setChosen(const QString& id);
+    QString selectedId() const { return m_selectedId; }
+    void setSelectedId(const QString& id);
 
 Q_SIGNALS:
-    void profileChosen(const QString& id);
+    void profileSelected(const QString& id);
     void copyRequested();
     void deleteRequested();
     void importRequested();
@@ -36,7 +36,7 @@ private:
     void retranslate();
 
     const ProfileStore& m_store;
-    QString m_chosen;
+    QString m_selectedId;
     QLabel* m_title;
     QListWidget* m_list;
     QLabel* m_empty;

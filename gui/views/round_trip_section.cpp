@@ -12,8 +12,8 @@
 namespace swimscope::gui {
 namespace {
 
-QString hundredths(std::optional<double> value) {
-    return value ? QLocale().toString(*value, 'f', 2) : TextFormat::none();
+QString formatTwoDecimals(std::optional<double> value) {
+    return value ? QLocale().toString(*value, 'f', 2) : TextFormat::placeholder();
 }
 
 }  // namespace
@@ -21,29 +21,29 @@ QString hundredths(std::optional<double> value) {
 RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("rttSection"));
     QLabel* title = makeLabel(this, QStringLiteral("rttTitle"), TypeRole::Heading);
-    m_figures = makeLabel(this, QStringLiteral("rttNumbers"), TypeRole::Small, "secondary");
-    m_figures->setWordWrap(true);
+    m_statistics = makeLabel(this, QStringLiteral("rttNumbers"), TypeRole::Small, "secondary");
+    m_statistics->setWordWrap(true);
     m_chart = new RttChart(this);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(4);
     column->addWidget(title);
-    column->addWidget(m_figures);
+    column->addWidget(m_statistics);
     column->addWidget(m_chart);
-    followLanguage(*title, [title] { title->setText(tr("Round trip")); });
+    onLanguageChange(*title, [title] { title->setText(tr("Round trip")); });
 }
 
-void RoundTripSection::show(const NodeRecord& record, qint64 now) {
+void RoundTripSection::showNode(const NodeRecord& record, qint64 now) {
     m_chart->setSamples(record.rtt, now);
-    m_chart->setVisible(!record.self);
+    m_chart->setVisible(!record.isLocal);
     // Who only reads tables measures nothing, and whoever has left owes no answer.
-    setVisible(record.state() != MemberState::Left && (!record.read || !record.rtt.empty()));
-    m_figures->setText(figures(record));
+    setVisible(record.state() != MemberState::Left && (!record.isPolled || !record.rtt.empty()));
+    m_statistics->setText(formatStatistics(record));
 }
 
-QString RoundTripSection::figures(const NodeRecord& record) {
+QString RoundTripSection::formatStatistics(const NodeRecord& record) {
     const RttSummary summary = record.rttSummary();
-    if (record.self) {
+    if (record.isLocal) {
         return tr("we do not ping ourselves");
     }
     if (summary.samples == 0) {
@@ -51,7 +51,8 @@ QString RoundTripSection::figures(const NodeRecord& record) {
     }
     const QString times =
         tr("min %1  median %2  p99 %3 ms")
-            .arg(hundredths(summary.min), hundredths(summary.median), hundredths(summary.p99));
+            .arg(formatTwoDecimals(summary.min), formatTwoDecimals(summary.median),
+                 formatTwoDecimals(summary.p99));
     return summary.lossPercent
                ? tr("%1  loss %2 %").arg(times, TextFormat::percent(summary.lossPercent))
                : times;

@@ -18,12 +18,12 @@ class RoundTripSection final : public QWidget {
 public:
     explicit RoundTripSection(QWidget* parent = nullptr);
     /// `now` in milliseconds since the epoch.
-    void show(const NodeRecord& record, qint64 now);
+    void showNode(const NodeRecord& record, qint64 now);
 
 private:
-    static QString figures(const NodeRecord& record);
+    static QString formatStatistics(const NodeRecord& record);
 
-    QLabel* m_figures;
+    QLabel* m_statistics;
     RttChart* m_chart;
 };
 

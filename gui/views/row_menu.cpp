@@ -24,18 +24,18 @@ namespace swimscope::gui {
 namespace {
 
 /// A finding may be about thousands.
-constexpr qsizetype kMostMembers = 12;
+constexpr qsizetype kMaxMenuNodes = 12;
 /// In pixels at normal zoom; a peer's words may be long.
-constexpr int kMostWords = 280;
+constexpr int kMaxMenuTextWidth = 280;
 
 /// A peer's words as a menu shows them: no mnemonic, and not wider than a menu may be.
-QString menuWords(const QMenu& menu, const QString& text) {
-    return elideMiddle(text.simplified(), menu.font(), scaled(kMostWords))
+QString menuText(const QMenu& menu, const QString& text) {
+    return elideMiddle(text.simplified(), menu.font(), scaled(kMaxMenuTextWidth))
         .replace(QLatin1Char('&'), QLatin1String("&&"));
 }
 
 QMenu* addMenu(QMenu& menu, const QString& member) {
-    QMenu* inner = menu.addMenu(menuWords(menu, member));
+    QMenu* inner = menu.addMenu(menuText(menu, member));
     inner->setToolTipsVisible(true);
     inner->menuAction()->setToolTip(TextFormat::toolTip(member));
     return inner;
@@ -43,15 +43,15 @@ QMenu* addMenu(QMenu& menu, const QString& member) {
 
 }  // namespace
 
-RowMenu::RowMenu(const NodeTableModel& nodes, const BeliefsModel& beliefs,
+RowMenu::RowMenu(const NodeTableModel& nodes, const MemberViewsModel& memberViews,
                  const SessionStatus& status, QObject* parent)
-    : QObject(parent), m_nodes(nodes), m_beliefs(beliefs), m_status(status) {
+    : QObject(parent), m_nodes(nodes), m_memberViews(memberViews), m_status(status) {
     setObjectName(QStringLiteral("rowMenus"));
 }
 
-void RowMenu::serve(QAbstractScrollArea& view, TablePage& page, ViewRail::View place) {
-    const auto openAt = [this, &view, &page, place](const QPoint& at) {
-        open(view, page, place, at);
+void RowMenu::attach(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId) {
+    const auto openAt = [this, &view, &page, pageId](const QPoint& at) {
+        open(view, page, pageId, at);
     };
     view.setContextMenuPolicy(Qt::CustomContextMenu);
     connect(&view, &QWidget::customContextMenuRequested, this, openAt);
@@ -61,90 +61,93 @@ void RowMenu::serve(QAbstractScrollArea& view, TablePage& page, ViewRail::View p
                 openAt(view.inputMethodQuery(Qt::ImCursorRectangle).toRect().center());
             });
     connect(new QShortcut(QKeySequence::Copy, &view, nullptr, nullptr, Qt::WidgetShortcut),
-            &QShortcut::activated, this, [&page] { copyRows(page, Form::Text); });
+            &QShortcut::activated, this, [&page] { copyRows(page, CopyFormat::Text); });
 }
 
-void RowMenu::copyRows(const TablePage& page, Form form) {
-    const QString text =
-        form == Form::Json ? asJson(page.plainRows(TablePage::Rows::Chosen)) : page.chosenText();
+void RowMenu::copyRows(const TablePage& page, CopyFormat format) {
+    const QString text = format == CopyFormat::Json
+                             ? toJson(page.plainRows(TablePage::Rows::Selected))
+                             : page.selectedText();
     if (!text.isEmpty()) {
         QGuiApplication::clipboard()->setText(text);
     }
 }
 
-void RowMenu::open(QAbstractScrollArea& view, TablePage& page, ViewRail::View place,
+void RowMenu::open(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId,
                    const QPoint& at) {
-    if (page.plainRows(TablePage::Rows::Chosen).count == 0) {
+    if (page.plainRows(TablePage::Rows::Selected).count == 0) {
         return;
     }
     QMenu menu(&view);
     menu.setObjectName(QStringLiteral("rowMenu"));
     menu.setAccessibleName(tr("Row"));
     menu.setToolTipsVisible(true);
-    const QStringList members = page.subject().members;
+    const QStringList members = page.rowContext().members;
     if (members.size() < 2) {
-        addMember(menu, members.value(0), place);
+        addNodeActions(menu, members.value(0), pageId);
     }
-    for (qsizetype i = 0; members.size() > 1 && i < std::min(members.size(), kMostMembers); ++i) {
+    for (qsizetype i = 0; members.size() > 1 && i < std::min(members.size(), kMaxMenuNodes); ++i) {
         QMenu& inner = *addMenu(menu, members[i]);
-        addMember(inner, members[i], place);
-        addAcknowledge(inner, {members[i]});
+        addNodeActions(inner, members[i], pageId);
+        addAcknowledgeActions(inner, {members[i]});
     }
-    if (members.size() > kMostMembers) {
-        menu.addAction(tr("and %n more", nullptr, static_cast<int>(members.size() - kMostMembers)))
+    if (members.size() > kMaxMenuNodes) {
+        menu.addAction(tr("and %n more", nullptr, static_cast<int>(members.size() - kMaxMenuNodes)))
             ->setEnabled(false);
     }
-    addAcknowledge(menu, page.chosenMembers());
+    addAcknowledgeActions(menu, page.selectedMembers());
     menu.addSeparator();
-    addRow(menu, page);
+    addRowActions(menu, page);
     const QRect inside = view.viewport()->rect();
     menu.exec(view.viewport()->mapToGlobal(
         QPoint(std::clamp(at.x(), 0, inside.right()), std::clamp(at.y(), 0, inside.bottom()))));
 }
 
-void RowMenu::addMember(QMenu& menu, const QString& member, ViewRail::View place) {
+void RowMenu::addNodeActions(QMenu& menu, const QString& member, SideBar::View pageId) {
     const NodeRecord* node = m_nodes.record(member);
     const QString unknown = member.isEmpty()  ? tr("This row is about no member")
                             : node == nullptr ? tr("Nodes does not list it")
                                               : QString();
     const auto add = [&](const char* iconName, const QString& text, Request request,
-                         const QString& whyNot = {}) {
+                         const QString& disabledReason = {}) {
         QAction* action = menu.addAction(icon(QLatin1String(iconName)), text, this,
                                          [this, request, member] { (this->*request)(member); });
-        offer(*action, unknown.isEmpty() ? whyNot : unknown);
+        setDisabledReason(*action, unknown.isEmpty() ? disabledReason : unknown);
     };
-    if (place == ViewRail::Nodes) {
+    if (pageId == SideBar::Nodes) {
         add("details", tr("Show d&etails"), &RowMenu::detailsRequested);
     } else {
         add("nodes", tr("Show in &Nodes"), &RowMenu::nodeRequested);
     }
-    if (place != ViewRail::Beliefs) {
-        add("beliefs", tr("Show in &Beliefs"), &RowMenu::beliefsRequested,
-            m_beliefs.knows(member) ? QString() : tr("No table that was read lists it"));
+    if (pageId != SideBar::MemberViews) {
+        add("beliefs", tr("Show in &Beliefs"), &RowMenu::memberViewsRequested,
+            m_memberViews.containsNode(member) ? QString() : tr("No table that was read lists it"));
     }
-    add("peek", tr("&Peek from here"), &RowMenu::peekRequested,
-        node ? whyNoPeek(*node) : QString());
+    add("peek", tr("&Peek from here"), &RowMenu::fetchRequested,
+        node ? fetchDisabledReason(*node) : QString());
     const QString address = node ? node->address : QString();
-    offer(*menu.addAction(icon(QStringLiteral("copy")), tr("Copy &address"), this,
-                          [address] { QGuiApplication::clipboard()->setText(address); }),
-          unknown.isEmpty() && address.isEmpty() ? noAddress() : unknown);
+    setDisabledReason(
+        *menu.addAction(icon(QStringLiteral("copy")), tr("Copy &address"), this,
+                        [address] { QGuiApplication::clipboard()->setText(address); }),
+        unknown.isEmpty() && address.isEmpty() ? noAddressReason() : unknown);
     menu.addSeparator();
-    add("send", tr("P&ing now"), &RowMenu::pingRequested, node ? whyNoPing(*node) : QString());
+    add("send", tr("P&ing now"), &RowMenu::pingRequested,
+        node ? pingDisabledReason(*node) : QString());
     add("messages", tr("Send a &message…"), &RowMenu::messageRequested,
-        node ? whyNoMessage(*node) : QString());
+        node ? messageDisabledReason(*node) : QString());
     if (node != nullptr && node->demo) {
         node->running ? add("kill", tr("&Kill this node"), &RowMenu::killRequested)
                       : add("restart", tr("&Restart this node"), &RowMenu::restartRequested);
     }
 }
 
-void RowMenu::addAcknowledge(QMenu& menu, const QStringList& members) {
+void RowMenu::addAcknowledgeActions(QMenu& menu, const QStringList& members) {
     for (const bool acknowledge : {true, false}) {
         QStringList nodes = members;
         nodes.removeIf([this, acknowledge](const QString& member) {
             const NodeRecord* node = m_nodes.record(member);
-            return node == nullptr || !node->told ||
-                   node->told->verdict() != diagnosis::Verdict::Dead ||
+            return node == nullptr || !node->memberStatus ||
+                   node->memberStatus->verdict() != diagnosis::Verdict::Dead ||
                    node->isAcknowledged() == acknowledge;
         });
         if (nodes.isEmpty()) {
@@ -169,28 +172,29 @@ QString RowMenu::acknowledgeTip() {
     return tr("An acknowledged node is still shown as dead, but raises no alert.");
 }
 
-void RowMenu::addRow(QMenu& menu, TablePage& page) const {
-    if (const std::optional<QString> term = page.subject().filterTerm) {
+void RowMenu::addRowActions(QMenu& menu, TablePage& page) const {
+    if (const std::optional<QString> term = page.rowContext().filterTerm) {
         QAction* filter =
             menu.addAction(icon(QStringLiteral("filter")),
                            term->isEmpty() ? tr("&Filter by this")
-                                           : tr("&Filter by this: %1").arg(menuWords(menu, *term)),
+                                           : tr("&Filter by this: %1").arg(menuText(menu, *term)),
                            this, [&page, term = *term] { page.filterBy(term); });
-        offer(*filter, term->isEmpty() ? tr("No filter can say what stands here") : QString());
+        setDisabledReason(*filter,
+                          term->isEmpty() ? tr("No filter can say what stands here") : QString());
         if (!term->isEmpty()) {
             filter->setToolTip(TextFormat::toolTip(*term));
         }
     }
     menu.addAction(icon(QStringLiteral("copy")), tr("&Copy rows"), this,
-                   [&page] { copyRows(page, Form::Text); });
-    menu.addAction(tr("Copy rows as &JSON"), this, [&page] { copyRows(page, Form::Json); });
+                   [&page] { copyRows(page, CopyFormat::Text); });
+    menu.addAction(tr("Copy rows as &JSON"), this, [&page] { copyRows(page, CopyFormat::Json); });
 }
 
-QString RowMenu::noAddress() {
+QString RowMenu::noAddressReason() {
     return tr("Nobody knows its address");
 }
 
-QString RowMenu::noSession() const {
+QString RowMenu::noSessionReason() const {
     switch (m_status.phase()) {
         case SessionStatus::Phase::Offline:
         case SessionStatus::Phase::Leaving:
@@ -201,22 +205,22 @@ QString RowMenu::noSession() const {
     }
 }
 
-QString RowMenu::whyNoPeek(const NodeRecord& node) const {
+QString RowMenu::fetchDisabledReason(const NodeRecord& node) const {
     return m_status.lab() != LabKind::None ? tr("A lab shows every table without asking")
-           : node.address.isEmpty()        ? noAddress()
-                                           : noSession();
+           : node.address.isEmpty()        ? noAddressReason()
+                                           : noSessionReason();
 }
 
-QString RowMenu::whyNoPing(const NodeRecord& node) const {
+QString RowMenu::pingDisabledReason(const NodeRecord& node) const {
     return m_status.lab() == LabKind::Simulation
                ? tr("A simulated node probes in turn and cannot be asked to.")
-               : whyNoMessage(node);
+               : messageDisabledReason(node);
 }
 
-QString RowMenu::whyNoMessage(const NodeRecord& node) const {
-    return node.read   ? tr("This session only reads: it sends nothing by hand")
-           : node.self ? tr("This is our own member")
-                       : noSession();
+QString RowMenu::messageDisabledReason(const NodeRecord& node) const {
+    return node.isPolled  ? tr("This session only reads: it sends nothing by hand")
+           : node.isLocal ? tr("This is our own member")
+                          : noSessionReason();
 }
 
 }  // namespace swimscope::gui

@@ -12,7 +12,7 @@ class QMenu;
 
 namespace swimscope::gui {
 
-class BeliefsModel;
+class MemberViewsModel;
 class NodeTableModel;
 class SessionStatus;
 class TablePage;
@@ -26,22 +26,22 @@ class RowMenu final : public QObject {
     Q_OBJECT
 
 public:
-    RowMenu(const NodeTableModel& nodes, const BeliefsModel& beliefs, const SessionStatus& status,
-            QObject* parent);
+    RowMenu(const NodeTableModel& nodes, const MemberViewsModel& memberViews,
+            const SessionStatus& status, QObject* parent);
     /// `view` shows the rows of `page`, which is `place`.
-    void serve(QAbstractScrollArea& view, TablePage& page, ViewRail::View place);
-    enum class Form { Text, Json };
+    void attach(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId);
+    enum class CopyFormat { Text, Json };
     /// The chosen rows into the clipboard; it stays as it is when there are none.
-    static void copyRows(const TablePage& page, Form form);
+    static void copyRows(const TablePage& page, CopyFormat format);
     /// Sets the text and tooltip of an Acknowledge button. Hides it if `nodes` is empty.
     static void updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes);
 
 Q_SIGNALS:
     void detailsRequested(const QString& member);
     void nodeRequested(const QString& member);
-    void beliefsRequested(const QString& member);
+    void memberViewsRequested(const QString& member);
     /// To read its table now.
-    void peekRequested(const QString& member);
+    void fetchRequested(const QString& member);
     void pingRequested(const QString& member);
     void messageRequested(const QString& member);
     void killRequested(const QString& member);
@@ -51,21 +51,21 @@ Q_SIGNALS:
 private:
     using Request = void (RowMenu::*)(const QString&);
 
-    void open(QAbstractScrollArea& view, TablePage& page, ViewRail::View place, const QPoint& at);
-    void addMember(QMenu& menu, const QString& member, ViewRail::View place);
+    void open(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId, const QPoint& at);
+    void addNodeActions(QMenu& menu, const QString& member, SideBar::View pageId);
     /// Adds Acknowledge and its undo for the dead nodes among `members`, where they apply.
-    void addAcknowledge(QMenu& menu, const QStringList& members);
+    void addAcknowledgeActions(QMenu& menu, const QStringList& members);
     static QString acknowledgeTip();
-    void addRow(QMenu& menu, TablePage& page) const;
-    static QString noAddress();
-    QString noSession() const;
+    void addRowActions(QMenu& menu, TablePage& page) const;
+    static QString noAddressReason();
+    QString noSessionReason() const;
     /// Why it cannot be done with this node; empty when it can.
-    QString whyNoPeek(const NodeRecord& node) const;
-    QString whyNoPing(const NodeRecord& node) const;
-    QString whyNoMessage(const NodeRecord& node) const;
+    QString fetchDisabledReason(const NodeRecord& node) const;
+    QString pingDisabledReason(const NodeRecord& node) const;
+    QString messageDisabledReason(const NodeRecord& node) const;
 
     const NodeTableModel& m_nodes;
-    const BeliefsModel& m_beliefs;
+    const MemberViewsModel& m_memberViews;
     const SessionStatus& m_status;
 };
 

@@ -17,9 +17,9 @@ namespace {
 
 constexpr qint64 kMinSpan = 60000;
 constexpr qint64 kMaxSpan = 600000;
-constexpr int kLeftRoom = 30;
+constexpr int kLeftMargin = 30;
 constexpr int kAxisGap = 6;
-constexpr int kBottomRoom = 16;
+constexpr int kBottomMargin = 16;
 constexpr int kGridLines = 2;
 
 /// Round numbers of seconds read better than "1 min 00 s".
@@ -33,12 +33,12 @@ QString axisText(double milliseconds) {
     return QLocale().toString(milliseconds, 'g', kDigits);
 }
 
-double topOf(const std::vector<RttSample>& samples) {
-    double most = 0;
+double maxRtt(const std::vector<RttSample>& samples) {
+    double maximum = 0;
     for (const RttSample& sample : samples) {
-        most = std::max(most, sample.rttMs);
+        maximum = std::max(maximum, sample.rttMs);
     }
-    return most;
+    return maximum;
 }
 
 }  // namespace
@@ -47,11 +47,11 @@ RttChart::RttChart(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("rttChart"));
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    fixHeight(*this, sizeHint().height());
-    describe();
+    setScaledHeight(*this, sizeHint().height());
+    updateAccessibleText();
 }
 
-double RttChart::niceCeiling(double value) {
+double RttChart::roundUpAxisMax(double value) {
     if (value <= 0) {
         return 1;
     }
@@ -71,47 +71,48 @@ void RttChart::setSamples(const std::vector<RttSample>& samples, qint64 now) {
         return sample.at >= m_now - m_span;
     });
     m_samples.assign(first, samples.end());
-    m_top = niceCeiling(topOf(m_samples));
+    m_axisMax = roundUpAxisMax(maxRtt(m_samples));
     const QFontMetrics metrics(typeFont(TypeRole::Tiny));
-    m_axisWidth =
-        std::max({scaled(kLeftRoom) - kAxisGap, 1 + metrics.horizontalAdvance(axisText(m_top)),
-                  1 + metrics.horizontalAdvance(axisText(m_top / kGridLines))});
-    describe();
+    m_axisWidth = std::max({scaled(kLeftMargin) - kAxisGap,
+                            1 + metrics.horizontalAdvance(axisText(m_axisMax)),
+                            1 + metrics.horizontalAdvance(axisText(m_axisMax / kGridLines))});
+    updateAccessibleText();
     update();
 }
 
-void RttChart::describe() {
+void RttChart::updateAccessibleText() {
     setAccessibleName(tr("Round trip chart"));
-    setAccessibleDescription(m_samples.empty() ? tr("No round trip measured yet") : spoken());
+    setAccessibleDescription(m_samples.empty() ? tr("No round trip measured yet")
+                                               : accessibleSummary());
 }
 
-QString RttChart::spoken() const {
-    NodeRecord shown;
-    shown.rtt = m_samples;
-    const RttSummary summary = shown.rttSummary();
+QString RttChart::accessibleSummary() const {
+    NodeRecord record;
+    record.rtt = m_samples;
+    const RttSummary summary = record.rttSummary();
     const RttSample& last = m_samples.back();
     const QString value = last.rttMs < 0 ? tr("no answer") : TextFormat::rtt(last.rttMs);
     const QString first = tr("%n sample(s)", nullptr, static_cast<int>(m_samples.size())) +
                           tr(" in %1; the last one %2 ago: %3")
                               .arg(spanText(m_span), TextFormat::duration(m_now - last.at), value);
-    return shown.lastRtt()
+    return record.lastRtt()
                ? first + tr("; min %1, median %2, p99 %3")
                              .arg(TextFormat::rtt(summary.min), TextFormat::rtt(summary.median),
                                   TextFormat::rtt(summary.p99))
                : first;
 }
 
-QRectF RttChart::plot() const {
-    return QRectF(rect()).adjusted(m_axisWidth + kAxisGap, 6, -4, -scaled(kBottomRoom) - 2);
+QRectF RttChart::plotRect() const {
+    return QRectF(rect()).adjusted(m_axisWidth + kAxisGap, 6, -4, -scaled(kBottomMargin) - 2);
 }
 
-double RttChart::xOf(qint64 at) const {
+double RttChart::timeToX(qint64 at) const {
     const double share = 1.0 - static_cast<double>(m_now - at) / static_cast<double>(m_span);
-    return plot().left() + share * plot().width();
+    return plotRect().left() + share * plotRect().width();
 }
 
-double RttChart::yOf(double milliseconds) const {
-    return plot().bottom() - std::min(1.0, milliseconds / m_top) * plot().height();
+double RttChart::rttToY(double milliseconds) const {
+    return plotRect().bottom() - std::min(1.0, milliseconds / m_axisMax) * plotRect().height();
 }
 
 void RttChart::paintEvent(QPaintEvent*) {
@@ -125,23 +126,23 @@ void RttChart::paintEvent(QPaintEvent*) {
     }
     paintAxes(painter);
     paintLine(painter);
-    paintCross(painter);
+    paintCrosshair(painter);
 }
 
 void RttChart::paintAxes(QPainter& painter) const {
-    const QRectF area = plot();
+    const QRectF area = plotRect();
     for (int i = 0; i <= kGridLines; ++i) {
-        const double value = m_top * i / kGridLines;
-        const double y = std::round(yOf(value)) + 0.5;
+        const double value = m_axisMax * i / kGridLines;
+        const double y = std::round(rttToY(value)) + 0.5;
         painter.setPen(QPen(theme().grid, 0));
         painter.drawLine(QPointF(area.left(), y), QPointF(area.right(), y));
         painter.setPen(theme().axis);
         painter.drawText(QRectF(0, y - scaled(8), m_axisWidth, scaled(16)),
                          Qt::AlignRight | Qt::AlignVCenter, axisText(value));
     }
-    const QRectF foot(area.left(), area.bottom() + 3, area.width(), scaled(kBottomRoom));
-    painter.drawText(foot, Qt::AlignLeft | Qt::AlignTop, tr("%1 ago").arg(spanText(m_span)));
-    painter.drawText(foot, Qt::AlignRight | Qt::AlignTop, tr("now"));
+    const QRectF footer(area.left(), area.bottom() + 3, area.width(), scaled(kBottomMargin));
+    painter.drawText(footer, Qt::AlignLeft | Qt::AlignTop, tr("%1 ago").arg(spanText(m_span)));
+    painter.drawText(footer, Qt::AlignRight | Qt::AlignTop, tr("now"));
 }
 
 void RttChart::paintLine(QPainter& painter) const {
@@ -150,16 +151,16 @@ void RttChart::paintLine(QPainter& painter) const {
     QPointF last;
     painter.setRenderHint(QPainter::Antialiasing);
     for (const RttSample& sample : m_samples) {
-        const double x = xOf(sample.at);
+        const double x = timeToX(sample.at);
         if (sample.rttMs < 0) {
             penDown = false;
             painter.setPen(QPen(theme().deadT, 1.3));
-            const double y = plot().bottom();
+            const double y = plotRect().bottom();
             painter.drawLine(QPointF(x - 2.5, y - 2.5), QPointF(x + 2.5, y + 2.5));
             painter.drawLine(QPointF(x - 2.5, y + 2.5), QPointF(x + 2.5, y - 2.5));
             continue;
         }
-        last = QPointF(x, yOf(sample.rttMs));
+        last = QPointF(x, rttToY(sample.rttMs));
         penDown ? path.lineTo(last) : path.moveTo(last);
         penDown = true;
     }
@@ -173,17 +174,17 @@ void RttChart::paintLine(QPainter& painter) const {
     }
 }
 
-void RttChart::paintCross(QPainter& painter) const {
+void RttChart::paintCrosshair(QPainter& painter) const {
     if (m_hoverX < 0) {
         return;
     }
     const auto nearest = std::min_element(
         m_samples.begin(), m_samples.end(), [&](const RttSample& a, const RttSample& b) {
-            return std::abs(xOf(a.at) - m_hoverX) < std::abs(xOf(b.at) - m_hoverX);
+            return std::abs(timeToX(a.at) - m_hoverX) < std::abs(timeToX(b.at) - m_hoverX);
         });
-    const double x = xOf(nearest->at);
+    const double x = timeToX(nearest->at);
     painter.setPen(QPen(theme().accent, 0));
-    painter.drawLine(QPointF(x, plot().top()), QPointF(x, plot().bottom()));
+    painter.drawLine(QPointF(x, plotRect().top()), QPointF(x, plotRect().bottom()));
     const QString value = nearest->rttMs < 0 ? tr("no answer") : TextFormat::rtt(nearest->rttMs);
     const QString text = TextFormat::timeOfDay(nearest->at) + QStringLiteral("  ") + value;
     const int width = painter.fontMetrics().horizontalAdvance(text) + 12;

@@ -20,7 +20,7 @@ public:
     QSize minimumSizeHint() const override { return {160, 96}; }
 
     /// The next of 1, 2, 3, 5, 10, ... that is at least `value`: the top of the axis.
-    static double niceCeiling(double value);
+    static double roundUpAxisMax(double value);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -28,20 +28,20 @@ protected:
     void leaveEvent(QEvent* event) override;
 
 private:
-    QRectF plot() const;
-    double xOf(qint64 at) const;
-    double yOf(double milliseconds) const;
+    QRectF plotRect() const;
+    double timeToX(qint64 at) const;
+    double rttToY(double milliseconds) const;
     void paintAxes(QPainter& painter) const;
     void paintLine(QPainter& painter) const;
-    void paintCross(QPainter& painter) const;
-    void describe();
+    void paintCrosshair(QPainter& painter) const;
+    void updateAccessibleText();
     /// The chart in words and values.
-    QString spoken() const;
+    QString accessibleSummary() const;
 
     std::vector<RttSample> m_samples;
     qint64 m_now = 0;
     qint64 m_span = 60000;
-    double m_top = 1;
+    double m_axisMax = 1;
     /// Left of the plot, for the numbers of its axis.
     int m_axisWidth = 0;
     int m_hoverX = -1;

@@ -13,15 +13,15 @@ class SessionStatus;
 
 /// The strip that never lies about contact: what we are to the cluster, what it sees of us, whether
 /// this window may send. Always there while a session's data is on screen.
-class SafetyStrip final : public QFrame {
+class ConnectionBanner final : public QFrame {
     Q_OBJECT
 
 public:
-    explicit SafetyStrip(const SessionStatus& status, QWidget* parent = nullptr);
+    explicit ConnectionBanner(const SessionStatus& status, QWidget* parent = nullptr);
     bool isSendingAllowed() const;
     void setSendingAllowed(bool allowed);
     /// The profile's colour, as it stores it, and whether it is marked production.
-    void setCluster(const QString& colour, bool production);
+    void setCluster(const QString& color, bool production);
     /// What a lab is made of, in a few words.
     void setNote(const QString& note);
     /// The ages in it have grown.
@@ -35,42 +35,42 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    enum class Mode { Quiet, Peek, Tap, Member, Simulation, LiveLab };
-    struct Look {
-        QColor ground;
+    enum class Mode { Inactive, ObserveTcp, Observe, Member, Simulation, LiveLab };
+    struct BannerStyle {
+        QColor background;
         QColor edge;
-        QColor ink;
+        QColor foreground;
         const char* icon;
         const char* tone;
     };
 
     void refresh();
     /// With our own name as it is to be shown.
-    QString clause(const QString& ownName) const;
+    QString description(const QString& localName) const;
     /// A narrow window shortens our name first, and then leaves out whole words.
-    void fitClause();
-    QString word() const;
-    QString answers() const;
-    QString stateWord() const;
+    void fitDescription();
+    QString modeLabel() const;
+    QString responseSummary() const;
+    QString joinStateLabel() const;
     /// Others list us.
-    bool isIn() const;
-    QString membership(const QString& name) const;
+    bool isJoined() const;
+    QString membershipText(const QString& name) const;
     /// Figures at the end of the strip.
-    QString figures() const;
-    QString figuresTip() const;
+    QString metricsText() const;
+    QString metricsTooltip() const;
     Mode mode() const;
-    Look look() const;
-    QColor flag(const Look& shown) const;
+    BannerStyle bannerStyle() const;
+    QColor clusterMarkColor(const BannerStyle& current) const;
     void paintHatch(QPainter& painter, QColor stripe) const;
 
     const SessionStatus& m_status;
-    QLabel* m_mark;
-    QLabel* m_word;
+    QLabel* m_icon;
+    QLabel* m_modeLabel;
     QLabel* m_production;
-    QLabel* m_clause;
+    QLabel* m_description;
     QLabel* m_health;
-    QToolButton* m_pill;
-    QString m_colour;
+    QToolButton* m_sendToggle;
+    QString m_color;
     bool m_isProduction = false;
     QString m_note;
 };

@@ -11,11 +11,12 @@ SelectionKeeper::SelectionKeeper(QTableView& table, int numberRole,
                                  std::function<int(quint64)> rowOf)
     : QObject(&table), m_table(table), m_numberRole(numberRole), m_rowOf(std::move(rowOf)) {
     connect(table.selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &SelectionKeeper::remember);
-    connect(table.model(), &QAbstractItemModel::modelReset, this, &SelectionKeeper::restore);
+            &SelectionKeeper::saveSelection);
+    connect(table.model(), &QAbstractItemModel::modelReset, this,
+            &SelectionKeeper::restoreSelection);
 }
 
-void SelectionKeeper::remember() {
+void SelectionKeeper::saveSelection() {
     if (m_restoring) {
         return;
     }
@@ -26,7 +27,7 @@ void SelectionKeeper::remember() {
     m_current = m_table.currentIndex().data(m_numberRole).toULongLong();
 }
 
-void SelectionKeeper::restore() {
+void SelectionKeeper::restoreSelection() {
     m_restoring = true;
     const QAbstractItemModel& model = *m_table.model();
     QItemSelection selection;

@@ -19,8 +19,8 @@ public:
     SelectionKeeper(QTableView& table, int numberRole, std::function<int(quint64)> rowOf);
 
 private:
-    void remember();
-    void restore();
+    void saveSelection();
+    void restoreSelection();
 
     QTableView& m_table;
     const int m_numberRole;

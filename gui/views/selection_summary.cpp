@@ -19,13 +19,13 @@ namespace {
 constexpr int kSummaryHeight = 34;
 
 /// The sentence of the details; a healthy node has none, so its facts stand in.
-QString summaryOf(const NodeRecord& record, qint64 now) {
-    QString sentence = nodeSentence(record, now);
-    if (!sentence.isEmpty()) {
-        return sentence;
+QString summaryText(const NodeRecord& record, qint64 now) {
+    QString text = nodeStatusText(record, now);
+    if (!text.isEmpty()) {
+        return text;
     }
     return QStringLiteral("%1 %2  ·  %3")
-        .arg(stateText(record), TextFormat::age(now - record.since, record.sinceBefore),
+        .arg(stateText(record), TextFormat::age(now - record.since, record.sinceIsUpperBound),
              record.address)
         .toHtmlEscaped();
 }
@@ -35,32 +35,32 @@ QString summaryOf(const NodeRecord& record, qint64 now) {
 SelectionSummary::SelectionSummary(const NodeTableModel& model, QWidget* parent)
     : QFrame(parent), m_model(model) {
     setObjectName(QStringLiteral("selectionSummary"));
-    fixHeight(*this, kSummaryHeight);
+    setScaledHeight(*this, kSummaryHeight);
     m_glyph = new GlyphLabel(Glyph::Unknown, 14, this);
     m_name = makeLabel(this, QStringLiteral("summaryName"), TypeRole::Heading);
-    m_sentence = makeLabel(this, QStringLiteral("summarySentence"));
-    m_sentence->setTextFormat(Qt::RichText);
-    m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_summary = makeLabel(this, QStringLiteral("summarySentence"));
+    m_summary->setTextFormat(Qt::RichText);
+    m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_details = makeButton(this, QStringLiteral("summaryDetails"), "link");
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(10);
     row->addWidget(m_glyph);
     row->addWidget(m_name);
-    row->addWidget(m_sentence, 1);
+    row->addWidget(m_summary, 1);
     row->addWidget(m_details);
     connect(m_details, &QPushButton::clicked, this, &SelectionSummary::detailsRequested);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
 void SelectionSummary::setNode(const QString& name) {
     m_node = name;
-    tick(m_model.clock());
+    tick(m_model.referenceTime());
 }
 
 void SelectionSummary::setDetailsOpen(bool open) {
     m_detailsOpen = open;
-    tick(m_model.clock());
+    tick(m_model.referenceTime());
 }
 
 void SelectionSummary::tick(qint64 now) {
@@ -69,22 +69,22 @@ void SelectionSummary::tick(qint64 now) {
     if (record == nullptr) {
         return;
     }
-    const bool calm = record->state() == MemberState::Alive;
-    setLook(*this, "panel", calm ? QStringLiteral("foot") : QString());
-    setLook(*this, "banner",
-            calm ? QString() : QString::fromLatin1(memberStateName(record->state())));
+    const bool alive = record->state() == MemberState::Alive;
+    setStyleProperty(*this, "panel", alive ? QStringLiteral("foot") : QString());
+    setStyleProperty(*this, "banner",
+                     alive ? QString() : QString::fromLatin1(memberStateName(record->state())));
     m_glyph->setGlyph(glyphOf(record->state()));
     m_name->setText(record->name);
     m_name->setAccessibleName(record->name);
-    m_sentence->setText(summaryOf(*record, now));
-    m_sentence->setAccessibleName(m_sentence->text());
+    m_summary->setText(summaryText(*record, now));
+    m_summary->setAccessibleName(m_summary->text());
 }
 
 void SelectionSummary::retranslate() {
     setAccessibleName(tr("Selected node"));
     m_details->setText(tr("Details  F9"));
     m_details->setAccessibleName(tr("Open the details of this node"));
-    tick(m_model.clock());
+    tick(m_model.referenceTime());
 }
 
 }  // namespace swimscope::gui

@@ -33,7 +33,7 @@ private:
     bool m_detailsOpen = true;
     GlyphLabel* m_glyph;
     QLabel* m_name;
-    QLabel* m_sentence;
+    QLabel* m_summary;
     QPushButton* m_details;
 };
 

@@ -38,7 +38,7 @@ constexpr int kConsoleBarHeight = 30;
 
 /// To the first of its kind that one sees.
 template <typename View>
-bool focusShown(const QWidget& page) {
+bool focusFirstVisible(const QWidget& page) {
     for (View* view : page.findChildren<View*>()) {
         if (view->isVisible()) {
             view->setFocus();
@@ -54,24 +54,24 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     setObjectName(QStringLiteral("sessionPages"));
     m_stack = new QStackedWidget(this);
     m_stack->setObjectName(QStringLiteral("viewStack"));
-    m_nodes = new NodesView(models.nodes, m_stack);
-    m_beliefs = new BeliefsView(models.beliefs, m_stack);
-    m_links = new LinksView(models.links, m_stack);
-    m_findings = new FindingsView(models.findings, m_stack);
-    m_events = new EventsView(models.events, m_stack);
-    m_messages = new MessagesView(models.messages, m_stack);
-    m_rowMenu = new RowMenu(models.nodes, models.beliefs, models.status, this);
-    m_rowMenu->serve(m_nodes->table(), *m_nodes, ViewRail::Nodes);
-    m_rowMenu->serve(m_beliefs->matrix(), *m_beliefs, ViewRail::Beliefs);
-    m_rowMenu->serve(m_links->matrix(), *m_links, ViewRail::Links);
-    m_rowMenu->serve(m_findings->list(), *m_findings, ViewRail::Findings);
-    m_rowMenu->serve(m_events->table(), *m_events, ViewRail::Events);
-    m_rowMenu->serve(m_messages->table(), *m_messages, ViewRail::Messages);
-    m_failure = new FailureStrip(models.status, this);
+    m_nodes = new NodesPage(models.nodes, m_stack);
+    m_memberViews = new MemberViewsPage(models.memberViews, m_stack);
+    m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
+    m_findings = new FindingsPage(models.findings, m_stack);
+    m_events = new EventsPage(models.events, m_stack);
+    m_messages = new MessagesPage(models.messages, m_stack);
+    m_rowMenu = new RowMenu(models.nodes, models.memberViews, models.status, this);
+    m_rowMenu->attach(m_nodes->table(), *m_nodes, SideBar::Nodes);
+    m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews, SideBar::MemberViews);
+    m_rowMenu->attach(m_connectivity->matrix(), *m_connectivity, SideBar::Connectivity);
+    m_rowMenu->attach(m_findings->list(), *m_findings, SideBar::Findings);
+    m_rowMenu->attach(m_events->table(), *m_events, SideBar::Events);
+    m_rowMenu->attach(m_messages->table(), *m_messages, SideBar::Messages);
+    m_failure = new FailureBanner(models.status, this);
     m_summary = new SelectionSummary(models.nodes, this);
     m_stack->addWidget(m_nodes);
-    m_stack->addWidget(m_beliefs);
-    m_stack->addWidget(m_links);
+    m_stack->addWidget(m_memberViews);
+    m_stack->addWidget(m_connectivity);
     m_stack->addWidget(m_findings);
     m_stack->addWidget(m_events);
     m_stack->addWidget(m_messages);
@@ -81,12 +81,12 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     column->addWidget(m_stack, 1);
     column->addWidget(m_summary);
     column->addWidget(makeConsoleBar());
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
 QWidget* SessionPages::makeConsoleBar() {
     m_consoleBar = makePanel(this, QStringLiteral("consoleBar"), "chrome");
-    fixHeight(*m_consoleBar, kConsoleBarHeight);
+    setScaledHeight(*m_consoleBar, kConsoleBarHeight);
     m_consoleButton = makeButton(m_consoleBar, QStringLiteral("openConsole"), "flat");
     m_consoleButton->setFont(typeFont(TypeRole::Small));
     m_consoleOpen = makeButton(m_consoleBar, QStringLiteral("openConsoleChevron"), "flat",
@@ -119,8 +119,8 @@ void SessionPages::focusView() {
     const QWidget& page = *m_stack->currentWidget();
     if (&page == m_messages) {
         m_messages->composer().focusPayload();
-    } else if (!focusShown<MatrixView>(page) && !focusShown<QListView>(page)) {
-        focusShown<QTableView>(page);
+    } else if (!focusFirstVisible<MatrixView>(page) && !focusFirstVisible<QListView>(page)) {
+        focusFirstVisible<QTableView>(page);
     }
 }
 
@@ -132,14 +132,14 @@ TablePage* SessionPages::table() const {
     return dynamic_cast<TablePage*>(m_stack->currentWidget());
 }
 
-void SessionPages::setBare(bool bare) {
-    m_bare = bare;
+void SessionPages::setFooterHidden(bool hidden) {
+    m_footerHidden = hidden;
     setConsoleOpen(m_consoleIsOpen);
 }
 
 void SessionPages::setConsoleOpen(bool open) {
     m_consoleIsOpen = open;
-    m_consoleBar->setVisible(!open && !m_bare);
+    m_consoleBar->setVisible(!open && !m_footerHidden);
 }
 
 void SessionPages::retranslate() {

@@ -7,18 +7,18 @@ class QStackedWidget;
 
 namespace swimscope::gui {
 
-class BeliefsModel;
-class BeliefsView;
+class MemberViewsModel;
+class MemberViewsPage;
 class EventLogModel;
-class EventsView;
-class FailureStrip;
+class EventsPage;
+class FailureBanner;
 class FindingsModel;
-class FindingsView;
-class LinksModel;
-class LinksView;
+class FindingsPage;
+class ConnectivityModel;
+class ConnectivityPage;
 class MessageLogModel;
-class MessagesView;
-class NodesView;
+class MessagesPage;
+class NodesPage;
 class NodeTableModel;
 class RowMenu;
 class SelectionSummary;
@@ -28,8 +28,8 @@ class TablePage;
 /// What the pages show; all of it outlives them.
 struct PageModels {
     NodeTableModel& nodes;
-    BeliefsModel& beliefs;
-    LinksModel& links;
+    MemberViewsModel& memberViews;
+    ConnectivityModel& connectivity;
     FindingsModel& findings;
     EventLogModel& events;
     MessageLogModel& messages;
@@ -44,28 +44,28 @@ class SessionPages final : public QWidget {
 public:
     explicit SessionPages(const PageModels& models, QWidget* parent = nullptr);
 
-    NodesView& nodes() { return *m_nodes; }
-    BeliefsView& beliefs() { return *m_beliefs; }
-    LinksView& links() { return *m_links; }
-    FindingsView& findings() { return *m_findings; }
-    EventsView& events() { return *m_events; }
-    MessagesView& messages() { return *m_messages; }
+    NodesPage& nodes() { return *m_nodes; }
+    MemberViewsPage& memberViews() { return *m_memberViews; }
+    ConnectivityPage& connectivity() { return *m_connectivity; }
+    FindingsPage& findings() { return *m_findings; }
+    EventsPage& events() { return *m_events; }
+    MessagesPage& messages() { return *m_messages; }
     SelectionSummary& summary() { return *m_summary; }
-    FailureStrip& failure() { return *m_failure; }
+    FailureBanner& failure() { return *m_failure; }
     RowMenu& rowMenu() { return *m_rowMenu; }
     /// The parent for further views. A widget that changes its parent is styled anew with all that
     /// is in it, so that a page made elsewhere costs much of the program's start.
     QStackedWidget& views() { return *m_stack; }
-    /// Behind those that are there; its number is the next one of ViewRail::View.
+    /// Behind those that are there; its number is the next one of SideBar::View.
     void addView(QWidget* view);
-    /// A value of ViewRail::View.
+    /// A value of SideBar::View.
     void setView(int view);
     int view() const;
     QWidget* current() const;
     /// The shown view; null when it has no rows.
     TablePage* table() const;
     /// Without the lines below the view.
-    void setBare(bool bare);
+    void setFooterHidden(bool hidden);
     /// Gives the keyboard to what the shown view is about.
     void focusView();
     void setConsoleOpen(bool open);
@@ -77,17 +77,17 @@ private:
     QWidget* makeConsoleBar();
     void retranslate();
 
-    NodesView* m_nodes;
-    BeliefsView* m_beliefs;
-    LinksView* m_links;
-    FindingsView* m_findings;
-    EventsView* m_events;
-    MessagesView* m_messages;
+    NodesPage* m_nodes;
+    MemberViewsPage* m_memberViews;
+    ConnectivityPage* m_connectivity;
+    FindingsPage* m_findings;
+    EventsPage* m_events;
+    MessagesPage* m_messages;
     RowMenu* m_rowMenu;
-    FailureStrip* m_failure;
+    FailureBanner* m_failure;
     QStackedWidget* m_stack;
     SelectionSummary* m_summary;
-    bool m_bare = false;
+    bool m_footerHidden = false;
     bool m_consoleIsOpen = false;
     QWidget* m_consoleBar;
     QPushButton* m_consoleButton;

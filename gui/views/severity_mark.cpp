@@ -7,13 +7,13 @@
 
 namespace swimscope::gui {
 
-Glyph glyphOf(Level level) {
+Glyph glyphOf(ClusterHeadline::Level level) {
     switch (level) {
         case ClusterHeadline::Level::Critical:
             return Glyph::Error;
         case ClusterHeadline::Level::Warning:
             return Glyph::Warning;
-        case ClusterHeadline::Level::Note:
+        case ClusterHeadline::Level::Info:
             return Glyph::Info;
         case ClusterHeadline::Level::Healthy:
             return Glyph::Ok;
@@ -35,21 +35,21 @@ Glyph glyphOf(diagnosis::Severity severity) {
     return Glyph::Info;
 }
 
-QIcon markedIcon(Level level) {
+QIcon badgedAppIcon(ClusterHeadline::Level level) {
     QIcon plain = applicationIcon();
     if (level != ClusterHeadline::Level::Critical && level != ClusterHeadline::Level::Warning) {
         return plain;
     }
     QIcon marked;
     for (const QSize& size : plain.availableSizes()) {
-        QPixmap picture = plain.pixmap(size);
-        QPainter painter(&picture);
+        QPixmap pixmap = plain.pixmap(size);
+        QPainter painter(&pixmap);
         // Large enough to be told apart in a task bar.
         const double side = size.width() * 0.62;
         paintGlyph(painter, QRectF(size.width() - side, size.height() - side, side, side),
                    glyphOf(level));
         painter.end();
-        marked.addPixmap(picture);
+        marked.addPixmap(pixmap);
     }
     return marked;
 }

@@ -12,6 +12,6 @@ Glyph glyphOf(ClusterHeadline::Level level);
 Glyph glyphOf(diagnosis::Severity severity);
 /// The application's mark with the level's own in its corner, for the window and the tray; without
 /// one while nothing is wrong.
-QIcon markedIcon(ClusterHeadline::Level level);
+QIcon badgedAppIcon(ClusterHeadline::Level level);
 
 }  // namespace swimscope::gui

@@ -7,7 +7,7 @@
 namespace swimscope::gui {
 
 void paintSparkline(QPainter& painter, const QRectF& rect, const std::vector<RttSample>& samples,
-                    double scale, const QColor& colour) {
+                    double scale, const QColor& color) {
     if (samples.empty() || scale <= 0) {
         return;
     }
@@ -30,12 +30,12 @@ void paintSparkline(QPainter& painter, const QRectF& rect, const std::vector<Rtt
     }
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(colour, 1.2));
+    painter.setPen(QPen(color, 1.2));
     painter.setBrush(Qt::NoBrush);
     painter.drawPath(path);
     if (!last.isNull()) {
         painter.setPen(Qt::NoPen);
-        painter.setBrush(colour);
+        painter.setBrush(color);
         painter.drawEllipse(last, 1.5, 1.5);
     }
     painter.restore();

@@ -12,9 +12,9 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kGlyph = 14;
+constexpr int kCountGlyphSize = 14;
 constexpr int kGap = 6;
-constexpr int kBetween = 12;
+constexpr int kItemSpacing = 12;
 
 }  // namespace
 
@@ -24,7 +24,7 @@ StateCounts::StateCounts(const NodeTableModel& model, QWidget* parent)
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     connect(&model, &NodeTableModel::countsChanged, this, &StateCounts::refresh);
     connect(&model, &QAbstractItemModel::modelReset, this, &StateCounts::refresh);
-    followLanguage(*this, [this] { refresh(); });
+    onLanguageChange(*this, [this] { refresh(); });
 }
 
 void StateCounts::setCompact(bool compact) {
@@ -32,28 +32,28 @@ void StateCounts::setCompact(bool compact) {
     refresh();
 }
 
-std::vector<MemberState> StateCounts::shown() const {
+std::vector<MemberState> StateCounts::visibleStates() const {
     std::vector<MemberState> states(kMemberStates.begin(), kMemberStates.end());
     std::erase_if(states, [this](MemberState state) {
         const bool rare = state == MemberState::Disputed || state == MemberState::Unknown;
-        return rare && m_model.countOf(state) == 0;
+        return rare && m_model.countByState(state) == 0;
     });
     return states;
 }
 
-QString StateCounts::asOf() const {
-    const auto blind = m_model.blindSince();
-    return blind ? tr("as of %1").arg(TextFormat::moment(*blind)) : QString();
+QString StateCounts::staleSinceText() const {
+    const auto lostSince = m_model.connectionLostSince();
+    return lostSince ? tr("as of %1").arg(TextFormat::shortTime(*lostSince)) : QString();
 }
 
-QString StateCounts::sentence() const {
+QString StateCounts::summaryText() const {
     QStringList parts;
-    for (const MemberState state : shown()) {
+    for (const MemberState state : visibleStates()) {
         parts << QStringLiteral("%1 %2")
-                     .arg(m_model.countOf(state))
-                     .arg(TextFormat::stateWord(state));
+                     .arg(m_model.countByState(state))
+                     .arg(TextFormat::stateLabel(state));
     }
-    if (const QString when = asOf(); !when.isEmpty()) {
+    if (const QString when = staleSinceText(); !when.isEmpty()) {
         parts << when;
     }
     return TextFormat::list(parts);
@@ -63,46 +63,49 @@ QSize StateCounts::sizeHint() const {
     const QFontMetrics strong(typeFont(TypeRole::Heading));
     const QFontMetrics body(typeFont(TypeRole::Body));
     int width = kGap;
-    for (const MemberState state : shown()) {
-        width += kGlyph + kGap + strong.horizontalAdvance(QString::number(m_model.countOf(state)));
-        width += m_compact ? 0 : 4 + body.horizontalAdvance(TextFormat::stateWord(state));
-        width += kBetween;
+    for (const MemberState state : visibleStates()) {
+        width += kCountGlyphSize + kGap +
+                 strong.horizontalAdvance(QString::number(m_model.countByState(state)));
+        width += m_compact ? 0 : 4 + body.horizontalAdvance(TextFormat::stateLabel(state));
+        width += kItemSpacing;
     }
-    return {width + body.horizontalAdvance(asOf()), 28};
+    return {width + body.horizontalAdvance(staleSinceText()), 28};
 }
 
 void StateCounts::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     const QFont strong = typeFont(TypeRole::Heading);
     const QFont body = typeFont(TypeRole::Body);
-    const QString when = asOf();
-    const bool past = !when.isEmpty();
+    const QString when = staleSinceText();
+    const bool stale = !when.isEmpty();
     int left = 0;
-    const auto draw = [&](const QString& text, const QFont& font, const QColor& colour) {
+    const auto draw = [&](const QString& text, const QFont& font, const QColor& color) {
         painter.setFont(font);
-        painter.setPen(colour);
+        painter.setPen(color);
         const int width = QFontMetrics(font).horizontalAdvance(text);
         painter.drawText(QRect(left, 0, width, height()), Qt::AlignVCenter, text);
         left += width;
     };
-    for (const MemberState state : shown()) {
-        const int count = m_model.countOf(state);
-        paintGlyph(painter, QRectF(left, (height() - kGlyph) / 2.0, kGlyph, kGlyph), glyphOf(state),
-                   past);
-        left += kGlyph + kGap;
-        draw(QString::number(count), strong, count > 0 && !past ? theme().text : theme().text3);
+    for (const MemberState state : visibleStates()) {
+        const int count = m_model.countByState(state);
+        paintGlyph(
+            painter,
+            QRectF(left, (height() - kCountGlyphSize) / 2.0, kCountGlyphSize, kCountGlyphSize),
+            glyphOf(state), stale);
+        left += kCountGlyphSize + kGap;
+        draw(QString::number(count), strong, count > 0 && !stale ? theme().text : theme().text3);
         if (!m_compact) {
             left += 4;
-            draw(TextFormat::stateWord(state), body, past ? theme().text3 : theme().text2);
+            draw(TextFormat::stateLabel(state), body, stale ? theme().text3 : theme().text2);
         }
-        left += kBetween;
+        left += kItemSpacing;
     }
     draw(when, body, theme().text2);
 }
 
 void StateCounts::refresh() {
-    setAccessibleName(sentence());
-    setToolTip(sentence());
+    setAccessibleName(summaryText());
+    setToolTip(summaryText());
     updateGeometry();
     update();
 }

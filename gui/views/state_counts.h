@@ -19,7 +19,7 @@ public:
     explicit StateCounts(const NodeTableModel& model, QWidget* parent = nullptr);
     void setCompact(bool compact);
     /// What a screen reader says and the tooltip shows.
-    QString sentence() const;
+    QString summaryText() const;
     QSize sizeHint() const override;
 
 protected:
@@ -27,9 +27,9 @@ protected:
 
 private:
     /// States that are shown now.
-    std::vector<MemberState> shown() const;
+    std::vector<MemberState> visibleStates() const;
     /// "as of 10:42"; empty while somebody answers.
-    QString asOf() const;
+    QString staleSinceText() const;
     void refresh();
 
     const NodeTableModel& m_model;

@@ -9,16 +9,16 @@
 namespace swimscope::gui {
 namespace {
 
-struct Paint {
+struct GlyphPaint {
     QColor fill;
     QColor outline;
 };
 
 /// Coordinates of the shapes below run from -1 to 1 around the centre.
-QPolygonF placedAround(const QPolygonF& unit, const QPointF& centre, double radius) {
+QPolygonF placeShape(const QPolygonF& unit, const QPointF& center, double radius) {
     QPolygonF result;
     for (const QPointF& point : unit) {
-        result << centre + point * radius;
+        result << center + point * radius;
     }
     return result;
 }
@@ -52,12 +52,12 @@ const QPolygonF& diamondShape() {
     return shape;
 }
 
-void setPaint(QPainter& painter, const Paint& paint, double width) {
+void setPaint(QPainter& painter, const GlyphPaint& paint, double width) {
     painter.setBrush(paint.fill.isValid() ? QBrush(paint.fill) : QBrush(Qt::NoBrush));
     painter.setPen(QPen(paint.outline, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
 }
 
-void paintTick(QPainter& painter, const QPointF& c, double r) {
+void paintCheckMark(QPainter& painter, const QPointF& c, double r) {
     painter.setPen(QPen(theme().ok, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.setBrush(Qt::NoBrush);
     painter.drawPolyline(
@@ -66,17 +66,18 @@ void paintTick(QPainter& painter, const QPointF& c, double r) {
 }
 
 /// "i" or "!" inside a severity mark.
-void paintStroke(QPainter& painter, const QPointF& c, double r, const QColor& ink, bool dotOnTop) {
+void paintStroke(QPainter& painter, const QPointF& c, double r, const QColor& foreground,
+                 bool dotOnTop) {
     const double sign = dotOnTop ? -1 : 1;
-    painter.setPen(QPen(ink, qMax(1.2, r * 0.26), Qt::SolidLine, Qt::RoundCap));
+    painter.setPen(QPen(foreground, qMax(1.2, r * 0.26), Qt::SolidLine, Qt::RoundCap));
     painter.drawLine(c + QPointF(0, sign * -0.48 * r), c + QPointF(0, sign * 0.08 * r));
     painter.drawPoint(c + QPointF(0, sign * 0.5 * r));
 }
 
-void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool past) {
+void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool stale) {
     const Theme& t = theme();
     const auto mark = [&](const QColor& fill, const QColor& outline, double width) {
-        setPaint(painter, past ? Paint{t.leftB, t.leftO} : Paint{fill, outline}, width);
+        setPaint(painter, stale ? GlyphPaint{t.leftB, t.leftO} : GlyphPaint{fill, outline}, width);
     };
     switch (glyph) {
         case Glyph::Alive:
@@ -85,11 +86,11 @@ void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool
             return;
         case Glyph::Suspect:
             mark(t.suspF, t.suspO, 1.2);
-            painter.drawPolygon(placedAround(triangleShape(), c, r));
+            painter.drawPolygon(placeShape(triangleShape(), c, r));
             return;
         case Glyph::Dead:
             mark(t.deadF, t.deadO, 1.1);
-            painter.drawPolygon(placedAround(crossShape(), c, r * 0.92));
+            painter.drawPolygon(placeShape(crossShape(), c, r * 0.92));
             return;
         case Glyph::Left:
             setPaint(painter, {QColor(), t.leftO}, 1.5);
@@ -106,7 +107,7 @@ void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool
         }
         case Glyph::Self:
             setPaint(painter, {QColor(), t.text}, 1.2);
-            painter.drawPolygon(placedAround(starShape(1.05, 0.48), c, r));
+            painter.drawPolygon(placeShape(starShape(1.05, 0.48), c, r));
             return;
         default: {
             QPen pen(t.unkO, 1.3);
@@ -127,12 +128,12 @@ void paintSeverity(QPainter& painter, const QPointF& c, double r, Glyph glyph) {
             return;
         case Glyph::Warning:
             setPaint(painter, {t.warnB, t.warn}, 1.2);
-            painter.drawPolygon(placedAround(diamondShape(), c, r));
+            painter.drawPolygon(placeShape(diamondShape(), c, r));
             paintStroke(painter, c, r, t.warn, /*dotOnTop=*/false);
             return;
         case Glyph::Error:
             setPaint(painter, {t.danger, t.danger}, 1.0);
-            painter.drawPolygon(placedAround(octagonShape(), c, r));
+            painter.drawPolygon(placeShape(octagonShape(), c, r));
             paintStroke(painter, c, r, t.onAccent, /*dotOnTop=*/false);
             return;
         default:
@@ -172,7 +173,7 @@ Glyph glyphOf(MemberState state) {
     return Glyph::Unknown;
 }
 
-StateColours coloursOf(MemberState state) {
+StateColors stateColors(MemberState state) {
     const Theme& t = theme();
     switch (state) {
         case MemberState::Alive:
@@ -190,16 +191,16 @@ StateColours coloursOf(MemberState state) {
     return {t.text3, t.leftB, t.leftO, t.leftB};
 }
 
-void paintGlyph(QPainter& painter, const QRectF& rect, Glyph glyph, bool past) {
+void paintGlyph(QPainter& painter, const QRectF& rect, Glyph glyph, bool stale) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     const double radius = qMin(rect.width(), rect.height()) / 2 - 0.8;
     if (glyph == Glyph::Ok) {
-        paintTick(painter, rect.center(), radius * 0.8);
+        paintCheckMark(painter, rect.center(), radius * 0.8);
     } else if (glyph >= Glyph::Info) {
         paintSeverity(painter, rect.center(), radius, glyph);
     } else {
-        paintState(painter, rect.center(), radius, glyph, past);
+        paintState(painter, rect.center(), radius, glyph, stale);
     }
     painter.restore();
 }

@@ -30,24 +30,24 @@ enum class Glyph {
 
 Glyph glyphOf(MemberState state);
 inline Glyph glyphOf(swim::State state) {
-    return glyphOf(memberState(state));
+    return glyphOf(toMemberState(state));
 }
 
 /// A state's colours: its words, the inside and the edge of its mark, and the ground behind
 /// sentences about it.
-struct StateColours {
+struct StateColors {
     QColor text;
     QColor fill;
     QColor outline;
     QColor tint;
 };
-StateColours coloursOf(MemberState state);
+StateColors stateColors(MemberState state);
 
 /// Five points around 0, on the outer radius; the corners between them are on the inner one.
 QPolygonF starShape(double outer, double inner);
 /// Draws the glyph into the rectangle's largest centred square, in the theme in force. Of what was
 /// so and is not known to be so still, the shape is drawn without its colours.
-void paintGlyph(QPainter& painter, const QRectF& rect, Glyph glyph, bool past = false);
+void paintGlyph(QPainter& painter, const QRectF& rect, Glyph glyph, bool stale = false);
 
 /// A glyph as a widget of its own, `size` logical pixels wide and high.
 class GlyphLabel final : public QWidget {

@@ -15,11 +15,11 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kStatusHeight = 23;
-constexpr int kAnnouncedMs = 10'000;
+constexpr int kMessageTimeoutMs = 10'000;
 
 using Phase = SessionStatus::Phase;
 
-QFrame* divider(QWidget* parent) {
+QFrame* makeDivider(QWidget* parent) {
     QFrame* line = makeHairline(parent);
     line->setFixedSize(1, 14);
     return line;
@@ -30,28 +30,28 @@ QFrame* divider(QWidget* parent) {
 StatusLine::StatusLine(const SessionStatus& status, const NodeTableModel& nodes, QWidget* parent)
     : QWidget(parent), m_status(status), m_nodes(nodes) {
     setObjectName(QStringLiteral("statusLine"));
-    fixHeight(*this, kStatusHeight);
+    setScaledHeight(*this, kStatusHeight);
     const auto label = [this](const char* name) {
         return makeLabel(this, QLatin1String(name), TypeRole::Small, "secondary");
     };
-    m_who = label("statusWho");
+    m_connection = label("statusWho");
     m_count = label("statusCount");
-    m_flow = label("statusFlow");
+    m_traffic = label("statusFlow");
     m_lost = label("statusLost");
     m_cluster = label("statusCluster");
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(12);
-    row->addWidget(m_who);
-    for (QLabel* one : {m_count, m_flow, m_lost}) {
-        row->addWidget(divider(this));
-        row->addWidget(one);
+    row->addWidget(m_connection);
+    for (QLabel* item : {m_count, m_traffic, m_lost}) {
+        row->addWidget(makeDivider(this));
+        row->addWidget(item);
     }
     row->addStretch(1);
     row->addWidget(m_cluster);
     connect(&status, &SessionStatus::changed, this, &StatusLine::refresh);
     connect(&nodes, &NodeTableModel::countsChanged, this, &StatusLine::refresh);
-    followLanguage(*this, [this] { refresh(); });
+    onLanguageChange(*this, [this] { refresh(); });
 }
 
 void StatusLine::setProgress(const QString& text) {
@@ -59,16 +59,16 @@ void StatusLine::setProgress(const QString& text) {
     refresh();
 }
 
-void StatusLine::announce(const QString& done) {
-    setProgress(done);
-    QTimer::singleShot(kAnnouncedMs, this, [this, done] {
-        if (m_progress == done) {
+void StatusLine::showTemporaryMessage(const QString& message) {
+    setProgress(message);
+    QTimer::singleShot(kMessageTimeoutMs, this, [this, message] {
+        if (m_progress == message) {
             setProgress({});
         }
     });
 }
 
-QString StatusLine::whoText() const {
+QString StatusLine::connectionText() const {
     if (!m_progress.isEmpty()) {
         return m_progress;
     }
@@ -82,12 +82,12 @@ QString StatusLine::whoText() const {
             return tr("Not connected");
         case Phase::Ended:
             return tr("Disconnected");
-        case Phase::Watching:
-            return m_status.silentSince() > 0
+        case Phase::Observing:
+            return m_status.connectionLostSince() > 0
                        ? tr("no member answers")
-                       : tr("reading from %n member(s)", nullptr, m_status.observers());
+                       : tr("reading from %n member(s)", nullptr, m_status.observerCount());
         case Phase::Starting:
-            if (m_status.watches()) {
+            if (m_status.isObserving()) {
                 return tr("asking for a first answer");
             }
             return tr("joining as %1").arg(m_status.nodeName());
@@ -100,19 +100,19 @@ QString StatusLine::whoText() const {
         return tr("seen by everybody");
     }
     return m_status.isMember() ? tr("member %1 at %2").arg(m_status.nodeName(), m_status.address())
-                               : outsideText();
+                               : nonMemberText();
 }
 
 /// What our node is while it runs and is no member.
-QString StatusLine::outsideText() const {
-    switch (m_status.contactState().kind) {
-        case observe::ContactState::Kind::Refused:
+QString StatusLine::nonMemberText() const {
+    switch (m_status.connectionState().kind) {
+        case observe::ConnectionState::Kind::Refused:
             return tr("not a member");
-        case observe::ContactState::Kind::Offline:
+        case observe::ConnectionState::Kind::Offline:
             return tr("no network");
-        case observe::ContactState::Kind::Leaving:
+        case observe::ConnectionState::Kind::Leaving:
             return tr("leaving");
-        case observe::ContactState::Kind::Left:
+        case observe::ConnectionState::Kind::Left:
             return tr("Disconnected");
         default:
             return tr("joining as %1").arg(m_status.nodeName());
@@ -124,17 +124,17 @@ QString StatusLine::clusterText() const {
         return tr("deterministic: same seed, same run");
     }
     if (m_status.phase() == SessionStatus::Phase::Joined &&
-        m_status.contactState().kind == observe::ContactState::Kind::Looking) {
+        m_status.connectionState().kind == observe::ConnectionState::Kind::Connecting) {
         return tr("no member has answered yet");
     }
     QStringList parts;
-    if (m_status.dialect() == QLatin1String("serf")) {
+    if (m_status.app() == QLatin1String("serf")) {
         parts << tr("Serf dialect");
-    } else if (m_status.dialect() == QLatin1String("alertmanager")) {
+    } else if (m_status.app() == QLatin1String("alertmanager")) {
         parts << tr("Alertmanager’s state");
-    } else if (m_status.dialect() == QLatin1String("dskit")) {
+    } else if (m_status.app() == QLatin1String("dskit")) {
         parts << tr("dskit, as in Loki and Mimir");
-    } else if (m_status.dialect() != QLatin1String("auto")) {
+    } else if (m_status.app() != QLatin1String("auto")) {
         parts << tr("plain memberlist");
     }
     parts << (m_status.label().isEmpty() ? tr("no label") : tr("label “%1”").arg(m_status.label()));
@@ -142,9 +142,9 @@ QString StatusLine::clusterText() const {
     return parts.join(tr(", "));
 }
 
-QString StatusLine::flowText() const {
-    const SessionStatus::Flow flow = m_status.flow();
-    if (m_status.watches()) {
+QString StatusLine::trafficText() const {
+    const SessionStatus::TrafficRate flow = m_status.trafficRate();
+    if (m_status.isObserving()) {
         return tr("in %1/s, out %2/s")
             .arg(TextFormat::size(qRound64(flow.in)), TextFormat::size(qRound64(flow.out)));
     }
@@ -156,19 +156,19 @@ QString StatusLine::flowText() const {
 void StatusLine::refresh() {
     const bool known = m_status.phase() != Phase::Offline;
     const QLocale locale;
-    m_who->setText(whoText());
+    m_connection->setText(connectionText());
     m_count->setText(tr("%n node(s)", nullptr, m_nodes.totalCount()));
-    m_flow->setText(flowText());
+    m_traffic->setText(trafficText());
     m_lost->setText(tr("dropped %1, rejected %2")
                         .arg(locale.toString(qulonglong(m_status.dropped())),
                              locale.toString(qulonglong(m_status.rejected()))));
     m_lost->setToolTip(tr("Reports lost on the way to the screen, and packets we did not accept"));
     m_cluster->setText(clusterText());
-    for (QLabel* label : {m_count, m_flow, m_lost, m_cluster}) {
+    for (QLabel* label : {m_count, m_traffic, m_lost, m_cluster}) {
         label->setVisible(known);
         label->setAccessibleName(label->text());
     }
-    m_who->setAccessibleName(m_who->text());
+    m_connection->setAccessibleName(m_connection->text());
     for (auto* line : findChildren<QFrame*>(QStringLiteral("hairline"))) {
         line->setVisible(known);
     }

@@ -17,20 +17,20 @@ public:
     /// Stands in the first place while something takes its time; empty takes it away.
     void setProgress(const QString& text);
     /// The same about something that is done, for ten seconds.
-    void announce(const QString& done);
+    void showTemporaryMessage(const QString& message);
 
 private:
     void refresh();
-    QString whoText() const;
-    QString outsideText() const;
+    QString connectionText() const;
+    QString nonMemberText() const;
     QString clusterText() const;
-    QString flowText() const;
+    QString trafficText() const;
 
     const SessionStatus& m_status;
     const NodeTableModel& m_nodes;
-    QLabel* m_who;
+    QLabel* m_connection;
     QLabel* m_count;
-    QLabel* m_flow;
+    QLabel* m_traffic;
     QLabel* m_lost;
     QLabel* m_cluster;
     QString m_progress;

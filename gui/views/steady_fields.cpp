@@ -10,7 +10,7 @@
 namespace swimscope::gui {
 namespace {
 
-class SteadyFields final : public QObject {
+class WheelGuard final : public QObject {
 public:
     using QObject::QObject;
 
@@ -42,8 +42,8 @@ protected:
 
 }  // namespace
 
-void keepFieldsSteady() {
-    qApp->installEventFilter(new SteadyFields(qApp));
+void installWheelGuard() {
+    qApp->installEventFilter(new WheelGuard(qApp));
 }
 
 }  // namespace swimscope::gui

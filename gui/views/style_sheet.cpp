@@ -12,7 +12,7 @@ int indicatorSize() {
     return 2 * scaled(8);
 }
 
-QString fillTokens(QString sheet, const Theme& theme) {
+QString expandTokens(QString sheet, const Theme& theme) {
     const int size = indicatorSize();
     for (const auto& [mark, pixels] : {std::pair{"@indicator@", size - 2},
                                        {"@indicatorRadius@", size / 2},
@@ -22,7 +22,7 @@ QString fillTokens(QString sheet, const Theme& theme) {
     }
     for (const Theme::Token& token : Theme::tokens()) {
         const QString mark = QLatin1Char('@') + QLatin1String(token.name) + QLatin1Char('@');
-        sheet.replace(mark, (theme.*token.colour).name());
+        sheet.replace(mark, (theme.*token.color).name());
     }
     return sheet.replace(QLatin1String("@mode@"), QLatin1String(theme.isDark ? "dark" : "light"));
 }
@@ -32,7 +32,7 @@ QString styleSheet(const Theme& theme) {
     if (!file.open(QIODevice::ReadOnly)) {
         return {};
     }
-    return fillTokens(QString::fromUtf8(file.readAll()), theme);
+    return expandTokens(QString::fromUtf8(file.readAll()), theme);
 }
 
 }  // namespace swimscope::gui

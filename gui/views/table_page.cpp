@@ -8,8 +8,8 @@
 
 namespace swimscope::gui {
 
-QList<int> rowsOf(const QAbstractItemView& view, TablePage::Rows which) {
-    if (which == TablePage::Rows::Shown) {
+QList<int> rowIndexes(const QAbstractItemView& view, TablePage::Rows which) {
+    if (which == TablePage::Rows::Visible) {
         return allRows(view.model()->rowCount());
     }
     QList<int> rows;
@@ -20,18 +20,19 @@ QList<int> rowsOf(const QAbstractItemView& view, TablePage::Rows which) {
     return rows;
 }
 
-QList<int> rowsOf(const MatrixView& matrix, TablePage::Rows which) {
-    const int chosen = matrix.selectedRow();
-    return which == TablePage::Rows::Shown ? allRows(matrix.rowCount())
-           : chosen < 0                    ? QList<int>()
-                                           : QList<int>{chosen};
+QList<int> rowIndexes(const MatrixView& matrix, TablePage::Rows which) {
+    const int selected = matrix.selectedRow();
+    return which == TablePage::Rows::Visible ? allRows(matrix.rowCount())
+           : selected < 0                    ? QList<int>()
+                                             : QList<int>{selected};
 }
 
-QStringList membersOf(const MatrixView& matrix) {
+QStringList selectedCellNodes(const MatrixView& matrix) {
     if (matrix.selectedRow() < 0) {
         return {};
     }
-    QStringList names{matrix.nameOf(matrix.selectedRow()), matrix.headOf(matrix.selectedColumn())};
+    QStringList names{matrix.rowLabel(matrix.selectedRow()),
+                      matrix.columnLabel(matrix.selectedColumn())};
     names.removeDuplicates();
     return names;
 }

@@ -12,7 +12,7 @@ namespace {
 /// One line of the design's table: the token in light and in dark.
 struct Entry {
     const char* name;
-    QColor Theme::*colour;
+    QColor Theme::*color;
     const char* light;
     const char* dark;
 };
@@ -116,7 +116,7 @@ Theme build(bool isDark) {
     Theme theme;
     theme.isDark = isDark;
     for (const Entry& entry : kEntries) {
-        theme.*entry.colour = QColor(isDark ? entry.dark : entry.light);
+        theme.*entry.color = QColor(isDark ? entry.dark : entry.light);
     }
     for (std::size_t i = 0; i < theme.heat.size(); ++i) {
         theme.heat[i] = QColor(isDark ? kHeatDark[i] : kHeatLight[i]);
@@ -146,17 +146,17 @@ const Theme& Theme::dark() {
     return instance;
 }
 
-const Theme& Theme::strong(bool isDark) {
-    const auto make = [](const Theme& quiet) {
-        Theme theme = quiet;
-        for (QColor Theme::*grey :
+const Theme& Theme::highContrast(bool isDark) {
+    const auto make = [](const Theme& normal) {
+        Theme theme = normal;
+        for (QColor Theme::*gray :
              {&Theme::text2, &Theme::text3, &Theme::axis, &Theme::borderStrong, &Theme::control}) {
-            theme.*grey = quiet.text;
+            theme.*gray = normal.text;
         }
-        theme.border = quiet.control;
-        theme.grid = quiet.borderStrong;
-        theme.window = quiet.surface;
-        theme.disabled = quiet.text3;
+        theme.border = normal.control;
+        theme.grid = normal.borderStrong;
+        theme.window = normal.surface;
+        theme.disabled = normal.text3;
         return theme;
     };
     static const std::array<Theme, 2> both = {make(light()), make(dark())};
@@ -167,7 +167,7 @@ const std::vector<Theme::Token>& Theme::tokens() {
     static const std::vector<Token> all = [] {
         std::vector<Token> result;
         for (const Entry& entry : kEntries) {
-            result.push_back({entry.name, entry.colour});
+            result.push_back({entry.name, entry.color});
         }
         return result;
     }();
@@ -204,14 +204,14 @@ QPalette Theme::palette() const {
     return p;
 }
 
-ThemeChoice themeChoiceOf(const QString& word) {
-    if (word == QLatin1String("light")) {
+ThemeChoice parseThemeChoice(const QString& name) {
+    if (name == QLatin1String("light")) {
         return ThemeChoice::Light;
     }
-    return word == QLatin1String("dark") ? ThemeChoice::Dark : ThemeChoice::System;
+    return name == QLatin1String("dark") ? ThemeChoice::Dark : ThemeChoice::System;
 }
 
-QString themeChoiceWord(ThemeChoice choice) {
+QString themeChoiceName(ThemeChoice choice) {
     switch (choice) {
         case ThemeChoice::Light:
             return QStringLiteral("light");
@@ -246,22 +246,22 @@ void ThemeNotifier::setDesktopProbe(std::function<bool()> probe) {
     m_probe = probe ? std::move(probe) : std::function<bool()>(&desktopIsDark);
 }
 
-void ThemeNotifier::lookAtDesktop() {
+void ThemeNotifier::refreshDesktopTheme() {
     if (m_busy) {
         return;
     }
     m_busy = true;
     const bool wasDark = std::exchange(m_desktopIsDark, m_probe());
     // The look may also have lost our palette to the desktop's.
-    const bool ours = QApplication::palette() == theme().palette();
+    const bool paletteIntact = QApplication::palette() == theme().palette();
     m_busy = false;
-    if ((m_choice == ThemeChoice::System && wasDark != m_desktopIsDark) || !ours) {
+    if ((m_choice == ThemeChoice::System && wasDark != m_desktopIsDark) || !paletteIntact) {
         apply(m_choice);
     }
 }
 
-void ThemeNotifier::setStrong(bool strong) {
-    if (std::exchange(m_strong, strong) != strong) {
+void ThemeNotifier::setHighContrast(bool enabled) {
+    if (std::exchange(m_highContrast, enabled) != enabled) {
         apply(m_choice);
     }
 }
@@ -274,11 +274,13 @@ void ThemeNotifier::apply(ThemeChoice choice) {
     m_choice = choice;
     const bool dark =
         choice == ThemeChoice::Dark || (choice == ThemeChoice::System && m_desktopIsDark);
-    g_current = m_strong ? &Theme::strong(dark) : dark ? &Theme::dark() : &Theme::light();
+    g_current = m_highContrast ? &Theme::highContrast(dark)
+                : dark         ? &Theme::dark()
+                               : &Theme::light();
     QApplication::setPalette(g_current->palette());
     // The sheet goes last: what it takes from the palette is resolved when it is polished.
     if (auto* application = qobject_cast<QApplication*>(QCoreApplication::instance())) {
-        keepingFonts([&] { application->setStyleSheet(styleSheet(*g_current)); });
+        runPreservingFonts([&] { application->setStyleSheet(styleSheet(*g_current)); });
     }
     m_busy = false;
     Q_EMIT changed();

@@ -106,11 +106,11 @@ struct Theme {
     static const Theme& dark();
     /// The same with every grey that text or a line is made of as strong as the text: for a
     /// projector.
-    static const Theme& strong(bool isDark);
+    static const Theme& highContrast(bool isDark);
 
     struct Token {
         const char* name;
-        QColor Theme::*colour;
+        QColor Theme::*color;
     };
     /// Every single-colour token by its name, for the style sheet.
     static const std::vector<Token>& tokens();
@@ -119,8 +119,8 @@ struct Theme {
 
 enum class ThemeChoice { System, Light, Dark };
 /// "system", "light", "dark"; anything else is System.
-ThemeChoice themeChoiceOf(const QString& word);
-QString themeChoiceWord(ThemeChoice choice);
+ThemeChoice parseThemeChoice(const QString& name);
+QString themeChoiceName(ThemeChoice choice);
 
 /// The theme in force; painters read it at every paint.
 const Theme& theme();
@@ -135,12 +135,12 @@ public:
     /// desktop's palette.
     void apply(ThemeChoice choice);
     /// The desktop may have another theme now: to be called at QEvent::ThemeChange.
-    void lookAtDesktop();
+    void refreshDesktopTheme();
     /// For tests: answers whether the desktop is dark.
     void setDesktopProbe(std::function<bool()> probe);
     ThemeChoice choice() const { return m_choice; }
     /// High contrast on top of the choice, until it is taken back.
-    void setStrong(bool strong);
+    void setHighContrast(bool enabled);
 
 Q_SIGNALS:
     void changed();
@@ -149,7 +149,7 @@ private:
     ThemeNotifier();
 
     ThemeChoice m_choice = ThemeChoice::System;
-    bool m_strong = false;
+    bool m_highContrast = false;
     std::function<bool()> m_probe;
     bool m_desktopIsDark = false;
     /// Setting a palette announces itself as a change of it.

@@ -10,34 +10,34 @@ namespace swimscope::gui {
 namespace {
 
 constexpr double kBodySize = 13;
-constexpr double kLeastPoints = 10;
+constexpr double kMinPointSize = 10;
 constexpr int kTightLetters = 16;
 /// A longer name may be cut, and keeps as many with the sign that it is; the last one of a sentence
 /// may keep fewer.
 constexpr int kNameLetters = 12;
-constexpr int kLeastLetters = 4;
+constexpr int kMinNameLetters = 4;
 /// Scripts without blanks begin here, and what stands between their letters may be a name.
 constexpr char16_t kFirstIdeograph = 0x2E80;
 
 /// Names, addresses and keys are long and more than letters; punctuation may follow them.
-bool isName(QStringView word) {
-    return word.size() > kNameLetters &&
-           std::any_of(word.begin() + 1, word.end() - 1, [](QChar c) { return !c.isLetter(); });
+bool isName(QStringView token) {
+    return token.size() > kNameLetters &&
+           std::any_of(token.begin() + 1, token.end() - 1, [](QChar c) { return !c.isLetter(); });
 }
 
 /// The words of a sentence, with whatever stands between them as words of their own.
-QStringList wordsOf(const QString& text) {
-    const auto kindOf = [](QChar c) {
+QStringList tokenize(const QString& text) {
+    const auto charClass = [](QChar c) {
         return c.isSpace() ? 0 : c.unicode() < kFirstIdeograph ? 1 : 2;
     };
-    QStringList words;
+    QStringList tokens;
     for (qsizetype at = 0, end = 0; at < text.size(); at = end) {
-        while (end < text.size() && kindOf(text[end]) == kindOf(text[at])) {
+        while (end < text.size() && charClass(text[end]) == charClass(text[at])) {
             ++end;
         }
-        words << text.mid(at, end - at);
+        tokens << text.mid(at, end - at);
     }
-    return words;
+    return tokens;
 }
 
 QFont fontOfSize(double size, QFont::Weight weight) {
@@ -85,8 +85,8 @@ QFont typeFont(TypeRole role) {
 
 void applyBodyFont() {
     QFont font = QApplication::font();
-    if (font.pointSizeF() < kLeastPoints) {
-        font.setPointSizeF(kLeastPoints);
+    if (font.pointSizeF() < kMinPointSize) {
+        font.setPointSizeF(kMinPointSize);
         QApplication::setFont(font);
     }
 }
@@ -115,31 +115,31 @@ QString elideText(const QString& text, const QFont& font, int width) {
     if (metrics.horizontalAdvance(text) <= width) {
         return text;
     }
-    QStringList words = wordsOf(text);
-    if (words.size() < 2) {
+    QStringList tokens = tokenize(text);
+    if (tokens.size() < 2) {
         return elideMiddle(text, font, width);
     }
-    auto names = std::count_if(words.begin(), words.end(), &isName);
+    auto names = std::count_if(tokens.begin(), tokens.end(), &isName);
     if (names == 0) {
         return metrics.elidedText(text, Qt::ElideRight, width);
     }
     int left = width;
-    for (const QString& word : std::as_const(words)) {
-        left -= isName(word) ? 0 : metrics.horizontalAdvance(word);
+    for (const QString& token : std::as_const(tokens)) {
+        left -= isName(token) ? 0 : metrics.horizontalAdvance(token);
     }
     // The first ones tell whom a sentence is about, and the end yields to them.
-    for (QString& word : words) {
-        if (isName(word)) {
-            const int least =
-                (names > 1 ? kNameLetters : kLeastLetters) * metrics.averageCharWidth();
+    for (QString& token : tokens) {
+        if (isName(token)) {
+            const int minimum =
+                (names > 1 ? kNameLetters : kMinNameLetters) * metrics.averageCharWidth();
             // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): names includes this word.
-            word = elideMiddle(word, font, std::max(left / static_cast<int>(names), least));
-            left -= metrics.horizontalAdvance(word);
+            token = elideMiddle(token, font, std::max(left / static_cast<int>(names), minimum));
+            left -= metrics.horizontalAdvance(token);
             --names;
         }
     }
     // The cut may directly follow the ellipsis of a name.
-    return metrics.elidedText(words.join(QString()), Qt::ElideRight, width)
+    return metrics.elidedText(tokens.join(QString()), Qt::ElideRight, width)
         .replace(QString(2, QChar(0x2026)), QChar(0x2026));
 }
 

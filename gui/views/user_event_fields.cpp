@@ -27,7 +27,7 @@ UserEventFields::UserEventFields(QWidget* parent) : QWidget(parent) {
     row->addWidget(m_hint);
     row->addStretch(1);
     connect(m_name, &QLineEdit::textChanged, this, &UserEventFields::changed);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
 QString UserEventFields::name() const {
@@ -50,8 +50,8 @@ void UserEventFields::setConsul(bool consul) {
     }
 }
 
-void UserEventFields::setHintShown(bool shown) {
-    m_hint->setVisible(shown);
+void UserEventFields::setHintVisible(bool visible) {
+    m_hint->setVisible(visible);
 }
 
 void UserEventFields::retranslate() {

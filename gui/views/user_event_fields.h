@@ -20,7 +20,7 @@ public:
     bool coalesces() const;
     /// Selects the hint for a Consul cluster, where events are sent in Consul's envelope.
     void setConsul(bool consul);
-    void setHintShown(bool shown);
+    void setHintVisible(bool visible);
 
 Q_SIGNALS:
     void changed();

@@ -14,10 +14,10 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kMaxShownBytes = 128;
+constexpr int kMaxDumpBytes = 128;
 
 /// Peers' words are text and nothing else, and both they and the bytes are there to be copied.
-void letSelect(QLabel& label) {
+void makeSelectable(QLabel& label) {
     label.setTextFormat(Qt::PlainText);
     label.setWordWrap(true);
     label.setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -25,29 +25,29 @@ void letSelect(QLabel& label) {
 
 }  // namespace
 
-VerdictPanel::VerdictPanel(QWidget* parent) : QFrame(parent) {
+DiagnosisPanel::DiagnosisPanel(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("verdictPanel"));
     setProperty("panel", QStringLiteral("verdict"));
-    auto* head = new QFrame(this);
-    head->setObjectName(QStringLiteral("verdictHead"));
-    m_glyph = new GlyphLabel(Glyph::Info, 18, head);
-    m_sentence = makeLabel(head, QStringLiteral("verdictSentence"), TypeRole::Heading);
-    m_fix = makeLabel(head, QStringLiteral("verdictFix"));
-    letSelect(*m_sentence);
-    letSelect(*m_fix);
-    m_toggle = makeButton(head, QStringLiteral("verdictToggle"), "link");
-    auto* words = new QVBoxLayout;
-    words->setSpacing(2);
-    words->addWidget(m_sentence);
-    words->addWidget(m_fix);
-    words->addWidget(m_toggle, 0, Qt::AlignLeft);
+    auto* header = new QFrame(this);
+    header->setObjectName(QStringLiteral("verdictHead"));
+    m_glyph = new GlyphLabel(Glyph::Info, 18, header);
+    m_summary = makeLabel(header, QStringLiteral("verdictSentence"), TypeRole::Heading);
+    m_advice = makeLabel(header, QStringLiteral("verdictFix"));
+    makeSelectable(*m_summary);
+    makeSelectable(*m_advice);
+    m_toggle = makeButton(header, QStringLiteral("verdictToggle"), "link");
+    auto* textLayout = new QVBoxLayout;
+    textLayout->setSpacing(2);
+    textLayout->addWidget(m_summary);
+    textLayout->addWidget(m_advice);
+    textLayout->addWidget(m_toggle, 0, Qt::AlignLeft);
     m_actions = new QHBoxLayout;
     m_actions->setSpacing(8);
-    auto* line = new QHBoxLayout(head);
+    auto* line = new QHBoxLayout(header);
     line->setContentsMargins(12, 8, 12, 8);
     line->setSpacing(12);
     line->addWidget(m_glyph, 0, Qt::AlignTop);
-    line->addLayout(words, 1);
+    line->addLayout(textLayout, 1);
     line->addLayout(m_actions);
     line->setAlignment(m_actions, Qt::AlignTop);
     m_body = makePanel(this, QStringLiteral("verdictBody"), "verdictBody");
@@ -56,93 +56,97 @@ VerdictPanel::VerdictPanel(QWidget* parent) : QFrame(parent) {
     grid->setHorizontalSpacing(12);
     grid->setVerticalSpacing(6);
     grid->setColumnStretch(1, 1);
-    m_seenName = makeLabel(m_body, QStringLiteral("verdictSeenName"), TypeRole::Small, "secondary");
-    m_seen = makeFact("verdictEvidence", false);
+    m_evidenceName =
+        makeLabel(m_body, QStringLiteral("verdictSeenName"), TypeRole::Small, "secondary");
+    m_evidence = makeValueLabel("verdictEvidence", false);
     m_bytesName =
         makeLabel(m_body, QStringLiteral("verdictBytesName"), TypeRole::Small, "secondary");
-    m_bytes = makeFact("verdictBytes", true);
-    grid->addWidget(m_seenName, 0, 0, Qt::AlignTop);
-    grid->addWidget(m_seen, 0, 1);
+    m_bytes = makeValueLabel("verdictBytes", true);
+    grid->addWidget(m_evidenceName, 0, 0, Qt::AlignTop);
+    grid->addWidget(m_evidence, 0, 1);
     grid->addWidget(m_bytesName, 1, 0, Qt::AlignTop);
     grid->addWidget(m_bytes, 1, 1);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(1, 1, 1, 1);
     column->setSpacing(0);
-    column->addWidget(head);
+    column->addWidget(header);
     column->addWidget(m_body);
-    connect(m_toggle, &QPushButton::clicked, this, [this] { setEvidenceShown(!m_evidenceShown); });
-    followLanguage(
-        *this, [this] { m_shown ? showFinding(diagnosis::ContactFinding(*m_shown)) : refresh(); });
+    connect(m_toggle, &QPushButton::clicked, this,
+            [this] { setEvidenceVisible(!m_evidenceVisible); });
+    onLanguageChange(*this, [this] {
+        m_diagnosis ? showFinding(diagnosis::EndpointDiagnosis(*m_diagnosis)) : refresh();
+    });
 }
 
-QLabel* VerdictPanel::makeFact(const char* name, bool bytes) {
+QLabel* DiagnosisPanel::makeValueLabel(const char* name, bool bytes) {
     QLabel* label =
         makeLabel(m_body, QLatin1String(name), bytes ? TypeRole::Mono : TypeRole::Small);
-    letSelect(*label);
+    makeSelectable(*label);
     return label;
 }
 
-void VerdictPanel::showFinding(const diagnosis::ContactFinding& finding) {
-    const QString sentence = engineText(finding.text);
-    const bool joins = finding.wayBack != diagnosis::WayBack::Closed;
+void DiagnosisPanel::showFinding(const diagnosis::EndpointDiagnosis& finding) {
+    const QString summary = engineText(finding.text);
+    const bool joins = finding.inbound != diagnosis::InboundStatus::Closed;
     if (finding.healthy() && joins) {
-        present(int(Glyph::Ok), "ok", sentence);
-    } else if (finding.answers) {
-        present(int(Glyph::Warning), "warning", sentence);
+        showSummary(int(Glyph::Ok), "ok", summary);
+    } else if (finding.responds) {
+        showSummary(int(Glyph::Warning), "warning", summary);
     } else {
-        present(int(Glyph::Error), "error", sentence);
+        showSummary(int(Glyph::Error), "error", summary);
     }
-    m_shown = finding;
-    QStringList rest{engineText(finding.joining), engineText(finding.advice)};
+    m_diagnosis = finding;
+    QStringList rest{engineText(finding.joinAdvice), engineText(finding.advice)};
     rest.removeAll(QString());
-    m_fix->setText(rest.join(QLatin1Char('\n')));
-    m_fix->setVisible(!rest.isEmpty());
-    m_seen->setText(engineText(finding.evidence).join(QLatin1Char('\n')));
-    m_bytes->setText(TextFormat::hex(finding.bytes, kMaxShownBytes));
+    m_advice->setText(rest.join(QLatin1Char('\n')));
+    m_advice->setVisible(!rest.isEmpty());
+    m_evidence->setText(engineText(finding.evidence).join(QLatin1Char('\n')));
+    m_bytes->setText(TextFormat::hex(finding.bytes, kMaxDumpBytes));
     m_hasEvidence = !finding.evidence.empty() || !finding.bytes.empty();
-    setAccessibleDescription(m_fix->text());
+    setAccessibleDescription(m_advice->text());
     refresh();
 }
 
-void VerdictPanel::showProgress(const QString& sentence) {
-    present(int(Glyph::Info), "info", sentence);
+void DiagnosisPanel::showProgress(const QString& summary) {
+    showSummary(int(Glyph::Info), "info", summary);
 }
 
-void VerdictPanel::showError(const QString& sentence) {
-    present(int(Glyph::Error), "error", sentence);
+void DiagnosisPanel::showError(const QString& summary) {
+    showSummary(int(Glyph::Error), "error", summary);
 }
 
-void VerdictPanel::present(int glyph, const char* banner, const QString& sentence) {
+void DiagnosisPanel::showSummary(int glyph, const char* banner, const QString& summary) {
     m_glyph->setGlyph(static_cast<Glyph>(glyph));
-    setLook(*findChild<QFrame*>(QStringLiteral("verdictHead")), "banner", QLatin1String(banner));
-    m_sentence->setText(sentence);
-    m_fix->clear();
-    m_fix->hide();
-    m_shown.reset();
+    setStyleProperty(*findChild<QFrame*>(QStringLiteral("verdictHead")), "banner",
+                     QLatin1String(banner));
+    m_summary->setText(summary);
+    m_advice->clear();
+    m_advice->hide();
+    m_diagnosis.reset();
     m_hasEvidence = false;
     setAccessibleDescription({});
     refresh();
 }
 
-void VerdictPanel::setEvidenceShown(bool shown) {
-    m_evidenceShown = shown;
+void DiagnosisPanel::setEvidenceVisible(bool visible) {
+    m_evidenceVisible = visible;
     refresh();
 }
 
-void VerdictPanel::refresh() {
-    m_seenName->setText(tr("Seen"));
+void DiagnosisPanel::refresh() {
+    m_evidenceName->setText(tr("Seen"));
     m_bytesName->setText(tr("Bytes"));
-    m_toggle->setText(m_evidenceShown ? tr("Hide evidence") : tr("Show evidence"));
+    m_toggle->setText(m_evidenceVisible ? tr("Hide evidence") : tr("Show evidence"));
     m_toggle->setAccessibleName(m_toggle->text());
     m_toggle->setVisible(m_hasEvidence);
-    m_body->setVisible(m_hasEvidence && m_evidenceShown);
+    m_body->setVisible(m_hasEvidence && m_evidenceVisible);
     m_bytesName->setVisible(!m_bytes->text().isEmpty());
     m_bytes->setVisible(!m_bytes->text().isEmpty());
-    m_seen->setAccessibleName(tr("What was done and what came back"));
+    m_evidence->setAccessibleName(tr("What was done and what came back"));
     m_bytes->setAccessibleName(tr("The bytes that decided"));
-    m_sentence->setAccessibleName(m_sentence->text());
-    m_fix->setAccessibleName(m_fix->text());
-    setAccessibleName(m_sentence->text().isEmpty() ? tr("Verdict") : m_sentence->text());
+    m_summary->setAccessibleName(m_summary->text());
+    m_advice->setAccessibleName(m_advice->text());
+    setAccessibleName(m_summary->text().isEmpty() ? tr("Verdict") : m_summary->text());
 }
 
 }  // namespace swimscope::gui

@@ -14,40 +14,40 @@ namespace swimscope::gui {
 class GlyphLabel;
 
 /// What the doctor says: one sentence, what to do, and below it what that rests on.
-class VerdictPanel final : public QFrame {
+class DiagnosisPanel final : public QFrame {
     Q_OBJECT
 
 public:
-    explicit VerdictPanel(QWidget* parent = nullptr);
-    void showFinding(const diagnosis::ContactFinding& finding);
+    explicit DiagnosisPanel(QWidget* parent = nullptr);
+    void showFinding(const diagnosis::EndpointDiagnosis& finding);
     /// While it is examined: only a sentence.
-    void showProgress(const QString& sentence);
+    void showProgress(const QString& summary);
     /// What stopped it: only a sentence.
-    void showError(const QString& sentence);
+    void showError(const QString& summary);
     /// The evidence takes room; a press brings it back.
-    void setEvidenceShown(bool shown);
+    void setEvidenceVisible(bool visible);
     /// For buttons at the right of the sentence.
     QHBoxLayout& actions() { return *m_actions; }
 
 private:
-    void present(int glyph, const char* banner, const QString& sentence);
+    void showSummary(int glyph, const char* banner, const QString& summary);
     void refresh();
-    QLabel* makeFact(const char* name, bool bytes);
+    QLabel* makeValueLabel(const char* name, bool bytes);
 
     GlyphLabel* m_glyph;
-    QLabel* m_sentence;
-    QLabel* m_fix;
+    QLabel* m_summary;
+    QLabel* m_advice;
     QHBoxLayout* m_actions;
     QPushButton* m_toggle;
     QFrame* m_body;
-    QLabel* m_seenName;
-    QLabel* m_seen;
+    QLabel* m_evidenceName;
+    QLabel* m_evidence;
     QLabel* m_bytesName;
     QLabel* m_bytes;
     /// Said anew in another language.
-    std::optional<diagnosis::ContactFinding> m_shown;
+    std::optional<diagnosis::EndpointDiagnosis> m_diagnosis;
     bool m_hasEvidence = false;
-    bool m_evidenceShown = true;
+    bool m_evidenceVisible = true;
 };
 
 }  // namespace swimscope::gui

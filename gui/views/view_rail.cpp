@@ -16,10 +16,10 @@ constexpr int kWideWidth = 168;
 constexpr int kCompactWidth = 48;
 constexpr int kItemHeight = 30;
 constexpr int kIconSize = 18;
-constexpr int kRailTitleHeight = 22;
+constexpr int kSectionTitleHeight = 22;
 constexpr int kMarkSize = 12;
 
-QColor groundOf(std::optional<Glyph> mark) {
+QColor badgeBackground(std::optional<Glyph> mark) {
     return mark == Glyph::Error     ? theme().errorB
            : mark == Glyph::Warning ? theme().warnB
                                     : theme().selIdle;
@@ -27,33 +27,33 @@ QColor groundOf(std::optional<Glyph> mark) {
 
 }  // namespace
 
-RailItem::RailItem(const QString& objectName, const QString& iconName, QWidget* parent)
+SideBarItem::SideBarItem(const QString& objectName, const QString& iconName, QWidget* parent)
     : QAbstractButton(parent), m_iconName(iconName) {
     setObjectName(objectName);
     setCheckable(true);
     setAutoExclusive(true);
     setFocusPolicy(Qt::TabFocus);
     setAttribute(Qt::WA_Hover);
-    fixHeight(*this, kItemHeight);
+    setScaledHeight(*this, kItemHeight);
 }
 
-void RailItem::setBadge(int count, std::optional<Glyph> mark) {
+void SideBarItem::setBadge(int count, std::optional<Glyph> mark) {
     m_badge = count;
     m_mark = mark;
     update();
 }
 
-void RailItem::setCompact(bool compact) {
+void SideBarItem::setCompact(bool compact) {
     m_compact = compact;
     updateGeometry();
     update();
 }
 
-QSize RailItem::sizeHint() const {
+QSize SideBarItem::sizeHint() const {
     return {m_compact ? kCompactWidth : scaled(kWideWidth), scaled(kItemHeight)};
 }
 
-void RailItem::paintEvent(QPaintEvent*) {
+void SideBarItem::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const QRect box = rect().adjusted(8, 0, -8, 0);
@@ -65,12 +65,12 @@ void RailItem::paintEvent(QPaintEvent*) {
         painter.setBrush(theme().accent);
         painter.drawRoundedRect(QRectF(0, 8, 3, height() - 16), 1.5, 1.5);
     }
-    const QColor ink = isChecked() ? theme().selText : theme().text2;
+    const QColor foreground = isChecked() ? theme().selText : theme().text2;
     const int left = m_compact ? box.center().x() - kIconSize / 2 + 1 : box.left() + 8;
     painter.drawPixmap(left, (height() - kIconSize) / 2,
-                       iconPixmap(m_iconName, ink, kIconSize, devicePixelRatioF()));
+                       iconPixmap(m_iconName, foreground, kIconSize, devicePixelRatioF()));
     if (!m_compact) {
-        painter.setPen(ink);
+        painter.setPen(foreground);
         painter.setFont(typeFont(isChecked() ? TypeRole::Heading : TypeRole::Body));
         painter.drawText(box.adjusted(35, 0, -8, 0), Qt::AlignVCenter | Qt::AlignLeft, text());
     }
@@ -79,7 +79,7 @@ void RailItem::paintEvent(QPaintEvent*) {
     }
 }
 
-void RailItem::paintBadge(QPainter& painter, const QRect& box) const {
+void SideBarItem::paintBadge(QPainter& painter, const QRect& box) const {
     painter.setPen(Qt::NoPen);
     if (m_compact && m_mark) {
         paintGlyph(painter, QRectF(box.right() - 11, box.top() + 1, kMarkSize, kMarkSize), *m_mark);
@@ -95,7 +95,7 @@ void RailItem::paintBadge(QPainter& painter, const QRect& box) const {
     const int mark = m_mark ? kMarkSize + 2 : 0;
     const int width = qMax(18, QFontMetrics(font).horizontalAdvance(number) + 10) + mark;
     const QRect pill(box.right() - width - 7, box.center().y() - 7, width, 16);
-    painter.setBrush(isChecked() ? theme().surface : groundOf(m_mark));
+    painter.setBrush(isChecked() ? theme().surface : badgeBackground(m_mark));
     painter.drawRoundedRect(pill, 8, 8);
     if (m_mark) {
         paintGlyph(painter, QRectF(pill.left() + 3, pill.top() + 2, kMarkSize, kMarkSize), *m_mark);
@@ -105,67 +105,69 @@ void RailItem::paintBadge(QPainter& painter, const QRect& box) const {
     painter.drawText(pill.adjusted(mark, 0, 0, 0), Qt::AlignCenter, number);
 }
 
-ViewRail::ViewRail(QWidget* parent) : QFrame(parent) {
+SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("viewRail"));
     setProperty("panel", QStringLiteral("rail"));
-    m_watch = makeLabel(this, QStringLiteral("railWatch"), TypeRole::TinyStrong, "secondary");
-    m_wire = makeLabel(this, QStringLiteral("railWire"), TypeRole::TinyStrong, "secondary");
-    m_learn = makeLabel(this, QStringLiteral("railLearn"), TypeRole::TinyStrong, "secondary");
+    m_clusterTitle =
+        makeLabel(this, QStringLiteral("railWatch"), TypeRole::TinyStrong, "secondary");
+    m_activityTitle =
+        makeLabel(this, QStringLiteral("railWire"), TypeRole::TinyStrong, "secondary");
+    m_learnTitle = makeLabel(this, QStringLiteral("railLearn"), TypeRole::TinyStrong, "secondary");
     // Margins of a hidden label do not survive a change of the style sheet.
-    for (QLabel* title : {m_watch, m_wire, m_learn}) {
+    for (QLabel* title : {m_clusterTitle, m_activityTitle, m_learnTitle}) {
         title->setIndent(16);
-        title->setMinimumHeight(scaled(kRailTitleHeight));
+        title->setMinimumHeight(scaled(kSectionTitleHeight));
         title->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     }
-    m_items << new RailItem(QStringLiteral("railNodes"), QStringLiteral("nodes"), this)
-            << new RailItem(QStringLiteral("railBeliefs"), QStringLiteral("beliefs"), this)
-            << new RailItem(QStringLiteral("railLinks"), QStringLiteral("links"), this)
-            << new RailItem(QStringLiteral("railFindings"), QStringLiteral("findings"), this)
-            << new RailItem(QStringLiteral("railEvents"), QStringLiteral("events"), this)
-            << new RailItem(QStringLiteral("railMessages"), QStringLiteral("messages"), this)
-            << new RailItem(QStringLiteral("railLab"), QStringLiteral("lab"), this);
+    m_items << new SideBarItem(QStringLiteral("railNodes"), QStringLiteral("nodes"), this)
+            << new SideBarItem(QStringLiteral("railBeliefs"), QStringLiteral("beliefs"), this)
+            << new SideBarItem(QStringLiteral("railLinks"), QStringLiteral("links"), this)
+            << new SideBarItem(QStringLiteral("railFindings"), QStringLiteral("findings"), this)
+            << new SideBarItem(QStringLiteral("railEvents"), QStringLiteral("events"), this)
+            << new SideBarItem(QStringLiteral("railMessages"), QStringLiteral("messages"), this)
+            << new SideBarItem(QStringLiteral("railLab"), QStringLiteral("lab"), this);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 8);
     column->setSpacing(1);
-    column->addWidget(m_watch);
-    for (const View view : {Nodes, Beliefs, Links, Findings}) {
+    column->addWidget(m_clusterTitle);
+    for (const View view : {Nodes, MemberViews, Connectivity, Findings}) {
         column->addWidget(m_items[view]);
     }
     column->addSpacing(8);
-    column->addWidget(m_wire);
+    column->addWidget(m_activityTitle);
     column->addWidget(m_items[Events]);
     column->addWidget(m_items[Messages]);
     column->addSpacing(8);
-    column->addWidget(m_learn);
+    column->addWidget(m_learnTitle);
     column->addWidget(m_items[Lab]);
     column->addStretch(1);
     connect(&Zoom::instance(), &Zoom::changed, this, [this] { setCompact(m_compact); });
     for (int i = 0; i < m_items.size(); ++i) {
-        connect(m_items[i], &QAbstractButton::clicked, this, [this, i] { Q_EMIT viewChosen(i); });
+        connect(m_items[i], &QAbstractButton::clicked, this, [this, i] { Q_EMIT viewSelected(i); });
     }
     setView(Nodes);
     setCompact(false);
     setLab(false);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-void ViewRail::setLab(bool lab) {
+void SideBar::setLab(bool lab) {
     m_lab = lab;
     for (int view = 0; view < ViewCount; ++view) {
-        m_items[view]->setVisible(offers(view));
+        m_items[view]->setVisible(isAvailable(view));
     }
     setCompact(m_compact);
 }
 
-bool ViewRail::offers(int view) const {
-    return view == Lab ? m_lab : !m_lab || (view != Links && view != Findings);
+bool SideBar::isAvailable(int view) const {
+    return view == Lab ? m_lab : !m_lab || (view != Connectivity && view != Findings);
 }
 
-void ViewRail::setView(int view) {
+void SideBar::setView(int view) {
     m_items.at(view)->setChecked(true);
 }
 
-int ViewRail::view() const {
+int SideBar::view() const {
     for (int i = 0; i < m_items.size(); ++i) {
         if (m_items[i]->isChecked()) {
             return i;
@@ -174,26 +176,26 @@ int ViewRail::view() const {
     return Nodes;
 }
 
-void ViewRail::setBadge(int view, int count, std::optional<Glyph> mark) {
+void SideBar::setBadge(int view, int count, std::optional<Glyph> mark) {
     m_items.at(view)->setBadge(count, mark);
 }
 
-void ViewRail::setCompact(bool compact) {
+void SideBar::setCompact(bool compact) {
     m_compact = compact;
     setFixedWidth(compact ? kCompactWidth : scaled(kWideWidth));
-    m_watch->setVisible(!compact);
-    m_wire->setVisible(!compact);
-    m_learn->setVisible(!compact && m_lab);
-    for (RailItem* item : std::as_const(m_items)) {
+    m_clusterTitle->setVisible(!compact);
+    m_activityTitle->setVisible(!compact);
+    m_learnTitle->setVisible(!compact && m_lab);
+    for (SideBarItem* item : std::as_const(m_items)) {
         item->setCompact(compact);
     }
 }
 
-void ViewRail::retranslate() {
+void SideBar::retranslate() {
     setAccessibleName(tr("Views"));
-    m_watch->setText(tr("Watch"));
-    m_wire->setText(tr("Wire"));
-    m_learn->setText(tr("Learn"));
+    m_clusterTitle->setText(tr("Watch"));
+    m_activityTitle->setText(tr("Wire"));
+    m_learnTitle->setText(tr("Learn"));
     const QStringList names{tr("Nodes"),  tr("Beliefs"),  tr("Links"), tr("Findings"),
                             tr("Events"), tr("Messages"), tr("Lab")};
     for (int i = 0; i < m_items.size(); ++i) {

@@ -12,11 +12,11 @@ class QLabel;
 namespace swimscope::gui {
 
 /// One line of the rail: icon, word, badge; the checked one carries a bar and a tint.
-class RailItem final : public QAbstractButton {
+class SideBarItem final : public QAbstractButton {
     Q_OBJECT
 
 public:
-    RailItem(const QString& objectName, const QString& iconName, QWidget* parent);
+    SideBarItem(const QString& objectName, const QString& iconName, QWidget* parent);
     /// With a mark the badge has its shape and colour.
     void setBadge(int count, std::optional<Glyph> mark = {});
     int badge() const { return m_badge; }
@@ -36,32 +36,32 @@ private:
 };
 
 /// The left rail: one item a view. Compact it shows icons only and names in tooltips.
-class ViewRail final : public QFrame {
+class SideBar final : public QFrame {
     Q_OBJECT
 
 public:
-    enum View { Nodes, Beliefs, Links, Findings, Events, Messages, Lab, ViewCount };
+    enum View { Nodes, MemberViews, Connectivity, Findings, Events, Messages, Lab, ViewCount };
 
-    explicit ViewRail(QWidget* parent = nullptr);
+    explicit SideBar(QWidget* parent = nullptr);
     void setView(int view);
     int view() const;
     void setBadge(int view, int count, std::optional<Glyph> mark = {});
     /// A lab has a view more, and none of those that measure a cluster of others.
     void setLab(bool lab);
-    bool offers(int view) const;
+    bool isAvailable(int view) const;
     void setCompact(bool compact);
     bool isCompact() const { return m_compact; }
 
 Q_SIGNALS:
-    void viewChosen(int view);
+    void viewSelected(int view);
 
 private:
     void retranslate();
 
-    QList<RailItem*> m_items;
-    QLabel* m_watch;
-    QLabel* m_wire;
-    QLabel* m_learn;
+    QList<SideBarItem*> m_items;
+    QLabel* m_clusterTitle;
+    QLabel* m_activityTitle;
+    QLabel* m_learnTitle;
     bool m_compact = false;
     bool m_lab = false;
 };

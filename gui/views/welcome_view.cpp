@@ -26,13 +26,13 @@ constexpr int kContentWidth = 940;
 constexpr int kWelcomeMarkSize = 48;
 constexpr int kRecentHeight = 34;
 constexpr int kRecentNameWidth = 180;
-constexpr int kLeastNameWidth = 60;
-constexpr int kLeastRecent = 2;
+constexpr int kMinRecentNameWidth = 60;
+constexpr int kMinRecentRows = 2;
 constexpr std::array kDemoSizes = {3, 5, 20};
 constexpr std::array kLabSizes = {3, 20, 200};
 
 /// A label that keeps its icon in the theme's colour is not worth a class: a button draws it.
-QPushButton* cardIcon(QWidget* parent, const QString& name) {
+QPushButton* makeCardIcon(QWidget* parent, const QString& name) {
     auto* button = makeButton(parent, name + QStringLiteral("CardIcon"), "flat");
     button->setIcon(icon(name, IconTone::Accent));
     button->setIconSize({20, 20});
@@ -43,7 +43,7 @@ QPushButton* cardIcon(QWidget* parent, const QString& name) {
     return button;
 }
 
-QHBoxLayout* titleRow(QWidget* iconWidget, QLabel* title) {
+QHBoxLayout* makeTitleRow(QWidget* iconWidget, QLabel* title) {
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(iconWidget);
@@ -52,15 +52,15 @@ QHBoxLayout* titleRow(QWidget* iconWidget, QLabel* title) {
 }
 
 /// Gives way to what stands beside it; both ends of the name stay, which tell it apart.
-class RecentName final : public QLabel {
+class ElidedNameLabel final : public QLabel {
 public:
     using QLabel::QLabel;
     QSize sizeHint() const override {
-        const int whole = fontMetrics().horizontalAdvance(text()) + 1;
-        return {qMin(whole, gui::scaled(kRecentNameWidth)), QLabel::sizeHint().height()};
+        const int full = fontMetrics().horizontalAdvance(text()) + 1;
+        return {qMin(full, gui::scaled(kRecentNameWidth)), QLabel::sizeHint().height()};
     }
     QSize minimumSizeHint() const override {
-        return {qMin(sizeHint().width(), gui::scaled(kLeastNameWidth)), sizeHint().height()};
+        return {qMin(sizeHint().width(), gui::scaled(kMinRecentNameWidth)), sizeHint().height()};
     }
 
 protected:
@@ -90,22 +90,22 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     row->setObjectName(QStringLiteral("recentRow"));
     row->setAttribute(Qt::WA_TransparentForMouseEvents);
     QLabel* swatch = makeLabel(row, QStringLiteral("recentSwatch"));
-    swatch->setPixmap(clusterSwatch(clusterColour(recent.colour), 10));
+    swatch->setPixmap(clusterSwatch(clusterColor(recent.color), 10));
     swatch->setAccessibleName(recent.name);
-    auto* name = new RecentName(row);
+    auto* name = new ElidedNameLabel(row);
     name->setObjectName(QStringLiteral("recentName"));
     name->setFont(typeFont(TypeRole::BodyStrong));
     name->setTextFormat(Qt::PlainText);
     name->setText(recent.name);
-    auto* place = new OptionalLabel(row);
-    place->setObjectName(QStringLiteral("recentPlace"));
-    place->setFont(typeFont(TypeRole::Small));
-    place->setTextFormat(Qt::PlainText);
-    place->setProperty("tone", "secondary");
+    auto* address = new OptionalLabel(row);
+    address->setObjectName(QStringLiteral("recentPlace"));
+    address->setFont(typeFont(TypeRole::Small));
+    address->setTextFormat(Qt::PlainText);
+    address->setProperty("tone", "secondary");
     const QString seed = recent.settings.seeds.value(0);
-    place->setText(seed == recent.name ? QString() : seed);
-    place->setAccessibleName(seed);
-    place->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    address->setText(seed == recent.name ? QString() : seed);
+    address->setAccessibleName(seed);
+    address->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     QLabel* when = makeLabel(row, QStringLiteral("recentWhen"), TypeRole::Small, "secondary");
     when->setText(last);
     name->setAccessibleName(recent.name);
@@ -115,10 +115,10 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     line->setSpacing(8);
     line->addWidget(swatch);
     line->addWidget(name);
-    line->addWidget(place, 1);
+    line->addWidget(address, 1);
     if (recent.production) {
         QLabel* badge = makeLabel(row, QStringLiteral("recentBadge"), TypeRole::Tiny, "production");
-        badge->setText(WelcomeView::tr("production"));
+        badge->setText(WelcomePage::tr("production"));
         badge->setAccessibleName(badge->text());
         line->addWidget(badge);
     }
@@ -128,7 +128,7 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
 
 }  // namespace
 
-WelcomeView::WelcomeView(QWidget* parent) : QWidget(parent) {
+WelcomePage::WelcomePage(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("welcomeView"));
     auto* middle = new QWidget(this);
     middle->setObjectName(QStringLiteral("welcomeContent"));
@@ -136,67 +136,68 @@ WelcomeView::WelcomeView(QWidget* parent) : QWidget(parent) {
     auto* content = new QVBoxLayout(middle);
     content->setContentsMargins(0, 0, 0, 0);
     content->setSpacing(24);
-    content->addWidget(makeHead());
+    content->addWidget(makeHeader());
     auto* cards = new QHBoxLayout;
     cards->setSpacing(20);
-    cards->addWidget(makePeekCard(), 11);
+    cards->addWidget(makeObserveCard(), 11);
     cards->addWidget(makeLabCard(), 10);
     content->addLayout(cards);
     content->addWidget(makeDemoRow());
-    auto* centre = new QHBoxLayout;
-    centre->addStretch(1);
-    centre->addWidget(middle, 1000);
-    centre->addStretch(1);
+    auto* center = new QHBoxLayout;
+    center->addStretch(1);
+    center->addWidget(middle, 1000);
+    center->addStretch(1);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(24, 24, 24, 24);
     column->addStretch(2);
-    column->addLayout(centre);
+    column->addLayout(center);
     column->addStretch(3);
     setFocusProxy(m_seed);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* WelcomeView::makeHead() {
-    auto* head = new QWidget(this);
-    head->setObjectName(QStringLiteral("welcomeHead"));
-    QLabel* mark = makeLabel(head, QStringLiteral("welcomeMark"));
+QWidget* WelcomePage::makeHeader() {
+    auto* header = new QWidget(this);
+    header->setObjectName(QStringLiteral("welcomeHead"));
+    QLabel* mark = makeLabel(header, QStringLiteral("welcomeMark"));
     mark->setPixmap(iconPixmap(QStringLiteral("swimscope"), theme().text, kWelcomeMarkSize, 2.0));
-    QLabel* name = makeLabel(head, QStringLiteral("welcomeName"), TypeRole::Page);
+    QLabel* name = makeLabel(header, QStringLiteral("welcomeName"), TypeRole::Page);
     name->setText(QStringLiteral("Swimscope"));
-    QLabel* slogan = makeLabel(head, QStringLiteral("welcomeSlogan"), TypeRole::Body, "secondary");
-    followLanguage(*head, [mark, slogan] {
+    QLabel* slogan =
+        makeLabel(header, QStringLiteral("welcomeSlogan"), TypeRole::Body, "secondary");
+    onLanguageChange(*header, [mark, slogan] {
         mark->setAccessibleName(tr("Swimscope's mark"));
         slogan->setText(tr("See a gossip cluster as its members see it"));
     });
-    auto* words = new QVBoxLayout;
-    words->setSpacing(0);
-    words->addWidget(name);
-    words->addWidget(slogan);
-    auto* row = new QHBoxLayout(head);
+    auto* textLayout = new QVBoxLayout;
+    textLayout->setSpacing(0);
+    textLayout->addWidget(name);
+    textLayout->addWidget(slogan);
+    auto* row = new QHBoxLayout(header);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(14);
     row->addWidget(mark);
-    row->addLayout(words, 1);
-    return head;
+    row->addLayout(textLayout, 1);
+    return header;
 }
 
-QWidget* WelcomeView::makePeekCard() {
+QWidget* WelcomePage::makeObserveCard() {
     QFrame* card = makePanel(this, QStringLiteral("peekCard"), "card");
     QLabel* title = makeLabel(card, QStringLiteral("peekTitle"), TypeRole::Title);
     QLabel* text = makeLabel(card, QStringLiteral("peekText"), TypeRole::Body, "secondary");
     text->setWordWrap(true);
-    followLanguage(*card, [title, text] {
+    onLanguageChange(*card, [title, text] {
         title->setText(tr("Watch a cluster"));
         text->setText(tr("Reads from one member. Nothing is announced or left behind."));
     });
     m_seed = new QLineEdit(card);
     m_seed->setObjectName(QStringLiteral("welcomeSeed"));
     m_seed->setMinimumHeight(32);
-    m_peek = makeButton(card, QStringLiteral("welcomePeek"), "primary");
-    m_peek->setMinimumHeight(32);
-    m_problem = makeLabel(card, QStringLiteral("welcomeProblem"), TypeRole::Small, "error");
-    m_problem->setWordWrap(true);
-    m_problem->hide();
+    m_observeButton = makeButton(card, QStringLiteral("welcomePeek"), "primary");
+    m_observeButton->setMinimumHeight(32);
+    m_error = makeLabel(card, QStringLiteral("welcomeProblem"), TypeRole::Small, "error");
+    m_error->setWordWrap(true);
+    m_error->hide();
     m_recentTitle = makeLabel(card, QStringLiteral("recentTitle"), TypeRole::Small, "secondary");
     m_recent = new QListWidget(card);
     m_recent->setObjectName(QStringLiteral("recentList"));
@@ -211,24 +212,24 @@ QWidget* WelcomeView::makePeekCard() {
     auto* line = new QHBoxLayout;
     line->setSpacing(8);
     line->addWidget(m_seed, 1);
-    line->addWidget(m_peek);
+    line->addWidget(m_observeButton);
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(20, 16, 20, 16);
     column->setSpacing(8);
-    column->addLayout(titleRow(cardIcon(card, QStringLiteral("peek")), title));
+    column->addLayout(makeTitleRow(makeCardIcon(card, QStringLiteral("peek")), title));
     column->addWidget(text);
     column->addSpacing(6);
     column->addLayout(line);
-    column->addWidget(m_problem);
+    column->addWidget(m_error);
     column->addWidget(m_recentTitle);
     column->addWidget(m_noRecent);
     column->addWidget(m_recent);
     column->addWidget(m_more, 0, Qt::AlignLeft);
     column->addStretch(1);
-    connect(m_peek, &QPushButton::clicked, this, &WelcomeView::peek);
-    connect(m_seed, &QLineEdit::returnPressed, this, &WelcomeView::peek);
-    connect(m_seed, &QLineEdit::textEdited, this, [this] { setProblem({}); });
-    connect(m_more, &QPushButton::clicked, this, &WelcomeView::connectRequested);
+    connect(m_observeButton, &QPushButton::clicked, this, &WelcomePage::requestObserve);
+    connect(m_seed, &QLineEdit::returnPressed, this, &WelcomePage::requestObserve);
+    connect(m_seed, &QLineEdit::textEdited, this, [this] { setError({}); });
+    connect(m_more, &QPushButton::clicked, this, &WelcomePage::connectRequested);
     connect(m_recent, &QListWidget::itemClicked, this,
             [this](QListWidgetItem* item) { openRecent(m_recent->row(item)); });
     connect(m_recent, &QListWidget::itemActivated, this,
@@ -236,37 +237,38 @@ QWidget* WelcomeView::makePeekCard() {
     return card;
 }
 
-void WelcomeView::peek() {
+void WelcomePage::requestObserve() {
     const QString seed = m_seed->text().trimmed();
     if (seed.isEmpty()) {
-        return setProblem(tr("Reading begins at a member: give an address"));
+        return setError(tr("Reading begins at a member: give an address"));
     }
-    Q_EMIT peekRequested(seed);
+    Q_EMIT observeRequested(seed);
 }
 
-void WelcomeView::setProblem(const QString& sentence) {
-    m_problem->setText(sentence);
-    m_problem->setAccessibleName(sentence);
-    m_problem->setVisible(!sentence.isEmpty());
+void WelcomePage::setError(const QString& message) {
+    m_error->setText(message);
+    m_error->setAccessibleName(message);
+    m_error->setVisible(!message.isEmpty());
 }
 
-void WelcomeView::setRecent(const QList<RecentCluster>& recent, qint64 now) {
+void WelcomePage::setRecent(const QList<RecentCluster>& recent, qint64 now) {
     m_recents = recent;
     m_now = now;
     fillRecent();
 }
 
-void WelcomeView::fillRecent() {
-    const bool allUsed = std::all_of(m_recents.begin(), m_recents.end(),
-                                     [](const RecentCluster& recent) { return recent.at != 0; });
+void WelcomePage::fillRecent() {
+    const bool allUsed =
+        std::all_of(m_recents.begin(), m_recents.end(),
+                    [](const RecentCluster& recent) { return recent.lastUsedAt != 0; });
     m_recentTitle->setText(allUsed ? tr("Recent") : tr("Recent and saved"));
     m_recent->setAccessibleName(allUsed ? tr("Recent clusters") : tr("Recent and saved clusters"));
     m_recent->clear();
     const int height = scaled(kRecentHeight);
     for (const RecentCluster& recent : std::as_const(m_recents)) {
-        const QString when = agoText(recent.at, m_now);
-        const QString how = contactWord(recent.settings.contact);
-        const QString last = when.isEmpty() ? how : tr("%1, %2").arg(how, when);
+        const QString when = formatTimeAgo(recent.lastUsedAt, m_now);
+        const QString mode = accessModeLabel(recent.settings.mode);
+        const QString last = when.isEmpty() ? mode : tr("%1, %2").arg(mode, when);
         auto* item = new QListWidgetItem(m_recent);
         item->setSizeHint({0, height});
         item->setData(Qt::AccessibleTextRole, tr("%1, %2").arg(recent.name, last));
@@ -276,21 +278,21 @@ void WelcomeView::fillRecent() {
     }
     // In a low window the list scrolls, and nothing lies on it.
     const int rows = static_cast<int>(m_recents.size());
-    m_recent->setMinimumHeight(height * qMin(rows, kLeastRecent));
+    m_recent->setMinimumHeight(height * qMin(rows, kMinRecentRows));
     m_recent->setMaximumHeight(height * rows);
     m_recent->setVisible(!m_recents.isEmpty());
     m_noRecent->setVisible(m_recents.isEmpty());
 }
 
-void WelcomeView::openRecent(int row) {
+void WelcomePage::openRecent(int row) {
     if (row >= 0 && row < m_recents.size()) {
         // The list may be made anew while the request is fulfilled.
-        const RecentCluster wanted = m_recents[row];
-        Q_EMIT recentRequested(wanted);
+        const RecentCluster selected = m_recents[row];
+        Q_EMIT recentRequested(selected);
     }
 }
 
-QWidget* WelcomeView::makeLabCard() {
+QWidget* WelcomePage::makeLabCard() {
     QFrame* card = makePanel(this, QStringLiteral("labCard"), "card");
     QLabel* title = makeLabel(card, QStringLiteral("labTitle"), TypeRole::Title);
     QLabel* text = makeLabel(card, QStringLiteral("labText"), TypeRole::Body, "secondary");
@@ -301,7 +303,7 @@ QWidget* WelcomeView::makeLabCard() {
         auto* button = makeButton(card, QStringLiteral("lab%1").arg(size));
         button->setMinimumHeight(32);
         connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT labRequested(size); });
-        followLanguage(*button, [button, size] {
+        onLanguageChange(*button, [button, size] {
             button->setText(tr("%n node(s)", nullptr, size));
             button->setAccessibleName(tr("Open a lab of %n node(s)", nullptr, size));
         });
@@ -316,7 +318,7 @@ QWidget* WelcomeView::makeLabCard() {
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(20, 16, 20, 16);
     column->setSpacing(8);
-    column->addLayout(titleRow(cardIcon(card, QStringLiteral("lab")), title));
+    column->addLayout(makeTitleRow(makeCardIcon(card, QStringLiteral("lab")), title));
     column->addWidget(text);
     column->addSpacing(6);
     column->addLayout(line);
@@ -329,7 +331,7 @@ QWidget* WelcomeView::makeLabCard() {
     more->addStretch(1);
     column->addLayout(more);
     column->addStretch(1);
-    followLanguage(*card, [this, title, text, newLab, openRun] {
+    onLanguageChange(*card, [this, title, text, newLab, openRun] {
         title->setText(tr("Open the lab"));
         text->setText(tr("A living cluster in ten seconds. No network is touched."));
         m_lessonsTitle->setText(tr("Lessons"));
@@ -339,31 +341,31 @@ QWidget* WelcomeView::makeLabCard() {
             button->setAccessibleName(button->text());
         }
     });
-    connect(newLab, &QPushButton::clicked, this, &WelcomeView::newLabRequested);
-    connect(openRun, &QPushButton::clicked, this, &WelcomeView::openRunRequested);
+    connect(newLab, &QPushButton::clicked, this, &WelcomePage::newLabRequested);
+    connect(openRun, &QPushButton::clicked, this, &WelcomePage::openRunRequested);
     return card;
 }
 
-QWidget* WelcomeView::makeDemoRow() {
+QWidget* WelcomePage::makeDemoRow() {
     QFrame* card = makePanel(this, QStringLiteral("demoCard"), "card");
     QLabel* title = makeLabel(card, QStringLiteral("demoTitle"), TypeRole::Heading);
     QLabel* text = makeLabel(card, QStringLiteral("demoText"), TypeRole::Small, "secondary");
     text->setWordWrap(true);
-    followLanguage(*card, [title, text] {
+    onLanguageChange(*card, [title, text] {
         title->setText(tr("Open the demo"));
         text->setText(tr("Real nodes on this computer that any memberlist program can join"));
     });
     auto* line = new QHBoxLayout(card);
     line->setContentsMargins(20, 12, 20, 12);
     line->setSpacing(8);
-    line->addWidget(cardIcon(card, QStringLiteral("nodes")));
+    line->addWidget(makeCardIcon(card, QStringLiteral("nodes")));
     line->addWidget(title);
     line->addSpacing(4);
     line->addWidget(text, 1);
     for (const int size : kDemoSizes) {
         auto* button = makeButton(card, QStringLiteral("demo%1").arg(size));
         connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT demoRequested(size); });
-        followLanguage(*button, [button, size] {
+        onLanguageChange(*button, [button, size] {
             button->setText(tr("%n node(s)", nullptr, size));
             button->setAccessibleName(tr("Open a demo of %n node(s)", nullptr, size));
         });
@@ -372,7 +374,7 @@ QWidget* WelcomeView::makeDemoRow() {
     return card;
 }
 
-void WelcomeView::setLessons(const QStringList& titles) {
+void WelcomePage::setLessons(const QStringList& titles) {
     qDeleteAll(m_lessonButtons);
     m_lessonButtons.clear();
     const int rows = static_cast<int>(titles.size() + 1) / 2;
@@ -385,19 +387,19 @@ void WelcomeView::setLessons(const QStringList& titles) {
         m_lessonButtons << button;
     }
     m_lessonsTitle->setVisible(!titles.isEmpty());
-    orderTabs(*this);
+    setTabOrderFromLayout(*this);
     // Down the columns, as they are numbered.
     for (int i = 1; i < m_lessonButtons.size(); ++i) {
         QWidget::setTabOrder(m_lessonButtons[i - 1], m_lessonButtons[i]);
     }
 }
 
-void WelcomeView::retranslate() {
+void WelcomePage::retranslate() {
     setAccessibleName(tr("Welcome"));
     m_seed->setPlaceholderText(tr("host:port, such as 10.0.1.50:7946"));
     m_seed->setAccessibleName(tr("Address of any member"));
-    m_peek->setText(tr("Peek"));
-    m_peek->setAccessibleName(tr("Read the cluster at this address"));
+    m_observeButton->setText(tr("Peek"));
+    m_observeButton->setAccessibleName(tr("Read the cluster at this address"));
     m_noRecent->setText(tr("Nothing yet. Try the demo: it stays on this computer."));
     m_more->setText(tr("More ways to connect…"));
     m_more->setAccessibleName(tr("More ways to connect"));

@@ -15,21 +15,21 @@ class QPushButton;
 namespace swimscope::gui {
 
 /// The first screen: read a cluster, go back to one, or open the lab or the demo, which need none.
-class WelcomeView final : public QWidget {
+class WelcomePage final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit WelcomeView(QWidget* parent = nullptr);
+    explicit WelcomePage(QWidget* parent = nullptr);
     /// Where one was lately, and what was only saved; `now` in milliseconds since the epoch.
     void setRecent(const QList<RecentCluster>& recent, qint64 now);
     /// By their titles, in teaching order.
     void setLessons(const QStringList& titles);
     /// Why the typed address cannot be tried, until something else is typed.
-    void setProblem(const QString& sentence);
+    void setError(const QString& message);
 
 Q_SIGNALS:
     /// Read from a member, at once.
-    void peekRequested(const QString& seed);
+    void observeRequested(const QString& seed);
     /// The connection dialog, for all else.
     void connectRequested();
     void recentRequested(const RecentCluster& recent);
@@ -42,20 +42,20 @@ Q_SIGNALS:
     void newLabRequested();
 
 private:
-    QWidget* makeHead();
-    QWidget* makePeekCard();
+    QWidget* makeHeader();
+    QWidget* makeObserveCard();
     QWidget* makeLabCard();
     QWidget* makeDemoRow();
     void fillRecent();
     void openRecent(int row);
-    void peek();
+    void requestObserve();
     void retranslate();
 
     QList<RecentCluster> m_recents;
     qint64 m_now = 0;
     QLineEdit* m_seed;
-    QPushButton* m_peek;
-    QLabel* m_problem;
+    QPushButton* m_observeButton;
+    QLabel* m_error;
     QLabel* m_recentTitle;
     QListWidget* m_recent;
     QLabel* m_noRecent;

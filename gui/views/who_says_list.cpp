@@ -22,63 +22,66 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kWordHeight = 24;
-constexpr int kWordGlyph = 12;
-constexpr int kWordIndent = 20;
-constexpr int kWordGap = 8;
-constexpr int kRowsSeen = 8;
+constexpr int kReportRowHeight = 24;
+constexpr int kReportGlyphSize = 12;
+constexpr int kReportIndent = 20;
+constexpr int kReportGap = 8;
+constexpr int kMaxVisibleRows = 8;
 
 /// Glyph, who, what, how it came to say so, and for how long.
-class WhoSaysDelegate final : public QStyledItemDelegate {
+class ReportedStateDelegate final : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override {
-        const auto* word =
-            static_cast<const WhoSays*>(index.data(WhoSaysModel::WordRole).value<const void*>());
-        if (word == nullptr) {
+        const auto* report = static_cast<const ReportedStateRow*>(
+            index.data(ReportedStateModel::EntryRole).value<const void*>());
+        if (report == nullptr) {
             return;
         }
         painter->save();
-        paintWordGround(*painter, option);
-        const MemberState state = word->listed ? memberState(word->belief) : MemberState::Unknown;
+        paintReportBackground(*painter, option);
+        const MemberState state =
+            report->listed ? toMemberState(report->state) : MemberState::Unknown;
         const QRect row = option.rect.adjusted(1, 0, -1, 0);
         paintGlyph(*painter,
-                   QRectF(row.left(), row.center().y() - kWordGlyph / 2.0, kWordGlyph, kWordGlyph),
-                   glyphOf(state), /*past=*/!word->present);
+                   QRectF(row.left(), row.center().y() - kReportGlyphSize / 2.0, kReportGlyphSize,
+                          kReportGlyphSize),
+                   glyphOf(state), /*stale=*/!report->isResponding);
         const QFont body = typeFont(TypeRole::Body);
         const QFont small = typeFont(TypeRole::Small);
-        const QRect texts = row.adjusted(kWordIndent, 0, 0, 0);
+        const QRect texts = row.adjusted(kReportIndent, 0, 0, 0);
         const int name = texts.width() * 36 / 100;
-        const QString age = index.data(WhoSaysModel::AgeRole).toString();
+        const QString age = index.data(ReportedStateModel::AgeRole).toString();
         const int ageWidth = QFontMetrics(small).horizontalAdvance(age) + 4;
-        paintRuns(*painter, QRect(texts.left(), texts.top(), name - kWordGap, texts.height()),
-                  {{elideMiddle(word->observer, body, name - kWordGap),
-                    word->present ? theme().text : theme().text3, body}});
+        paintRuns(*painter, QRect(texts.left(), texts.top(), name - kReportGap, texts.height()),
+                  {{elideMiddle(report->observer, body, name - kReportGap),
+                    report->isResponding ? theme().text : theme().text3, body}});
         const int left = texts.left() + name;
-        const int room = texts.right() - ageWidth - left;
-        const QString belief = index.data(WhoSaysModel::BeliefRole).toString();
+        const int available = texts.right() - ageWidth - left;
+        const QString stateLabel = index.data(ReportedStateModel::StateTextRole).toString();
         const QString remark =
-            QStringLiteral("  ") + index.data(WhoSaysModel::RemarkRole).toString();
+            QStringLiteral("  ") + index.data(ReportedStateModel::RemarkRole).toString();
         // Half a remark says nothing; the pointer brings up the whole of it.
-        const bool fits = QFontMetrics(body).horizontalAdvance(belief) +
+        const bool fits = QFontMetrics(body).horizontalAdvance(stateLabel) +
                               QFontMetrics(small).horizontalAdvance(remark) <=
-                          room;
+                          available;
         paintRuns(
-            *painter, QRect(left, texts.top(), room, texts.height()),
-            {{belief, word->present ? coloursOf(state).text : theme().text3, body},
-             {fits ? remark : QString(), word->otherMeta ? theme().confT : theme().text2, small}});
+            *painter, QRect(left, texts.top(), available, texts.height()),
+            {{stateLabel, report->isResponding ? stateColors(state).text : theme().text3, body},
+             {fits ? remark : QString(), report->metadataDiffers ? theme().confT : theme().text2,
+              small}});
         paintRunsRight(*painter, texts, {{age, theme().text3, small}});
         painter->restore();
     }
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
-        return {100, gui::scaled(kWordHeight)};
+        return {100, gui::scaled(kReportRowHeight)};
     }
 
 private:
-    static void paintWordGround(QPainter& painter, const QStyleOptionViewItem& option) {
+    static void paintReportBackground(QPainter& painter, const QStyleOptionViewItem& option) {
         const bool focused = option.state.testFlag(QStyle::State_HasFocus);
         if (option.state.testFlag(QStyle::State_MouseOver)) {
             painter.fillRect(option.rect, theme().hover);
@@ -92,7 +95,7 @@ private:
 
 }  // namespace
 
-WhoSaysList::WhoSaysList(QWidget* parent) : QWidget(parent) {
+ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("whoSays"));
     m_title = makeLabel(this, QStringLiteral("whoSaysTitle"), TypeRole::Heading);
     m_count = makeLabel(this, QStringLiteral("whoSaysCount"), TypeRole::Small, "secondary");
@@ -104,7 +107,7 @@ WhoSaysList::WhoSaysList(QWidget* parent) : QWidget(parent) {
     m_list = new QListView(this);
     m_list->setObjectName(QStringLiteral("whoSaysList"));
     m_list->setModel(&m_model);
-    m_list->setItemDelegate(new WhoSaysDelegate(m_list));
+    m_list->setItemDelegate(new ReportedStateDelegate(m_list));
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setUniformItemSizes(true);
     m_list->setMouseTracking(true);
@@ -112,31 +115,31 @@ WhoSaysList::WhoSaysList(QWidget* parent) : QWidget(parent) {
     m_list->viewport()->setAutoFillBackground(false);
     m_list->viewport()->setCursor(Qt::PointingHandCursor);
     m_list->installEventFilter(this);
-    auto* head = new QHBoxLayout;
-    head->addWidget(m_title);
-    head->addStretch(1);
-    head->addWidget(m_all);
+    auto* header = new QHBoxLayout;
+    header->addWidget(m_title);
+    header->addStretch(1);
+    header->addWidget(m_all);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
-    column->addLayout(head);
+    column->addLayout(header);
     column->addWidget(m_count);
     column->addWidget(m_list);
-    connect(m_list, &QListView::clicked, this, &WhoSaysList::choose);
-    connect(m_all, &QPushButton::clicked, this, [this] { Q_EMIT observerChosen({}); });
-    followLanguage(*this, [this] { retranslate(); });
+    connect(m_list, &QListView::clicked, this, &ReportedStatesView::activateRow);
+    connect(m_all, &QPushButton::clicked, this, [this] { Q_EMIT observerSelected({}); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-void WhoSaysList::setWords(std::vector<WhoSays> words, qint64 now) {
-    m_model.setWords(std::move(words), now);
+void ReportedStatesView::setReports(std::vector<ReportedStateRow> reports, qint64 now) {
+    m_model.setEntries(std::move(reports), now);
     const int rows = m_model.rowCount();
     setVisible(rows > 0);
-    m_list->setFixedHeight(qMin(rows, kRowsSeen) * scaled(kWordHeight));
+    m_list->setFixedHeight(qMin(rows, kMaxVisibleRows) * scaled(kReportRowHeight));
     showCount();
 }
 
-void WhoSaysList::showCount() {
-    const int dissenters = m_model.dissenters();
+void ReportedStatesView::showCount() {
+    const int dissenters = m_model.dissenterCount();
     m_count->setText(dissenters > 0
                          ? tr("%1 of %n observer(s) differ from most", nullptr, m_model.rowCount())
                                .arg(dissenters)
@@ -144,24 +147,24 @@ void WhoSaysList::showCount() {
     m_count->setAccessibleName(m_count->text());
 }
 
-void WhoSaysList::choose(const QModelIndex& index) {
+void ReportedStatesView::activateRow(const QModelIndex& index) {
     if (index.isValid()) {
-        Q_EMIT observerChosen(index.data(WhoSaysModel::ObserverRole).toString());
+        Q_EMIT observerSelected(index.data(ReportedStateModel::ObserverRole).toString());
     }
 }
 
-bool WhoSaysList::eventFilter(QObject* watched, QEvent* event) {
+bool ReportedStatesView::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_list && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space) {
-            choose(m_list->currentIndex());
+            activateRow(m_list->currentIndex());
             return true;
         }
     }
     return QWidget::eventFilter(watched, event);
 }
 
-void WhoSaysList::retranslate() {
+void ReportedStatesView::retranslate() {
     setAccessibleName(tr("Who says what"));
     m_title->setText(tr("Who says what"));
     m_all->setText(tr("Show in Beliefs"));

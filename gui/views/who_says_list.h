@@ -13,27 +13,27 @@ namespace swimscope::gui {
 
 /// What each observer says of one node, in the details: as many rows as there are, eight of them
 /// seen at once.
-class WhoSaysList final : public QWidget {
+class ReportedStatesView final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit WhoSaysList(QWidget* parent = nullptr);
+    explicit ReportedStatesView(QWidget* parent = nullptr);
     /// Hides itself when nobody says anything.
-    void setWords(std::vector<WhoSays> words, qint64 now);
+    void setReports(std::vector<ReportedStateRow> reports, qint64 now);
 
 Q_SIGNALS:
     /// A row was chosen; empty: all observers are wanted.
-    void observerChosen(const QString& observer);
+    void observerSelected(const QString& observer);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void showCount();
-    void choose(const QModelIndex& index);
+    void activateRow(const QModelIndex& index);
     void retranslate();
 
-    WhoSaysModel m_model;
+    ReportedStateModel m_model;
     QLabel* m_title;
     QPushButton* m_all;
     QLabel* m_count;

@@ -7,7 +7,7 @@ namespace swimscope::gui {
 /// The style of every window of the program, on top of the desktop's or of a person's choice. A
 /// text that has too little room ends with an ellipsis instead of being cut without a sign, and
 /// the pointer brings up the whole of it. A single word is a name: it keeps both ends.
-class WholeTextStyle final : public QProxyStyle {
+class ElidingProxyStyle final : public QProxyStyle {
     Q_OBJECT
 
 public:
@@ -27,7 +27,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    explicit WholeTextStyle(const QString& baseStyle);
+    explicit ElidingProxyStyle(const QString& baseStyle);
 };
 
 }  // namespace swimscope::gui

@@ -36,28 +36,29 @@ public:
     QSize minimumSizeHint() const override { return sizeHint(); }
 };
 
-class ChangeFollower final : public QObject {
+class EventCallbackFilter final : public QObject {
 public:
-    ChangeFollower(QWidget& widget, const QList<QEvent::Type>& kinds, std::function<void()> answer)
-        : QObject(&widget), m_kinds(kinds), m_answer(std::move(answer)) {
+    EventCallbackFilter(QWidget& widget, const QList<QEvent::Type>& types,
+                        std::function<void()> callback)
+        : QObject(&widget), m_types(types), m_callback(std::move(callback)) {
         widget.installEventFilter(this);
     }
 
 protected:
     bool eventFilter(QObject*, QEvent* event) override {
-        if (m_kinds.contains(event->type())) {
-            m_answer();
+        if (m_types.contains(event->type())) {
+            m_callback();
         }
         return false;
     }
 
 private:
-    const QList<QEvent::Type> m_kinds;
-    const std::function<void()> m_answer;
+    const QList<QEvent::Type> m_types;
+    const std::function<void()> m_callback;
 };
 
 /// All that Tab stops at, in the order in which one reads it.
-class TabOrder {
+class TabOrderBuilder {
 public:
     void add(QWidget& widget) {
         if (m_seen.contains(&widget)) {
@@ -111,40 +112,40 @@ private:
 
 }  // namespace
 
-void setLook(QWidget& widget, const char* property, const QVariant& value) {
+void setStyleProperty(QWidget& widget, const char* property, const QVariant& value) {
     if (widget.property(property) == value) {
         return;
     }
     widget.setProperty(property, value);
     // The style sheet gives back the font that a widget was made with, not the one it has now.
     const QFont font = widget.font();
-    const bool own = widget.testAttribute(Qt::WA_SetFont);
+    const bool hasOwnFont = widget.testAttribute(Qt::WA_SetFont);
     widget.style()->unpolish(&widget);
     widget.style()->polish(&widget);
-    if (own && widget.font().pointSizeF() != font.pointSizeF()) {
+    if (hasOwnFont && widget.font().pointSizeF() != font.pointSizeF()) {
         widget.setFont(font);
     }
     widget.update();
 }
 
-void followLanguage(QWidget& widget, std::function<void()> say) {
-    say();
-    followChanges(widget, {QEvent::LanguageChange}, std::move(say));
+void onLanguageChange(QWidget& widget, std::function<void()> retranslate) {
+    retranslate();
+    onWidgetEvents(widget, {QEvent::LanguageChange}, std::move(retranslate));
 }
 
-void followChanges(QWidget& widget, const QList<QEvent::Type>& kinds,
-                   std::function<void()> answer) {
-    new ChangeFollower(widget, kinds, std::move(answer));
+void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
+                    std::function<void()> callback) {
+    new EventCallbackFilter(widget, types, std::move(callback));
 }
 
-void offer(QAction& action, const QString& whyNot) {
-    action.setEnabled(whyNot.isEmpty());
-    action.setToolTip(whyNot);
+void setDisabledReason(QAction& action, const QString& reason) {
+    action.setEnabled(reason.isEmpty());
+    action.setToolTip(reason);
     // A tooltip is the pointer's; who walks the menu with the keyboard reads the status bar.
-    action.setStatusTip(whyNot);
+    action.setStatusTip(reason);
 }
 
-void nameWidget(QWidget& widget, const QString& objectName, const QString& accessibleName) {
+void setWidgetNames(QWidget& widget, const QString& objectName, const QString& accessibleName) {
     widget.setObjectName(objectName);
     widget.setAccessibleName(accessibleName);
 }
@@ -194,12 +195,12 @@ QToolButton* makeIconButton(QWidget* parent, const QString& objectName, const QS
     return button;
 }
 
-QComboBox* makeNodeChoice(QWidget* parent, const QString& objectName) {
-    constexpr int kWidest = 150;
+QComboBox* makeNodeComboBox(QWidget* parent, const QString& objectName) {
+    constexpr int kMaxWidth = 150;
     auto* choice = new QComboBox(parent);
     choice->setObjectName(objectName);
     choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    choice->setMaximumWidth(scaled(kWidest));
+    choice->setMaximumWidth(scaled(kMaxWidth));
     return choice;
 }
 
@@ -212,8 +213,8 @@ QList<QToolButton*> makeSegments(QWidget* parent, const QString& objectName, int
         button->setCheckable(true);
         button->setChecked(i == 0);
         button->setFocusPolicy(Qt::StrongFocus);
-        const char* place = i == 0 ? "first" : (i == count - 1 ? "last" : "middle");
-        button->setProperty("segment", QLatin1String(place));
+        const char* position = i == 0 ? "first" : (i == count - 1 ? "last" : "middle");
+        button->setProperty("segment", QLatin1String(position));
         group->addButton(button, i);
         buttons << button;
     }
@@ -249,19 +250,19 @@ QVBoxLayout* makeColumn(QWidget* parent) {
     return column;
 }
 
-EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& wayName,
+EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& buttonName,
                         const QString& iconName) {
     QFrame* page = makePanel(parent, name + QStringLiteral("EmptyPage"), "surface");
-    QLabel* why = makeLabel(page, name + QStringLiteral("Empty"), TypeRole::Body, "secondary");
-    why->setWordWrap(true);
-    QPushButton* way = makeButton(page, wayName, "primary", iconName);
+    QLabel* reason = makeLabel(page, name + QStringLiteral("Empty"), TypeRole::Body, "secondary");
+    reason->setWordWrap(true);
+    QPushButton* button = makeButton(page, buttonName, "primary", iconName);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(20, 20, 20, 20);
     column->setSpacing(12);
-    column->addWidget(why);
-    column->addWidget(way, 0, Qt::AlignLeft);
+    column->addWidget(reason);
+    column->addWidget(button, 0, Qt::AlignLeft);
     column->addStretch(1);
-    return {page, why, way};
+    return {page, reason, button};
 }
 
 QLabel* makeEmptyNote(QAbstractScrollArea& view, const QString& objectName) {
@@ -273,7 +274,7 @@ QLabel* makeEmptyNote(QAbstractScrollArea& view, const QString& objectName) {
     return note;
 }
 
-QScrollArea* makeScroll(QWidget* parent, const QString& objectName, QWidget* body) {
+QScrollArea* makeScrollArea(QWidget* parent, const QString& objectName, QWidget* body) {
     auto* scroll = new QScrollArea(parent);
     scroll->setObjectName(objectName);
     scroll->setFrameShape(QFrame::NoFrame);
@@ -289,14 +290,14 @@ QScrollArea* makeScroll(QWidget* parent, const QString& objectName, QWidget* bod
     return scroll;
 }
 
-void scrollByKeys(QScrollArea& scroll) {
+void enableKeyboardScrolling(QScrollArea& scroll) {
     scroll.setFocusPolicy(Qt::StrongFocus);
     scroll.setFrameShape(QFrame::StyledPanel);
     scroll.setProperty("role", QStringLiteral("text"));
 }
 
-void orderTabs(QWidget& root) {
-    TabOrder order;
+void setTabOrderFromLayout(QWidget& root) {
+    TabOrderBuilder order;
     order.add(root);
     for (qsizetype i = 1; i < order.stops().size(); ++i) {
         QWidget::setTabOrder(order.stops()[i - 1], order.stops()[i]);

@@ -25,16 +25,17 @@ class QWidget;
 namespace swimscope::gui {
 
 /// Sets a dynamic property that the style sheet looks at, and polishes the widget anew.
-void setLook(QWidget& widget, const char* property, const QVariant& value);
+void setStyleProperty(QWidget& widget, const char* property, const QVariant& value);
 /// Calls `say` now, and again whenever the application speaks another language.
-void followLanguage(QWidget& widget, std::function<void()> say);
+void onLanguageChange(QWidget& widget, std::function<void()> retranslate);
 /// Calls `answer` at every change of these kinds that the widget hears of.
-void followChanges(QWidget& widget, const QList<QEvent::Type>& kinds, std::function<void()> answer);
+void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
+                    std::function<void()> callback);
 /// Lets an action be chosen, or says in one sentence why it cannot be: empty when it can. Menus and
 /// tool bars show the sentence.
-void offer(QAction& action, const QString& whyNot);
+void setDisabledReason(QAction& action, const QString& reason);
 /// Both names at once: what tests find and what a screen reader says.
-void nameWidget(QWidget& widget, const QString& objectName, const QString& accessibleName = {});
+void setWidgetNames(QWidget& widget, const QString& objectName, const QString& accessibleName = {});
 
 /// A button in the field that empties it. Qt's own looks for its icon in the desktop's themes,
 /// which is a twentieth of the program's start.
@@ -46,7 +47,7 @@ QPushButton* makeButton(QWidget* parent, const QString& objectName, const char* 
 /// A flat 24 px button with an icon only.
 QToolButton* makeIconButton(QWidget* parent, const QString& objectName, const QString& iconName);
 /// For nodes that come while it is shown: as wide as their names need, up to a limit.
-QComboBox* makeNodeChoice(QWidget* parent, const QString& objectName);
+QComboBox* makeNodeComboBox(QWidget* parent, const QString& objectName);
 /// Exclusive buttons side by side that look like one control.
 QList<QToolButton*> makeSegments(QWidget* parent, const QString& objectName, int count);
 /// A frame whose ground and edge come from the style sheet.
@@ -59,19 +60,19 @@ QVBoxLayout* makeColumn(QWidget* parent);
 /// called `name` with "Empty" behind it, and `wayName`.
 struct EmptyPage {
     QWidget* page;
-    QLabel* why;
-    QPushButton* way;
+    QLabel* message;
+    QPushButton* button;
 };
-EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& wayName,
+EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& buttonName,
                         const QString& iconName);
 /// Says on the ground of a view why it is empty.
 QLabel* makeEmptyNote(QAbstractScrollArea& view, const QString& objectName);
 /// What is as wide as its place and may be higher; without a ground or a focus of its own. A body
 /// that is not there yet is set later, and has a ground then.
-QScrollArea* makeScroll(QWidget* parent, const QString& objectName, QWidget* body = nullptr);
+QScrollArea* makeScrollArea(QWidget* parent, const QString& objectName, QWidget* body = nullptr);
 /// For text without anything in it that Tab would stop at: the keys scroll it.
-void scrollByKeys(QScrollArea& scroll);
+void enableKeyboardScrolling(QScrollArea& scroll);
 /// Lets Tab go through all below `root` as the layouts have it, whatever was made first.
-void orderTabs(QWidget& root);
+void setTabOrderFromLayout(QWidget& root);
 
 }  // namespace swimscope::gui

@@ -15,7 +15,7 @@ namespace {
 constexpr char kDesignHeight[] = "designHeight";
 
 /// Widgets with a size of their own do not hear of the application's font.
-QHash<QWidget*, QFont> widgetsWithOwnSize(double ratio) {
+QHash<QWidget*, QFont> explicitFonts(double ratio) {
     QHash<QWidget*, QFont> found;
     for (QWidget* widget : QApplication::allWidgets()) {
         QFont font = widget->font();
@@ -35,21 +35,21 @@ Zoom& Zoom::instance() {
     return zoom;
 }
 
-void Zoom::set(int percent) {
-    const int wanted = std::clamp(percent, kLeast, kMost);
-    if (wanted == m_percent) {
+void Zoom::setPercent(int percent) {
+    const int clamped = std::clamp(percent, kMinPercent, kMaxPercent);
+    if (clamped == m_percent) {
         return;
     }
-    const double ratio = double(wanted) / m_percent;
-    const auto own = widgetsWithOwnSize(ratio);
-    m_percent = wanted;
+    const double ratio = double(clamped) / m_percent;
+    const auto fonts = explicitFonts(ratio);
+    m_percent = clamped;
     QFont body = QApplication::font();
     body.setPointSizeF(body.pointSizeF() * ratio);
     QApplication::setFont(body);
     QCoreApplication::sendPostedEvents(nullptr, QEvent::ApplicationFontChange);
     for (QWidget* widget : QApplication::allWidgets()) {
         // What the style sheet dresses keeps the font it was dressed with.
-        if (!own.contains(widget)) {
+        if (!fonts.contains(widget)) {
             widget->style()->unpolish(widget);
             widget->style()->polish(widget);
         }
@@ -59,16 +59,16 @@ void Zoom::set(int percent) {
         }
         widget->update();
     }
-    for (auto font = own.begin(); font != own.end(); ++font) {
+    for (auto font = fonts.begin(); font != fonts.end(); ++font) {
         font.key()->setFont(font.value());
     }
     Q_EMIT changed(ratio);
 }
 
-void keepingFonts(const std::function<void()>& work) {
-    const auto own = widgetsWithOwnSize(/*ratio=*/1);
+void runPreservingFonts(const std::function<void()>& work) {
+    const auto fonts = explicitFonts(/*ratio=*/1);
     work();
-    for (auto font = own.begin(); font != own.end(); ++font) {
+    for (auto font = fonts.begin(); font != fonts.end(); ++font) {
         if (font.key()->font().pointSizeF() != font.value().pointSizeF()) {
             font.key()->setFont(font.value());
         }
@@ -79,7 +79,7 @@ int scaled(int pixels) {
     return pixels * Zoom::instance().percent() / 100;
 }
 
-void fixHeight(QWidget& widget, int pixels) {
+void setScaledHeight(QWidget& widget, int pixels) {
     widget.setProperty(kDesignHeight, pixels);
     widget.setFixedHeight(scaled(pixels));
 }

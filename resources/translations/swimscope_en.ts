@@ -19,7 +19,7 @@
         </message>
     </context>
     <context>
-        <name>EventsView</name>
+        <name>EventsPage</name>
         <message numerus="yes">
             <source>%n event(s)</source>
             <translation>
@@ -67,7 +67,7 @@
         </message>
     </context>
     <context>
-        <name>NodesView</name>
+        <name>NodesPage</name>
         <message numerus="yes">
             <source>%n node(s)</source>
             <translation>
@@ -101,7 +101,7 @@
         </message>
     </context>
     <context>
-        <name>SafetyStrip</name>
+        <name>ConnectionBanner</name>
         <message numerus="yes">
             <source>%n observer(s) answered, oldest %1</source>
             <translation>
@@ -118,7 +118,7 @@
         </message>
     </context>
     <context>
-        <name>StateStrip</name>
+        <name>StateHistoryBar</name>
         <message numerus="yes">
             <source>%n suspicion(s)</source>
             <translation>
@@ -145,7 +145,7 @@
         </message>
     </context>
     <context>
-        <name>WelcomeView</name>
+        <name>WelcomePage</name>
         <message numerus="yes">
             <source>%n node(s)</source>
             <translation>
@@ -169,7 +169,7 @@
         </message>
     </context>
     <context>
-        <name>WhoSaysList</name>
+        <name>ReportedStatesView</name>
         <message numerus="yes">
             <source>%1 of %n observer(s) differ from most</source>
             <translation>
@@ -179,7 +179,7 @@
         </message>
     </context>
     <context>
-        <name>SendQuestions</name>
+        <name>Confirmations</name>
         <message numerus="yes">
             <source>Send this message to %n node(s) of %1?</source>
             <translation>
@@ -243,7 +243,7 @@
         </message>
     </context>
     <context>
-        <name>CompareWords</name>
+        <name>ComparisonFormatter</name>
         <message numerus="yes">
             <source>%n false death(s) against %1</source>
             <translation>
@@ -267,7 +267,7 @@
         </message>
     </context>
     <context>
-        <name>UpdateWords</name>
+        <name>DisseminationFormatter</name>
         <message numerus="yes">
             <source>%1 of %n node(s) know it</source>
             <translation>
@@ -324,7 +324,7 @@
         </message>
     </context>
     <context>
-        <name>BeliefText</name>
+        <name>MemberViewsText</name>
         <message numerus="yes">
             <source>live, %n observer(s)</source>
             <translation>
@@ -351,7 +351,7 @@
         </message>
     </context>
     <context>
-        <name>DoubtChart</name>
+        <name>SuspicionChart</name>
         <message numerus="yes">
             <source>At most %n node(s) at once.</source>
             <translation>
@@ -385,7 +385,7 @@
         </message>
     </context>
     <context>
-        <name>FaultWords</name>
+        <name>FaultFormatter</name>
         <message numerus="yes">
             <source>and %n more</source>
             <translation>
@@ -426,7 +426,7 @@
         </message>
     </context>
     <context>
-        <name>BeliefsMatrix</name>
+        <name>MemberViewsMatrix</name>
         <message numerus="yes">
             <source>Island %1: %n observer(s)</source>
             <translation>
@@ -514,7 +514,7 @@
         </message>
     </context>
     <context>
-        <name>NodeSentence</name>
+        <name>NodeStatusText</name>
         <message numerus="yes">
             <source>%1 and %n more</source>
             <translation>
@@ -544,7 +544,7 @@
         </message>
     </context>
     <context>
-        <name>LinksView</name>
+        <name>ConnectivityPage</name>
         <message numerus="yes">
             <source>%1; %n newer member(s) not asked yet</source>
             <translation>

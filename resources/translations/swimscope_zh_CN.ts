@@ -4978,7 +4978,7 @@
         </message>
     </context>
     <context>
-        <name>DockTitle</name>
+        <name>DockTitleBar</name>
         <message>
             <source>Float or dock</source>
             <translation>浮动或停靠</translation>
@@ -5320,7 +5320,7 @@
         </message>
     </context>
     <context>
-        <name>EventsView</name>
+        <name>EventsPage</name>
         <message numerus="yes">
             <source>%n event(s)</source>
             <translation>
@@ -5553,7 +5553,7 @@
         </message>
     </context>
     <context>
-        <name>KeyVault</name>
+        <name>KeyStore</name>
         <message>
             <source>No system keyring - key kept until you quit</source>
             <translation>没有系统密钥环：密钥仅保留到退出为止</translation>
@@ -5848,7 +5848,7 @@
         </message>
     </context>
     <context>
-        <name>MessagesView</name>
+        <name>MessagesPage</name>
         <message>
             <source>Nothing sent or received yet.</source>
             <translation>尚未收发任何消息。</translation>
@@ -6070,7 +6070,7 @@
         </message>
     </context>
     <context>
-        <name>NodesView</name>
+        <name>NodesPage</name>
         <message numerus="yes">
             <source>%n node(s)</source>
             <translation>
@@ -6266,7 +6266,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>SafetyStrip</name>
+        <name>ConnectionBanner</name>
         <message>
             <source>Contact level</source>
             <translation>接入方式</translation>
@@ -6477,7 +6477,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>StateStrip</name>
+        <name>StateHistoryBar</name>
         <message>
             <source>State history</source>
             <translation>状态历史</translation>
@@ -6723,7 +6723,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>ViewRail</name>
+        <name>SideBar</name>
         <message>
             <source>Views</source>
             <translation>视图</translation>
@@ -6770,7 +6770,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>WelcomeView</name>
+        <name>WelcomePage</name>
         <message>
             <source>Welcome</source>
             <translation>欢迎</translation>
@@ -7174,7 +7174,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>BeliefText</name>
+        <name>MemberViewsText</name>
         <message>
             <source>%1 at incarnation %2</source>
             <translation>%1，incarnation %2</translation>
@@ -7255,7 +7255,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>BeliefPanel</name>
+        <name>CellDetailsPanel</name>
         <message>
             <source>%1, %2 ago</source>
             <translation>%1，%2前</translation>
@@ -7350,7 +7350,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>BeliefsMatrix</name>
+        <name>MemberViewsMatrix</name>
         <message>
             <source>%1 about %2: %3</source>
             <translation>%1 看 %2：%3</translation>
@@ -7384,7 +7384,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>BeliefsView</name>
+        <name>MemberViewsPage</name>
         <message>
             <source>Beliefs</source>
             <translation>成员视图</translation>
@@ -7475,7 +7475,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>FindingsView</name>
+        <name>FindingsPage</name>
         <message>
             <source>%1, since %2</source>
             <translation>%1，自 %2</translation>
@@ -7530,7 +7530,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>LinksMatrix</name>
+        <name>ConnectivityMatrix</name>
         <message>
             <source>not asked yet</source>
             <translation>尚未询问</translation>
@@ -7565,7 +7565,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>LinksView</name>
+        <name>ConnectivityPage</name>
         <message>
             <source>%1: one way is cut</source>
             <translation>%1：单向中断</translation>
@@ -7717,7 +7717,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>WhoSaysModel</name>
+        <name>ReportedStateModel</name>
         <message>
             <source>other metadata</source>
             <translation>元数据不同</translation>
@@ -7778,7 +7778,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>WhoSaysList</name>
+        <name>ReportedStatesView</name>
         <message numerus="yes">
             <source>%1 of %n observer(s) differ from most</source>
             <translation>
@@ -7811,7 +7811,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>SendQuestions</name>
+        <name>Confirmations</name>
         <message>
             <source>Allow sending</source>
             <translation>允许发送</translation>
@@ -7950,7 +7950,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>ContactCards</name>
+        <name>ModeSelector</name>
         <message>
             <source>Contact</source>
             <translation>接入方式</translation>
@@ -7981,7 +7981,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>FailureStrip</name>
+        <name>FailureBanner</name>
         <message>
             <source>Retry</source>
             <translation>重试</translation>
@@ -8106,7 +8106,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>VerdictPanel</name>
+        <name>DiagnosisPanel</name>
         <message>
             <source>Seen</source>
             <translation>所见</translation>
@@ -8187,7 +8187,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>LabFlow</name>
+        <name>LabController</name>
         <message>
             <source>Not opened</source>
             <translation>未能打开</translation>
@@ -9034,7 +9034,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>PictureExport</name>
+        <name>ImageExport</name>
         <message>
             <source>A picture&apos;s name ends in .png or .svg</source>
             <translation>图片文件名须以 .png 或 .svg 结尾</translation>
@@ -9092,7 +9092,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>CompareWords</name>
+        <name>ComparisonFormatter</name>
         <message>
             <source>No Lifeguard</source>
             <translation>没有 Lifeguard</translation>
@@ -9281,7 +9281,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>DiscoveryTable</name>
+        <name>DetectionTable</name>
         <message>
             <source>never: it runs again</source>
             <translation>从未：它已重新运行</translation>
@@ -9434,7 +9434,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>UpdateWords</name>
+        <name>DisseminationFormatter</name>
         <message>
             <source>%1 starts</source>
             <translation>%1 启动</translation>
@@ -9895,7 +9895,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>WhyList</name>
+        <name>DecisionList</name>
         <message>
             <source>Nothing has been decided yet.</source>
             <translation>尚未作出任何判断。</translation>
@@ -10181,7 +10181,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>DoubtChart</name>
+        <name>SuspicionChart</name>
         <message>
             <source>How many nodes doubt it</source>
             <translation>有多少节点怀疑它</translation>
@@ -10208,7 +10208,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>SpaceTimeKey</name>
+        <name>SpaceTimeLegend</name>
         <message>
             <source>believes %1 alive</source>
             <translation>认为 %1 存活</translation>
@@ -10251,7 +10251,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>SpaceTimeSide</name>
+        <name>SpaceTimeSidePanel</name>
         <message>
             <source>nodes that believe %1 suspect (dashed: dead)</source>
             <translation>认为 %1 可疑的节点数（虚线：失效）</translation>
@@ -10379,7 +10379,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>SpaceTimeWords</name>
+        <name>SpaceTimeText</name>
         <message>
             <source>%1 s</source>
             <translation>%1 秒</translation>
@@ -10390,7 +10390,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>FaultWords</name>
+        <name>FaultFormatter</name>
         <message>
             <source>; </source>
             <translation>；</translation>
@@ -11259,7 +11259,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>OfferedActions</name>
+        <name>ActionEnabler</name>
         <message>
             <source>There is no session to end</source>
             <translation>没有可以结束的会话</translation>
@@ -11358,7 +11358,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>PoliteLeave</name>
+        <name>GracefulShutdown</name>
         <message>
             <source>Leaving the cluster…</source>
             <translation>正在离开集群…</translation>
@@ -11369,7 +11369,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>SendFlow</name>
+        <name>SendController</name>
         <message>
             <source>This session only reads: it sends no message. Join the cluster to send.</source>
             <translation>此会话只读取，不发送消息。要发送请先加入集群。</translation>
@@ -11400,7 +11400,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
     </context>
     <context>
-        <name>WindowParts</name>
+        <name>WindowWidgets</name>
         <message>
             <source>Node details</source>
             <translation>节点详情</translation>
@@ -11919,7 +11919,7 @@ last of %4 own pings %5 ago</source>
         </message>
     </context>
     <context>
-        <name>NodeFacts</name>
+        <name>NodeProperties</name>
         <message>
             <source>not known</source>
             <translation>未知</translation>
@@ -11967,7 +11967,7 @@ last of %4 own pings %5 ago</source>
         </message>
     </context>
     <context>
-        <name>NodeSentence</name>
+        <name>NodeStatusText</name>
         <message numerus="yes">
             <source>%1 and %n more</source>
             <translation>
@@ -12153,7 +12153,7 @@ last of %4 own pings %5 ago</source>
         </message>
     </context>
     <context>
-        <name>ConnectionFlow</name>
+        <name>ConnectionController</name>
         <message>
             <source>The key of this connection is missing</source>
             <translation>缺少此连接的密钥</translation>

@@ -67,7 +67,9 @@ public:
         const auto alive = wire::decodeAlive(body, m_scratch);
         good += alive && alive->incarnation == 12;
     }
-    void fault(wire::PacketFault, const base::Words&, base::BytesView) override { std::abort(); }
+    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {
+        std::abort();
+    }
     std::int64_t good = 0;
 
 private:
@@ -152,12 +154,12 @@ BENCHMARK(lzwCompress)->Arg(0)->Arg(10000);
 
 void lzwDecompress(benchmark::State& state) {
     const base::Bytes input = lzwInput(state.range(0));
-    base::Bytes squeezed;
-    wire::lzwCompress(input, squeezed);
+    base::Bytes compressed;
+    wire::lzwCompress(input, compressed);
     base::Bytes out;
     for (auto _ : state) {
         out.clear();
-        if (wire::lzwDecompress(squeezed, wire::kMaxInflated, out) != wire::LzwResult::Ok) {
+        if (wire::lzwDecompress(compressed, wire::kMaxInflated, out) != wire::LzwResult::Ok) {
             state.SkipWithError("damaged");
         }
     }
@@ -170,7 +172,7 @@ void decodePushPull(benchmark::State& state, bool encrypt, bool compress) {
     const base::Bytes message = pushPull(10000);
     const base::Bytes stream = wire::encodeStream(message, security, compress, {});
     for (auto _ : state) {
-        wire::StreamDecoder decoder(security, wire::StreamDecoder::Role::Dialler);
+        wire::StreamDecoder decoder(security, wire::StreamDecoder::Role::Dialer);
         if (decoder.feed(stream) != wire::StreamDecoder::Progress::Done) {
             state.SkipWithError("not decoded");
         }

@@ -16,11 +16,11 @@ using namespace std::chrono_literals;
 constexpr std::size_t kMembers = 1000;
 constexpr std::size_t kMany = 50000;
 
-std::string nameOf(std::size_t number) {
+std::string memberName(std::size_t number) {
     return "member-" + std::to_string(10000 + number);
 }
 
-base::Endpoint placeOf(std::size_t number) {
+base::Endpoint memberAddress(std::size_t number) {
     return {base::IpAddress::v4(10, 0, static_cast<std::uint8_t>(number >> 8),
                                 static_cast<std::uint8_t>(number)),
             7946};
@@ -29,132 +29,134 @@ base::Endpoint placeOf(std::size_t number) {
 std::vector<wire::IdentityRef> records(std::size_t members = kMembers) {
     std::vector<wire::IdentityRef> all;
     for (std::size_t i = 0; i < members; ++i) {
-        all.push_back(wire::Identity::of({nameOf(i), placeOf(i), {}, {1, 5, 2, 2, 5, 4}}));
+        all.push_back(
+            wire::Identity::create({memberName(i), memberAddress(i), {}, {1, 5, 2, 2, 5, 4}}));
     }
     return all;
 }
 
 /// `observer`'s table; of every hundredth member it says something else at each `turn`.
-watch::Answered tableOf(const std::vector<wire::IdentityRef>& all, std::size_t observer,
-                        std::size_t turn, watch::Belief odd = watch::Belief::Alive) {
-    auto view = std::make_shared<watch::View>();
-    view->observer = nameOf(observer);
-    view->asked = placeOf(observer);
-    view->askedAt = view->answeredAt = base::Instant{} + std::chrono::seconds(turn + 1);
+watch::FetchSucceeded makeFetchEvent(
+    const std::vector<wire::IdentityRef>& all, std::size_t observer, std::size_t turn,
+    watch::ReportedState changedState = watch::ReportedState::Alive) {
+    auto view = std::make_shared<watch::MemberView>();
+    view->observer = memberName(observer);
+    view->address = memberAddress(observer);
+    view->requestedAt = view->receivedAt = base::Instant{} + std::chrono::seconds(turn + 1);
     for (std::size_t i = 0; i < all.size(); ++i) {
         const bool changes = i % 100 == 7;
         view->rows.edit().push_back({all[i], static_cast<std::uint32_t>(changes ? turn + 1 : 1),
-                                     changes ? odd : watch::Belief::Alive});
+                                     changes ? changedState : watch::ReportedState::Alive});
     }
     return {std::move(view)};
 }
 
-void fill(diagnosis::ClusterRecord& record, const std::vector<wire::IdentityRef>& all,
-          watch::Belief odd = watch::Belief::Alive) {
+void fill(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all,
+          watch::ReportedState changedState = watch::ReportedState::Alive) {
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
-        record.hear(base::Instant{} + 1s, tableOf(all, observer, 0, odd));
+        analyzer.handle(base::Instant{} + 1s, makeFetchEvent(all, observer, 0, changedState));
     }
 }
 
-void HearAnAnswerWithTenChanges(benchmark::State& state) {
+void HandleViewWithTenChanges(benchmark::State& state) {
     const auto all = records();
-    diagnosis::ClusterRecord record;
-    fill(record, all);
-    const watch::Event tables[] = {tableOf(all, 5, 1), tableOf(all, 5, 2)};
+    diagnosis::Analyzer analyzer;
+    fill(analyzer, all);
+    const watch::PollerEvent tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
     std::size_t turn = 0;
     for (auto _ : state) {
-        record.hear(base::Instant{} + 5s, tables[++turn % 2]);
+        analyzer.handle(base::Instant{} + 5s, tables[++turn % 2]);
     }
 }
-BENCHMARK(HearAnAnswerWithTenChanges)->Unit(benchmark::kMicrosecond);
+BENCHMARK(HandleViewWithTenChanges)->Unit(benchmark::kMicrosecond);
 
-void ConcludeAfterAnAnswer(benchmark::State& state) {
+void EvaluateAfterOneView(benchmark::State& state) {
     const auto all = records();
-    diagnosis::ClusterRecord record;
-    fill(record, all);
-    const watch::Event tables[] = {tableOf(all, 5, 1), tableOf(all, 5, 2)};
+    diagnosis::Analyzer analyzer;
+    fill(analyzer, all);
+    const watch::PollerEvent tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
     std::size_t turn = 0;
     for (auto _ : state) {
-        record.hear(base::Instant{} + 5s, tables[++turn % 2]);
-        benchmark::DoNotOptimize(record.conclude(base::Instant{} + 5s));
+        analyzer.handle(base::Instant{} + 5s, tables[++turn % 2]);
+        benchmark::DoNotOptimize(analyzer.evaluate(base::Instant{} + 5s));
     }
 }
-BENCHMARK(ConcludeAfterAnAnswer)->Unit(benchmark::kMillisecond);
+BENCHMARK(EvaluateAfterOneView)->Unit(benchmark::kMillisecond);
 
 /// Ten members that all the others hold dead.
-void ConcludeWithTenDead(benchmark::State& state) {
+void EvaluateWithTenDead(benchmark::State& state) {
     const auto all = records();
-    diagnosis::ClusterRecord record;
-    fill(record, all, watch::Belief::Dead);
-    const watch::Event tables[] = {tableOf(all, 5, 1, watch::Belief::Dead),
-                                   tableOf(all, 5, 2, watch::Belief::Dead)};
+    diagnosis::Analyzer analyzer;
+    fill(analyzer, all, watch::ReportedState::Dead);
+    const watch::PollerEvent tables[] = {makeFetchEvent(all, 5, 1, watch::ReportedState::Dead),
+                                         makeFetchEvent(all, 5, 2, watch::ReportedState::Dead)};
     std::size_t turn = 0;
     for (auto _ : state) {
-        record.hear(base::Instant{} + 5s, tables[++turn % 2]);
-        benchmark::DoNotOptimize(record.conclude(base::Instant{} + 5s));
+        analyzer.handle(base::Instant{} + 5s, tables[++turn % 2]);
+        benchmark::DoNotOptimize(analyzer.evaluate(base::Instant{} + 5s));
     }
 }
-BENCHMARK(ConcludeWithTenDead)->Unit(benchmark::kMillisecond);
+BENCHMARK(EvaluateWithTenDead)->Unit(benchmark::kMillisecond);
 
 /// Two halves that have lost each other.
-void ConcludeASplit(benchmark::State& state) {
+void EvaluatePartition(benchmark::State& state) {
     const auto all = records();
-    diagnosis::ClusterRecord record;
+    diagnosis::Analyzer analyzer;
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
-        const watch::Answered whole = tableOf(all, observer, 0);
-        auto view = std::make_shared<watch::View>(*whole.view);
+        const watch::FetchSucceeded whole = makeFetchEvent(all, observer, 0);
+        auto view = std::make_shared<watch::MemberView>(*whole.view);
         for (std::size_t i = 0; i < kMembers; ++i) {
             if (i % 2 != observer % 2) {
-                view->rows.edit()[i].belief = watch::Belief::Dead;
+                view->rows.edit()[i].state = watch::ReportedState::Dead;
             }
         }
-        record.hear(base::Instant{} + 1s, watch::Answered{std::move(view)});
+        analyzer.handle(base::Instant{} + 1s, watch::FetchSucceeded{std::move(view)});
     }
     base::Instant now = base::Instant{} + 5s;
     for (auto _ : state) {
         now += 2s;
-        benchmark::DoNotOptimize(record.conclude(now));
+        benchmark::DoNotOptimize(analyzer.evaluate(now));
     }
 }
-BENCHMARK(ConcludeASplit)->Unit(benchmark::kMillisecond);
+BENCHMARK(EvaluatePartition)->Unit(benchmark::kMillisecond);
 
 /// Our own node's table is all that there is, and two hundred do not answer.
-void joinMany(diagnosis::ClusterRecord& record, const std::vector<wire::IdentityRef>& all) {
-    record.joinedAs(nameOf(0));
-    watch::SweepProgress round;
+void joinMany(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all) {
+    analyzer.setLocalName(memberName(0));
+    watch::PollProgress round;
     round.done = true;
-    round.every = 5s;
-    record.hear(base::Instant{}, tableOf({all.front()}, 0, 0));
-    record.hear(base::Instant{}, round);
-    record.conclude(base::Instant{});
-    record.hear(base::Instant{} + 1s, tableOf(all, 0, 0));
+    round.interval = 5s;
+    analyzer.handle(base::Instant{}, makeFetchEvent({all.front()}, 0, 0));
+    analyzer.handle(base::Instant{}, round);
+    analyzer.evaluate(base::Instant{});
+    analyzer.handle(base::Instant{} + 1s, makeFetchEvent(all, 0, 0));
     for (std::size_t i = 1; i <= 200; ++i) {
-        record.hear(base::Instant{} + 1s,
-                    watch::Unanswered{placeOf(i), nameOf(i), base::verbatim("no answer"),
-                                      watch::NoAnswer::Refused});
+        analyzer.handle(base::Instant{} + 1s, watch::FetchFailed{memberAddress(i), memberName(i),
+                                                                 base::verbatim("no answer"),
+                                                                 watch::FetchError::Refused});
     }
 }
 
-void ConcludeFiftyThousandNew(benchmark::State& state) {
+void EvaluateFiftyThousandNew(benchmark::State& state) {
     const auto all = records(kMany);
     for (auto _ : state) {
-        diagnosis::ClusterRecord record;
-        joinMany(record, all);
-        benchmark::DoNotOptimize(record.conclude(base::Instant{} + 5s));
+        diagnosis::Analyzer analyzer;
+        joinMany(analyzer, all);
+        benchmark::DoNotOptimize(analyzer.evaluate(base::Instant{} + 5s));
     }
 }
-BENCHMARK(ConcludeFiftyThousandNew)->Unit(benchmark::kMillisecond);
+BENCHMARK(EvaluateFiftyThousandNew)->Unit(benchmark::kMillisecond);
 
-void ConcludeFiftyThousandAgain(benchmark::State& state) {
+void EvaluateFiftyThousandAgain(benchmark::State& state) {
     const auto all = records(kMany);
-    diagnosis::ClusterRecord record;
-    joinMany(record, all);
+    diagnosis::Analyzer analyzer;
+    joinMany(analyzer, all);
     base::Instant now = base::Instant{} + 5s;
     for (auto _ : state) {
         now += 2s;
-        benchmark::DoNotOptimize(record.conclude(now));
+        benchmark::DoNotOptimize(analyzer.evaluate(now));
     }
 }
-BENCHMARK(ConcludeFiftyThousandAgain)->Unit(benchmark::kMillisecond);
+BENCHMARK(EvaluateFiftyThousandAgain)->Unit(benchmark::kMillisecond);
 
 }  // namespace

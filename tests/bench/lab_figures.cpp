@@ -15,11 +15,11 @@
 #include "gui/views/theme.h"
 #include "gui/views/type_scale.h"
 
-namespace swimscope::figures {
+namespace swimscope::lab_bench {
 
 namespace {
 
-double ownMilliseconds() {
+double threadCpuMilliseconds() {
     timespec spent{};
     clock_gettime(CLOCK_THREAD_CPUTIME_ID, &spent);
     return static_cast<double>(spent.tv_sec) * 1e3 + static_cast<double>(spent.tv_nsec) / 1e6;
@@ -27,34 +27,34 @@ double ownMilliseconds() {
 
 }  // namespace
 
-double Times::quantile(double share) const {
+double TimingSamples::quantile(double fraction) const {
     if (m_times.empty()) {
         return 0;
     }
     std::vector<double> sorted = m_times;
     std::sort(sorted.begin(), sorted.end());
     const auto last = static_cast<double>(sorted.size() - 1);
-    return sorted[static_cast<std::size_t>(std::ceil(share * last))];
+    return sorted[static_cast<std::size_t>(std::ceil(fraction * last))];
 }
 
-bool WatchedApplication::notify(QObject* receiver, QEvent* event) {
+bool ProfilingApplication::notify(QObject* receiver, QEvent* event) {
     const bool paint = receiver == m_painted && event->type() == QEvent::Paint;
     QElapsedTimer clock;
     clock.start();
-    const double own = ownMilliseconds();
+    const double cpuStart = threadCpuMilliseconds();
     // Paints and posted events are handled within others: those count once.
     ++m_depth;
     const bool done = QApplication::notify(receiver, event);
     --m_depth;
-    const double took = static_cast<double>(clock.nsecsElapsed()) / 1e6;
-    const double ownTook = ownMilliseconds() - own;
+    const double elapsed = static_cast<double>(clock.nsecsElapsed()) / 1e6;
+    const double cpuElapsed = threadCpuMilliseconds() - cpuStart;
     if (m_depth == 0) {
-        m_events.add(took);
-        m_ownEvents.add(ownTook);
+        m_events.add(elapsed);
+        m_eventCpuTimes.add(cpuElapsed);
     }
     if (paint) {
-        m_paints.add(took);
-        m_ownPaints.add(ownTook);
+        m_paints.add(elapsed);
+        m_paintCpuTimes.add(cpuElapsed);
         if (m_sincePaint.isValid()) {
             m_intervals.add(static_cast<double>(m_sincePaint.nsecsElapsed()) / 1e6);
         }
@@ -63,27 +63,27 @@ bool WatchedApplication::notify(QObject* receiver, QEvent* event) {
     return done;
 }
 
-void WatchedApplication::watch(const QWidget* painted) {
+void ProfilingApplication::trackPaints(const QWidget* painted) {
     m_painted = painted;
-    forget();
+    resetSamples();
 }
 
-void WatchedApplication::forget() {
+void ProfilingApplication::resetSamples() {
     m_paints.clear();
-    m_ownPaints.clear();
-    m_ownEvents.clear();
+    m_paintCpuTimes.clear();
+    m_eventCpuTimes.clear();
     m_intervals.clear();
     m_events.clear();
     m_sincePaint.invalidate();
 }
 
-void WatchedApplication::runFor(int milliseconds) {
+void ProfilingApplication::runFor(int milliseconds) {
     QEventLoop loop;
     QTimer::singleShot(milliseconds, Qt::PreciseTimer, &loop, &QEventLoop::quit);
     loop.exec();
 }
 
-void say(const char* format, ...) {
+void printLine(const char* format, ...) {
     va_list arguments;
     va_start(arguments, format);
     std::vprintf(format, arguments);
@@ -92,14 +92,14 @@ void say(const char* format, ...) {
     std::fflush(stdout);
 }
 
-}  // namespace swimscope::figures
+}  // namespace swimscope::lab_bench
 
 /// lab_figures [--seconds N] [map|views|rewind|memory ...]: prints the figures of the lab, and
 /// exits with 1 when a limit is not kept. Without sections all of them, in about two and a half
 /// minutes.
 int main(int argc, char** argv) {
     using namespace swimscope;
-    figures::WatchedApplication application(argc, argv);
+    lab_bench::ProfilingApplication application(argc, argv);
     QApplication::setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
     gui::applyBodyFont();
     gui::ThemeNotifier::instance().apply(gui::ThemeChoice::Light);
@@ -109,21 +109,21 @@ int main(int argc, char** argv) {
         seconds = sections.value(at + 1).toInt();
         sections.remove(at, std::min<qsizetype>(2, sections.size() - at));
     }
-    const auto wanted = [&](const char* name) {
+    const auto isSelected = [&](const char* name) {
         return sections.isEmpty() || sections.contains(QLatin1String(name));
     };
-    bool kept = true;
-    if (wanted("map")) {
-        kept = figures::mapFigures(application, std::max(1, seconds)) && kept;
+    bool passed = true;
+    if (isSelected("map")) {
+        passed = lab_bench::benchmarkMap(application, std::max(1, seconds)) && passed;
     }
-    if (wanted("views")) {
-        kept = figures::viewFigures(application, std::max(1, seconds / 3)) && kept;
+    if (isSelected("views")) {
+        passed = lab_bench::benchmarkViews(application, std::max(1, seconds / 3)) && passed;
     }
-    if (wanted("rewind")) {
-        kept = figures::rewindFigures(application) && kept;
+    if (isSelected("rewind")) {
+        passed = lab_bench::benchmarkRewind(application) && passed;
     }
-    if (wanted("memory")) {
-        kept = figures::memoryFigures(application) && kept;
+    if (isSelected("memory")) {
+        passed = lab_bench::benchmarkMemory(application) && passed;
     }
-    return kept ? 0 : 1;
+    return passed ? 0 : 1;
 }

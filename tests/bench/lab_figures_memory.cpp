@@ -4,14 +4,14 @@
 #include "gui/lab/map/map_view.h"
 #include "tests/bench/lab_figures.h"
 
-namespace swimscope::figures {
+namespace swimscope::lab_bench {
 
 namespace {
 
-constexpr int kMemoryPatience = 1'200'000;
+constexpr int kMemoryTimeoutMs = 1'200'000;
 constexpr double kMegabyte = 1024 * 1024;
 /// What the second half of the run may add to what the first half took.
-constexpr double kFlat = 8;
+constexpr double kMaxGrowthMegabytes = 8;
 constexpr double kRunSpeed = 10;
 
 /// Of this process, resident; 0 where the system does not say.
@@ -28,7 +28,7 @@ double residentMegabytes() {
 
 /// A run of ten virtual minutes, ten times as fast as the clock, with somebody dying and coming
 /// back.
-bool memoryFigures(WatchedApplication& application) {
+bool benchmarkMemory(ProfilingApplication& application) {
     gui::SessionBridge bridge;
     gui::MapView view(bridge.lab());
     view.resize(1280, 800);
@@ -39,32 +39,33 @@ bool memoryFigures(WatchedApplication& application) {
     settings.lab = lab;
     bridge.start(settings);
     gui::LabModel& model = bridge.lab();
-    application.runUntil([&] { return model.hasNodes(); }, kMemoryPatience);
+    application.runUntil([&] { return model.hasNodes(); }, kMemoryTimeoutMs);
     model.request(sim::SetSpeed{kRunSpeed});
-    application.watch(&view);
+    application.trackPaints(&view);
     const double first = residentMegabytes();
     double half = first;
     for (int minute = 1; minute <= 10; ++minute) {
         const sim::HostId host = static_cast<sim::HostId>(minute % 5 + 2);
-        model.requestIntervention(sim::Kill{host});
+        model.requestFault(sim::Kill{host});
         const auto reached = [&](base::Duration time) {
             return [&model, time] { return model.frame().now.time_since_epoch() >= time; };
         };
-        application.runUntil(reached(std::chrono::seconds(60 * minute - 20)), kMemoryPatience);
+        application.runUntil(reached(std::chrono::seconds(60 * minute - 20)), kMemoryTimeoutMs);
         sim::Restart restart;
         restart.host = host;
-        model.requestIntervention(restart);
-        application.runUntil(reached(std::chrono::minutes(minute)), kMemoryPatience);
+        model.requestFault(restart);
+        application.runUntil(reached(std::chrono::minutes(minute)), kMemoryTimeoutMs);
         half = minute == 5 ? residentMegabytes() : half;
     }
     const double last = residentMegabytes();
-    say("memory 50 nodes: %.1f MB at the start, %.1f MB after 5 minutes, %.1f MB after 10 (%+.1f)",
+    printLine(
+        "memory 50 nodes: %.1f MB at the start, %.1f MB after 5 minutes, %.1f MB after 10 (%+.1f)",
         first, half, last, last - half);
-    say("                 longest stall %.1f ms", application.events().most());
-    application.watch(nullptr);
+    printLine("                 longest stall %.1f ms", application.events().max());
+    application.trackPaints(nullptr);
     bridge.stop();
-    application.runUntil([&] { return !bridge.isRunning(); }, kMemoryPatience);
-    return last - half <= kFlat;
+    application.runUntil([&] { return !bridge.isRunning(); }, kMemoryTimeoutMs);
+    return last - half <= kMaxGrowthMegabytes;
 }
 
-}  // namespace swimscope::figures
+}  // namespace swimscope::lab_bench

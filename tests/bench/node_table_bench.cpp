@@ -13,7 +13,7 @@ namespace {
 
 using namespace swimscope;
 
-std::string nameOf(std::size_t i) {
+std::string nodeName(std::size_t i) {
     const std::string digits = std::to_string(i);
     return "node-" + std::string(5 - std::min<std::size_t>(5, digits.size()), '0') + digits;
 }
@@ -23,30 +23,31 @@ class Cluster {
 public:
     explicit Cluster(std::size_t members) {
         for (std::size_t i = 0; i < members; ++i) {
-            auto record =
-                wire::Identity::of(nameOf(i),
-                                   {base::IpAddress::v4(10, 0, static_cast<std::uint8_t>(i / 250),
-                                                        static_cast<std::uint8_t>(i % 250 + 1)),
-                                    7946},
-                                   base::toBytes(std::string_view("role=web")), {});
+            auto record = wire::Identity::create(
+                nodeName(i),
+                {base::IpAddress::v4(10, 0, static_cast<std::uint8_t>(i / 250),
+                                     static_cast<std::uint8_t>(i % 250 + 1)),
+                 7946},
+                base::toBytes(std::string_view("role=web")), {});
             m_records.push_back(std::move(record));
         }
     }
-    using Belief = std::function<watch::Belief(std::size_t member)>;
-    std::vector<observe::Report> answer(std::size_t observer, const Belief& belief) {
-        auto view = std::make_shared<watch::View>();
+    using StateFunction = std::function<watch::ReportedState(std::size_t member)>;
+    std::vector<observe::EventRecord> makeViewEvents(std::size_t observer,
+                                                     const StateFunction& stateFor) {
+        auto view = std::make_shared<watch::MemberView>();
         view->observer = m_records[observer]->name();
-        view->asked = m_records[observer]->address();
+        view->address = m_records[observer]->address();
         for (std::size_t i = 0; i < m_records.size(); ++i) {
-            view->rows.edit().push_back({m_records[i], 1, belief(i)});
+            view->rows.edit().push_back({m_records[i], 1, stateFor(i)});
         }
         m_now += std::chrono::milliseconds(5);
-        view->askedAt = view->answeredAt = m_now;
-        observe::Report report;
-        report.instant = m_now;
-        report.wall = std::chrono::system_clock::time_point(m_now.time_since_epoch());
-        report.event = watch::Event(watch::Answered{std::move(view)});
-        return {std::move(report)};
+        view->requestedAt = view->receivedAt = m_now;
+        observe::EventRecord record;
+        record.instant = m_now;
+        record.wallTime = std::chrono::system_clock::time_point(m_now.time_since_epoch());
+        record.event = watch::PollerEvent(watch::FetchSucceeded{std::move(view)});
+        return {std::move(record)};
     }
 
 private:
@@ -54,7 +55,7 @@ private:
     base::Instant m_now{};
 };
 
-double at(std::vector<double>& milliseconds, double share) {
+double quantile(std::vector<double>& milliseconds, double share) {
     std::sort(milliseconds.begin(), milliseconds.end());
     return milliseconds[static_cast<std::size_t>(share *
                                                  static_cast<double>(milliseconds.size() - 1))];
@@ -63,7 +64,7 @@ double at(std::vector<double>& milliseconds, double share) {
 /// Answers of `range(1)` observers, each with `range(0)` rows, into the node table. The share of
 /// members that an observer holds suspect is `range(2)` in a thousand; which ones moves on with
 /// every answer, so that each brings that many changes.
-void answers(benchmark::State& state) {
+void applyViews(benchmark::State& state) {
     const auto members = static_cast<std::size_t>(state.range(0));
     const auto observers = static_cast<std::size_t>(state.range(1));
     const auto changing = static_cast<std::size_t>(state.range(2));
@@ -74,11 +75,12 @@ void answers(benchmark::State& state) {
     std::size_t turn = 0;
     const auto feed = [&](std::size_t observer, std::vector<double>& into) {
         const std::size_t shift = turn++ * 7;
-        const auto reports = cluster.answer(observer, [&](std::size_t i) {
-            return (i + shift) % 1009 < changing ? watch::Belief::Suspect : watch::Belief::Alive;
+        const auto records = cluster.makeViewEvents(observer, [&](std::size_t i) {
+            return (i + shift) % 1009 < changing ? watch::ReportedState::Suspect
+                                                 : watch::ReportedState::Alive;
         });
         const auto begin = std::chrono::steady_clock::now();
-        model.apply(reports);
+        model.apply(records);
         into.push_back(
             std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begin)
                 .count());
@@ -92,12 +94,12 @@ void answers(benchmark::State& state) {
         state.SetIterationTime(feed(observer++ % observers, later));
         benchmark::DoNotOptimize(unused);
     }
-    state.counters["first_p95_ms"] = at(first, 0.95);
-    state.counters["first_max_ms"] = at(first, 1);
-    state.counters["p95_ms"] = at(later, 0.95);
-    state.counters["max_ms"] = at(later, 1);
+    state.counters["first_p95_ms"] = quantile(first, 0.95);
+    state.counters["first_max_ms"] = quantile(first, 1);
+    state.counters["p95_ms"] = quantile(later, 0.95);
+    state.counters["max_ms"] = quantile(later, 1);
 }
-BENCHMARK(answers)
+BENCHMARK(applyViews)
     ->ArgNames({"members", "observers", "permille"})
     ->Args({5000, 100, 0})
     ->Args({5000, 100, 10})
@@ -112,9 +114,10 @@ void ticks(benchmark::State& state) {
     Cluster cluster(static_cast<std::size_t>(state.range(0)));
     gui::NodeTableModel model;
     for (std::size_t observer = 0; observer < 100; ++observer) {
-        model.apply(cluster.answer(observer, [](std::size_t) { return watch::Belief::Alive; }));
+        model.apply(cluster.makeViewEvents(
+            observer, [](std::size_t) { return watch::ReportedState::Alive; }));
     }
-    model.sort(gui::NodeTableModel::LastHeard, Qt::AscendingOrder);
+    model.sort(gui::NodeTableModel::LastSeen, Qt::AscendingOrder);
     if (state.range(1) != 0) {
         model.setFilter(QStringLiteral("heard>10s | agree:all"));
     }

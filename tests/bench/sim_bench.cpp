@@ -20,22 +20,22 @@ std::size_t heapBytes() {
 }
 
 /// One moment planned and one taken, in a queue of `range` moments.
-void planAndTake(benchmark::State& state) {
+void scheduleAndPop(benchmark::State& state) {
     sim::Scheduler scheduler;
     base::Random random(1);
     const auto soon = [&random] {
         return base::Duration(static_cast<std::int64_t>(random.below(1'000'000'000)));
     };
     for (std::int64_t i = 0; i < state.range(0); ++i) {
-        scheduler.plan(base::Instant(soon()), sim::What::Deadline, 1);
+        scheduler.schedule(base::Instant(soon()), sim::ScheduledKind::Deadline, 1);
     }
     for (auto unused : state) {
-        const sim::Moment moment = scheduler.take();
-        scheduler.plan(moment.at + soon(), sim::What::Deadline, 1);
+        const sim::ScheduledEvent entry = scheduler.take();
+        scheduler.schedule(entry.at + soon(), sim::ScheduledKind::Deadline, 1);
         benchmark::DoNotOptimize(unused);
     }
 }
-BENCHMARK(planAndTake)->Arg(1'000)->Arg(10'000)->Arg(100'000);
+BENCHMARK(scheduleAndPop)->Arg(1'000)->Arg(10'000)->Arg(100'000);
 
 /// Sixty virtual seconds of a cluster in which everybody knows everybody and nothing happens.
 void idle(benchmark::State& state) {
@@ -68,15 +68,15 @@ void rewind(benchmark::State& state) {
     script->cluster.converged = true;
     sim::Timeline timeline(script);
     timeline.advance({base::Instant{60s}}, UINT64_MAX);
-    if (!timeline.intervene(sim::Fault(sim::Kill{7}))) {
+    if (!timeline.applyAction(sim::Fault(sim::Kill{7}))) {
         state.SkipWithError("the node cannot be killed");
     }
     timeline.advance({base::Instant{300s}}, UINT64_MAX);
     const std::uint64_t hash = timeline.run().cluster().traceHash();
-    const sim::Goal goal{base::Instant{300s}};
+    const sim::RunGoal goal{base::Instant{300s}};
     for (auto unused : state) {
         // An execution from the start, whatever is known.
-        sim::Execution again(script, timeline.branch().interventions);
+        sim::Execution again(script, timeline.branch().actions);
         again.advance(goal, UINT64_MAX);
         if (again.cluster().traceHash() != hash) {
             state.SkipWithError("the run came out differently");
@@ -91,7 +91,7 @@ BENCHMARK(rewind)->Unit(benchmark::kMillisecond);
 void coldJoin(benchmark::State& state) {
     std::uint64_t steps = 0;
     std::size_t bytes = 0;
-    double took = 0;
+    double convergenceSeconds = 0;
     const auto nodes = static_cast<std::size_t>(state.range(0));
     for (auto unused : state) {
         const std::size_t before = heapBytes();
@@ -99,42 +99,43 @@ void coldJoin(benchmark::State& state) {
         options.nodes = nodes;
         sim::Cluster cluster(options);
         const auto agreed = [&] {
-            return cluster.agreement().all() && cluster.agreement().taking() == nodes;
+            return cluster.agreement().isConverged() &&
+                   cluster.agreement().participantCount() == nodes;
         };
         if (!cluster.runUntil(agreed, 1h)) {
             state.SkipWithError("no agreement within an hour");
         }
         steps += cluster.steps();
-        took = base::toSeconds(cluster.now().time_since_epoch());
+        convergenceSeconds = base::toSeconds(cluster.now().time_since_epoch());
         bytes = heapBytes() - before;
         benchmark::DoNotOptimize(unused);
     }
     state.counters["events/s"] =
         benchmark::Counter(static_cast<double>(steps), benchmark::Counter::kIsRate);
-    state.counters["virtual s"] = took;
+    state.counters["virtual s"] = convergenceSeconds;
     state.counters["bytes/entry"] =
         static_cast<double>(bytes) / static_cast<double>(nodes) / static_cast<double>(nodes);
 }
 BENCHMARK(coldJoin)->Arg(100)->Arg(300)->Arg(1'000)->Unit(benchmark::kSecond)->Iterations(1);
 
 /// What the nine invariants add to a busy run.
-void judged(benchmark::State& state) {
+void invariantChecks(benchmark::State& state) {
     for (auto unused : state) {
         sim::ClusterOptions options;
         options.nodes = 100;
         sim::Cluster cluster(options);
-        const auto checker = sim::InvariantChecker::strict(options.node);
-        cluster.judgeBy(state.range(0) == 1 ? checker.get() : nullptr);
+        const auto checker = sim::InvariantChecker::withAllInvariants(options.node);
+        cluster.setChecker(state.range(0) == 1 ? checker.get() : nullptr);
         cluster.runFor(30s);
         benchmark::DoNotOptimize(unused);
     }
 }
-BENCHMARK(judged)->Arg(0)->Arg(1)->Unit(benchmark::kMillisecond);
+BENCHMARK(invariantChecks)->Arg(0)->Arg(1)->Unit(benchmark::kMillisecond);
 
 void adversarySeed(benchmark::State& state) {
     std::uint64_t seed = 0;
     for (auto unused : state) {
-        benchmark::DoNotOptimize(sim::Adversary(++seed).run().hash);
+        benchmark::DoNotOptimize(sim::ChaosRunner(++seed).run().hash);
         benchmark::DoNotOptimize(unused);
     }
 }

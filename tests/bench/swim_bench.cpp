@@ -21,19 +21,19 @@ const base::Endpoint kPeer{base::IpAddress::v4(10, 200, 0, 1), 7946};
 constexpr std::array<std::uint8_t, 6> kVersions{1, 5, 2, 0, 255, 0};
 
 /// One node that has heard of `count` others.
-struct Hearer {
+struct BenchNode {
     test::FakeDelegate delegate;
     std::unique_ptr<Node> node;
     base::Instant now{1h};
 
-    explicit Hearer(int count) {
+    explicit BenchNode(int count) {
         Options options;
         options.name = "hearer";
         options.advertise = {base::IpAddress::v4(10, 100, 0, 1), 7946};
         node = std::make_unique<Node>(options, wire::Security{}, delegate, 1);
         node->start(now);
         for (int i = 0; i < count; ++i) {
-            hear(alive(i, 1));
+            receive(alive(i, 1));
         }
     }
     static base::Bytes alive(int i, std::uint32_t incarnation) {
@@ -44,7 +44,7 @@ struct Hearer {
         return wire::encoded(
             wire::Alive{incarnation, name, ip.bytes(), 7946, {}, base::BytesView(kVersions)});
     }
-    void hear(base::BytesView packet) {
+    void receive(base::BytesView packet) {
         node->datagram(now, kPeer, packet);
         node->takeEvents(events);
         node->takeActions(actions);
@@ -54,10 +54,10 @@ struct Hearer {
 };
 
 /// A packet of fifteen alives, as gossip carries them.
-base::Bytes packetOf(int first, int members, std::uint32_t incarnation) {
+base::Bytes makeAlivePacket(int first, int members, std::uint32_t incarnation) {
     std::vector<base::Bytes> messages;
     for (int i = 0; i < 15; ++i) {
-        messages.push_back(Hearer::alive((first + i) % members, incarnation));
+        messages.push_back(BenchNode::alive((first + i) % members, incarnation));
     }
     std::vector<base::BytesView> views(messages.begin(), messages.end());
     wire::PacketOptions options;
@@ -67,27 +67,27 @@ base::Bytes packetOf(int first, int members, std::uint32_t incarnation) {
 
 void duplicateAlive(benchmark::State& state) {
     const int members = static_cast<int>(state.range(0));
-    Hearer hearer(members);
+    BenchNode receiver(members);
     std::vector<base::Bytes> packets;
     for (int i = 0; i < 64; ++i) {
-        packets.push_back(packetOf(i * 15, members, 1));
+        packets.push_back(makeAlivePacket(i * 15, members, 1));
     }
     std::size_t next = 0;
     for (auto _ : state) {
-        hearer.hear(packets[next++ % packets.size()]);
+        receiver.receive(packets[next++ % packets.size()]);
     }
     state.SetItemsProcessed(state.iterations() * 15);
 }
 BENCHMARK(duplicateAlive)->Arg(1000)->Arg(10000)->Arg(50000);
 
 void appliedAlive(benchmark::State& state) {
-    Hearer hearer(1000);
+    BenchNode receiver(1000);
     std::uint32_t incarnation = 1;
     for (auto _ : state) {
         state.PauseTiming();
-        const base::Bytes packet = packetOf(0, 1000, ++incarnation);
+        const base::Bytes packet = makeAlivePacket(0, 1000, ++incarnation);
         state.ResumeTiming();
-        hearer.hear(packet);
+        receiver.receive(packet);
     }
     state.SetItemsProcessed(state.iterations() * 15);
 }
@@ -95,15 +95,15 @@ BENCHMARK(appliedAlive);
 
 void newMember(benchmark::State& state) {
     int next = 0;
-    auto hearer = std::make_unique<Hearer>(0);
+    auto receiver = std::make_unique<BenchNode>(0);
     for (auto _ : state) {
         state.PauseTiming();
-        const base::Bytes packet = Hearer::alive(next++, 1);
+        const base::Bytes packet = BenchNode::alive(next++, 1);
         if (next % 100000 == 0) {
-            hearer = std::make_unique<Hearer>(0);
+            receiver = std::make_unique<BenchNode>(0);
         }
         state.ResumeTiming();
-        hearer->hear(packet);
+        receiver->receive(packet);
     }
     state.SetItemsProcessed(state.iterations());
 }
@@ -112,7 +112,7 @@ BENCHMARK(newMember);
 /// A whole push/pull in which the peer knows nothing new.
 void mergeNothingNew(benchmark::State& state) {
     const int members = static_cast<int>(state.range(0));
-    Hearer hearer(members);
+    BenchNode receiver(members);
     std::vector<std::string> names;
     std::vector<base::IpAddress> addresses;
     std::vector<wire::PushNodeState> nodes(static_cast<std::size_t>(members));
@@ -133,10 +133,10 @@ void mergeNothingNew(benchmark::State& state) {
     std::uint64_t stream = 0;
     for (auto _ : state) {
         const machine::ExchangeId id{stream += 2};
-        hearer.node->streamAccepted(hearer.now, id, kPeer);
-        hearer.node->streamData(hearer.now, id, request);
-        hearer.node->takeActions(hearer.actions);
-        hearer.node->takeEvents(hearer.events);
+        receiver.node->streamAccepted(receiver.now, id, kPeer);
+        receiver.node->streamData(receiver.now, id, request);
+        receiver.node->takeActions(receiver.actions);
+        receiver.node->takeEvents(receiver.events);
     }
     state.SetItemsProcessed(state.iterations() * members);
 }
@@ -170,7 +170,7 @@ void drawPacket(benchmark::State& state) {
     std::vector<base::BytesView> out;
     for (auto _ : state) {
         out.clear();
-        queue.draw(2, 1398, /*transmitLimit=*/1000000, 127, out);
+        queue.takeForTransmit(2, 1398, /*transmitLimit=*/1000000, 127, out);
         benchmark::DoNotOptimize(out.data());
     }
     state.SetItemsProcessed(state.iterations());

@@ -10,26 +10,26 @@ namespace swimscope::fuzz {
 namespace {
 
 void readState(base::BytesView state) {
-    for (const std::string_view dialect : {"auto", "serf", "alertmanager", "plain"}) {
-        const dialect::PeekState read = dialect::readPeekState(state, dialect);
+    for (const std::string_view protocol : {"auto", "serf", "alertmanager", "plain"}) {
+        const dialect::UserState read = dialect::decodeUserState(state, protocol);
         if (const auto* serf = std::get_if<dialect::SerfPushPull>(&read)) {
             require(dialect::recentEvents(*serf).size() <= state.size());
         }
     }
 }
 
-void readTable(base::BytesView body) {
+void readMemberList(base::BytesView body) {
     static watch::IdentityCache identities;
-    const watch::Answer answer = watch::readAnswer(body, identities, 7946);
-    require(answer.partial == !answer.why.empty());
-    for (std::size_t i = 0; i < answer.rows.size(); ++i) {
-        const wire::Identity& record = *answer.rows[i].identity;
+    const watch::FetchResponse response = watch::parseFetchResponse(body, identities, 7946);
+    require(response.partial == !response.reason.empty());
+    for (std::size_t i = 0; i < response.rows.size(); ++i) {
+        const wire::Identity& record = *response.rows[i].identity;
         require(record.name().size() <= watch::kMaxNameBytes);
-        require(i == 0 || answer.rows[i - 1].name() < record.name());
+        require(i == 0 || response.rows[i - 1].name() < record.name());
         require(dialect::readTags(record.meta()).size() <= record.meta().size());
-        require(dialect::shownMeta(record.meta()).size() <= record.meta().size());
+        require(dialect::displayableMeta(record.meta()).size() <= record.meta().size());
     }
-    readState(answer.userState);
+    readState(response.userState);
 }
 
 }  // namespace
@@ -38,9 +38,9 @@ void readTable(base::BytesView body) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace swimscope;
     const base::BytesView bytes(data, size);
-    fuzz::readTable(bytes);
+    fuzz::readMemberList(bytes);
     // The seeds are whole messages, whose first byte is their type.
-    fuzz::readTable(bytes.subspan(bytes.empty() ? 0 : 1));
+    fuzz::readMemberList(bytes.subspan(bytes.empty() ? 0 : 1));
     fuzz::readState(bytes);
     return 0;
 }

@@ -12,7 +12,7 @@ namespace swimscope::fuzz {
 namespace {
 
 template <typename Read>
-void readOrSayWhy(const Read& read) {
+void requireValueOrError(const Read& read) {
     require(read || !read.error().empty());
 }
 
@@ -22,16 +22,16 @@ void readOrSayWhy(const Read& read) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace swimscope;
     const std::string_view text = base::asText({data, size});
-    fuzz::readOrSayWhy(sim::readScript(text));
-    fuzz::readOrSayWhy(sim::readRun(text));
-    fuzz::readOrSayWhy(base::readKeys(text));
-    fuzz::readOrSayWhy(session::parseConsoleLine(text.substr(0, text.find('\n'))));
-    const auto members = diagnosis::readSavedRecord(text);
-    fuzz::readOrSayWhy(members);
+    fuzz::requireValueOrError(sim::readScript(text));
+    fuzz::requireValueOrError(sim::readRun(text));
+    fuzz::requireValueOrError(base::parseKeys(text));
+    fuzz::requireValueOrError(session::parseConsoleLine(text.substr(0, text.find('\n'))));
+    const auto members = diagnosis::parseStateFile(text);
+    fuzz::requireValueOrError(members);
     if (members) {
         // What we write we can read.
-        const auto again = diagnosis::readSavedRecord(diagnosis::savedRecordText(*members));
-        fuzz::require(again && again->size() == members->size());
+        const auto reparsed = diagnosis::parseStateFile(diagnosis::serializeStateFile(*members));
+        fuzz::require(reparsed && reparsed->size() == members->size());
     }
     return 0;
 }

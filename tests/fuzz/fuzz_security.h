@@ -29,7 +29,7 @@ inline wire::Security securityWith(std::span<const base::Bytes> keys, std::strin
 
 inline constexpr std::size_t kSecurities = 4;
 
-inline wire::Security securityNumber(std::size_t number) {
+inline wire::Security makeSecurity(std::size_t number) {
     const std::array<base::Bytes, 1> key = {base::toBytes("0123456789abcdef")};
     const auto keys = std::span(key).first(number < 2 ? 0 : 1);
     wire::Security security = securityWith(keys, number % 2 == 0 ? "" : "lab");
@@ -41,15 +41,15 @@ inline const std::vector<wire::Security>& securities() {
     static const std::vector<wire::Security> kAll = [] {
         std::vector<wire::Security> all;
         for (std::size_t number = 0; number < kSecurities; ++number) {
-            all.push_back(securityNumber(number));
+            all.push_back(makeSecurity(number));
         }
         return all;
     }();
     return kAll;
 }
 
-inline void require(bool holds) {
-    if (!holds) {
+inline void require(bool condition) {
+    if (!condition) {
         std::abort();
     }
 }

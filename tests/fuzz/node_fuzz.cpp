@@ -22,25 +22,25 @@ using namespace std::chrono_literals;
 constexpr std::array<std::string_view, 5> kNames = {"us", "a", "b", "c", "d"};
 const base::Bytes kVsn{1, 5, 2, 0, 255, 0};
 
-base::Endpoint endpointOf(std::size_t number) {
+base::Endpoint makeEndpoint(std::size_t number) {
     return {base::IpAddress::v4(10, 0, 0, static_cast<std::uint8_t>(number + 1)), 7946};
 }
 
-class Life {
+class NodeHarness {
 public:
-    explicit Life(FuzzInput& input) : m_input(input), m_oracle("us") {
-        wire::Security security = securityNumber(input.below(kSecurities));
+    explicit NodeHarness(FuzzInput& input) : m_input(input), m_oracle("us") {
+        wire::Security security = makeSecurity(input.below(kSecurities));
         constexpr std::array kTimings = {swim::Timing::Lan, swim::Timing::Wan, swim::Timing::Local};
-        swim::Options options = swim::Options::of(kTimings[input.below(3)]);
+        swim::Options options = swim::Options::preset(kTimings[input.below(3)]);
         options.name = "us";
-        options.advertise = endpointOf(0);
+        options.advertise = makeEndpoint(0);
         options.enableCompression = input.flag();
         if (input.flag()) {
             options.deadNodeReclaimTime = 10s;
             m_oracle.mayReclaim();
         }
         m_delegate.meta = base::toBytes(input.take(input.below(8)));
-        m_delegate.asksAlive = input.flag();
+        m_delegate.aliveCheckEnabled = input.flag();
         m_node =
             std::make_unique<swim::Node>(options, std::move(security), m_delegate, input.word());
         m_node->start(m_now);
@@ -53,7 +53,7 @@ public:
                 return rawDatagram();
             case 1:
             case 2:
-                return claim();
+                return sendStateMessage();
             case 3:
                 return pingOrAck();
             case 4:
@@ -66,11 +66,11 @@ public:
             case 8:
                 return resolve();
             case 9:
-                m_node->datagramFailed(m_now, endpointOf(m_input.below(5)),
+                m_node->datagramFailed(m_now, makeEndpoint(m_input.below(5)),
                                        {machine::Failure::Unreachable, base::verbatim("no route")});
                 return drain();
             case 10:
-                return jump(base::Duration(1ms) * m_input.word());
+                return advanceTime(base::Duration(1ms) * m_input.word());
             default:
                 return waitForDeadline();
         }
@@ -82,12 +82,12 @@ private:
         for (const machine::Action& action : m_actions) {
             m_oracle.check(action);
             if (const auto* open = std::get_if<machine::OpenStream>(&action)) {
-                m_dialled.push_back(open->id);
+                m_dialed.push_back(open->id);
             } else if (const auto* close = std::get_if<machine::CloseStream>(&action)) {
-                std::erase(m_dialled, close->id);
+                std::erase(m_dialed, close->id);
                 std::erase(m_opened, close->id);
-            } else if (const auto* asked = std::get_if<machine::Resolve>(&action)) {
-                m_questions.push_back(asked->id);
+            } else if (const auto* request = std::get_if<machine::Resolve>(&action)) {
+                m_lookups.push_back(request->id);
             }
         }
         m_node->takeEvents(m_events);
@@ -97,7 +97,7 @@ private:
         m_oracle.check(*m_node);
     }
 
-    void jump(base::Duration by) {
+    void advanceTime(base::Duration by) {
         m_now += by;
         m_node->expire(m_now);
         drain();
@@ -107,12 +107,12 @@ private:
     void waitForDeadline() {
         const auto deadline = m_node->deadline();
         if (deadline) {
-            jump(std::max(*deadline - m_now, base::Duration{}));
+            advanceTime(std::max(*deadline - m_now, base::Duration{}));
         }
     }
 
     void datagram(base::BytesView bytes) {
-        m_node->datagram(m_now, endpointOf(m_input.below(5)), bytes);
+        m_node->datagram(m_now, makeEndpoint(m_input.below(5)), bytes);
         drain();
     }
     void rawDatagram() { datagram(m_input.take(m_input.byte() * std::size_t{8})); }
@@ -129,24 +129,24 @@ private:
         const std::uint8_t number = m_input.byte();
         return number < 250 ? number % 8u : 0xfffffff0u + number % 16u;
     }
-    wire::Alive aliveClaim() {
-        const std::size_t who = m_input.below(kNames.size());
-        const std::size_t where = m_input.flag() ? who : m_input.below(5);
-        m_addr = base::toBytes(endpointOf(where).ip.bytes());
+    wire::Alive makeAlive() {
+        const std::size_t nameIndex = m_input.below(kNames.size());
+        const std::size_t addressIndex = m_input.flag() ? nameIndex : m_input.below(5);
+        m_addr = base::toBytes(makeEndpoint(addressIndex).ip.bytes());
         m_meta = base::toBytes(m_input.take(m_input.below(4)));
-        return {incarnation(), kNames[who], m_addr, 7946, m_meta, kVsn};
+        return {incarnation(), kNames[nameIndex], m_addr, 7946, m_meta, kVsn};
     }
-    base::Bytes claimBytes() {
+    base::Bytes makeStateMessage() {
         switch (m_input.below(3)) {
             case 0:
-                return wire::encoded(aliveClaim());
+                return wire::encoded(makeAlive());
             case 1:
                 return wire::encoded(wire::Suspect{incarnation(), name(), name()});
             default:
                 return wire::encoded(wire::Dead{incarnation(), name(), name()});
         }
     }
-    void claim() { send(claimBytes()); }
+    void sendStateMessage() { send(makeStateMessage()); }
     void pingOrAck() {
         const auto seqNo = static_cast<std::uint32_t>(m_input.byte() % 32);
         switch (m_input.below(4)) {
@@ -160,7 +160,7 @@ private:
                 wire::IndirectPing ping;
                 ping.seqNo = seqNo;
                 ping.node = name();
-                m_addr = base::toBytes(endpointOf(m_input.below(5)).ip.bytes());
+                m_addr = base::toBytes(makeEndpoint(m_input.below(5)).ip.bytes());
                 ping.target = m_addr;
                 ping.port = 7946;
                 ping.nack = m_input.flag();
@@ -179,7 +179,7 @@ private:
         std::vector<wire::PushNodeState> nodes;
         const std::size_t count = m_input.below(4);
         for (std::size_t i = 0; i < count; ++i) {
-            claims[i] = aliveClaim();
+            claims[i] = makeAlive();
             storage[i] = {m_addr, m_meta};
             nodes.push_back({claims[i].node, storage[i][0], 7946, storage[i][1],
                              claims[i].incarnation, m_input.byte() % 5, kVsn});
@@ -214,14 +214,14 @@ private:
         } else {
             m_node->streamFailed(
                 m_now, id, {machine::Failure::Reset, base::verbatim("connection reset by peer")});
-            m_oracle.streamGone(id);
+            m_oracle.streamFailed(id);
         }
         drain();
     }
     void acceptStream() {
         const machine::ExchangeId id{m_accepted += 2};
         m_oracle.accepted(id);
-        m_node->streamAccepted(m_now, id, endpointOf(m_input.below(5)));
+        m_node->streamAccepted(m_now, id, makeEndpoint(m_input.below(5)));
         drain();
         feed(id, streamBytes());
         if (m_input.byte() % 8 != 0) {
@@ -229,26 +229,27 @@ private:
         }
     }
     void answerStream() {
-        if (m_dialled.empty()) {
+        if (m_dialed.empty()) {
             return;
         }
-        const machine::ExchangeId id = m_dialled[m_input.below(m_dialled.size())];
+        const machine::ExchangeId id = m_dialed[m_input.below(m_dialed.size())];
         if (!std::erase(m_opened, id) && m_input.byte() % 8 != 0) {
             m_opened.push_back(id);
             m_node->streamOpened(m_now, id);
             return drain();
         }
-        std::erase(m_dialled, id);
+        std::erase(m_dialed, id);
         feed(id, streamBytes());
         end(id);
     }
     void resolve() {
-        if (m_questions.empty()) {
+        if (m_lookups.empty()) {
             return;
         }
-        const machine::ResolveId id = m_questions.back();
-        m_questions.pop_back();
-        const std::array addresses = {endpointOf(m_input.below(5)), endpointOf(m_input.below(5))};
+        const machine::ResolveId id = m_lookups.back();
+        m_lookups.pop_back();
+        const std::array addresses = {makeEndpoint(m_input.below(5)),
+                                      makeEndpoint(m_input.below(5))};
         m_node->resolved(m_now, id, std::span(addresses).first(m_input.below(3)),
                          base::verbatim("no such name"));
         drain();
@@ -258,7 +259,7 @@ private:
         const std::string node(name());
         switch (m_input.below(11)) {
             case 0:
-                return swim::Join{{endpointOf(m_input.below(5)).toString()}};
+                return swim::Join{{makeEndpoint(m_input.below(5)).toString()}};
             case 1:
                 return swim::Join{{"seed.example", std::string(base::asText(m_input.take(4)))}};
             case 2:
@@ -271,7 +272,7 @@ private:
             case 5:
                 return swim::Broadcast{base::toBytes(m_input.take(m_input.byte()))};
             case 6:
-                return swim::Ping{node};
+                return swim::SendPing{node};
             case 7:
                 m_delegate.meta = base::toBytes(m_input.take(m_input.below(8)));
                 return swim::UpdateNode{};
@@ -297,9 +298,9 @@ private:
     base::Instant m_now{1s};
     std::vector<machine::Action> m_actions;
     std::vector<swim::Event> m_events;
-    std::vector<machine::ExchangeId> m_dialled;
+    std::vector<machine::ExchangeId> m_dialed;
     std::vector<machine::ExchangeId> m_opened;
-    std::vector<machine::ResolveId> m_questions;
+    std::vector<machine::ResolveId> m_lookups;
     std::uint64_t m_accepted = 0;
     swim::CommandId m_commands = 0;
     base::Bytes m_addr;
@@ -314,9 +315,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     /// Longer lives find nothing that shorter ones do not.
     constexpr int kMaxSteps = 400;
     fuzz::FuzzInput input(base::BytesView(data, size));
-    fuzz::Life life(input);
+    fuzz::NodeHarness harness(input);
     for (int step = 0; step < kMaxSteps && !input.empty(); ++step) {
-        life.next();
+        harness.next();
     }
     return 0;
 }

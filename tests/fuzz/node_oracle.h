@@ -27,13 +27,13 @@ public:
     void accepted(machine::ExchangeId id) { m_streams.insert(id.value); }
     void leaving() { m_leaving = true; }
     /// The driver told of the end of a stream.
-    void streamGone(machine::ExchangeId id) { m_streams.erase(id.value); }
+    void streamFailed(machine::ExchangeId id) { m_streams.erase(id.value); }
 
     void check(const machine::Action& action) {
-        std::visit([this](const auto& one) { act(one); }, action);
+        std::visit([this](const auto& entry) { checkAction(entry); }, action);
     }
     void check(const swim::Event& event) {
-        std::visit([this](const auto& one) { tell(one); }, event);
+        std::visit([this](const auto& entry) { checkEvent(entry); }, event);
     }
     /// After actions and events were drained.
     void check(const swim::Node& node) const {
@@ -41,17 +41,17 @@ public:
         require(table.size() <= swim::kMaxMembers);
         require(table.wireSize() <= swim::kMaxTableBytes);
         require(node.counters().queued <= swim::kMaxQueuedBroadcasts);
-        require(table.livingCount() <= table.size());
+        require(table.liveCount() <= table.size());
         std::size_t rows = 0;
         table.forEach([&](swim::Slot slot) {
             ++rows;
             require(table.find(table.name(slot)) == slot);
-            const auto told = m_rows.find(table.name(slot));
+            const auto tracked = m_rows.find(table.name(slot));
             // An alive that was no news leaves a dead row of which nothing is said.
-            require(told != m_rows.end() || table.state(slot) == swim::State::Dead);
-            if (told != m_rows.end()) {
-                require(told->second.state == table.state(slot));
-                require(told->second.incarnation <= table.incarnation(slot));
+            require(tracked != m_rows.end() || table.state(slot) == swim::State::Dead);
+            if (tracked != m_rows.end()) {
+                require(tracked->second.state == table.state(slot));
+                require(tracked->second.incarnation <= table.incarnation(slot));
             }
         });
         require(rows == table.size());
@@ -64,24 +64,26 @@ private:
     };
     using State = swim::State;
 
-    void act(const machine::SendDatagram& send) {
+    void checkAction(const machine::SendDatagram& send) {
         require(!send.bytes.empty());
         require(send.to.port != 0 && (send.to.ip.isV4() || send.to.ip.isV6()));
         touch(send.bytes);
     }
-    void act(const machine::OpenStream& open) {
+    void checkAction(const machine::OpenStream& open) {
         require(open.timeout > base::Duration{});
         require(open.to.port != 0);
         require(m_streams.insert(open.id.value).second);
     }
-    void act(const machine::SendOnStream& send) {
+    void checkAction(const machine::SendOnStream& send) {
         require(m_streams.contains(send.id.value));
         touch(send.bytes);
     }
-    void act(const machine::CloseStream& close) { require(m_streams.erase(close.id.value) == 1); }
-    void act(const machine::Resolve& resolve) { require(!resolve.host.empty()); }
+    void checkAction(const machine::CloseStream& close) {
+        require(m_streams.erase(close.id.value) == 1);
+    }
+    void checkAction(const machine::Resolve& resolve) { require(!resolve.host.empty()); }
 
-    void move(const swim::Member& member, std::set<State> from, State to) {
+    void checkTransition(const swim::Member& member, std::set<State> from, State to) {
         const auto known = m_rows.find(member.name());
         // A row never told of is dead: that is how a row begins.
         require(from.contains(known == m_rows.end() ? State::Dead : known->second.state));
@@ -95,48 +97,52 @@ private:
         m_rows[std::string(member.name())] = Row{to, member.incarnation};
         require(member.name() != m_self || to == State::Alive || m_leaving);
     }
-    void tell(const swim::Joined& event) {
-        move(event.member, {State::Dead, State::Left}, State::Alive);
+    void checkEvent(const swim::Joined& event) {
+        checkTransition(event.member, {State::Dead, State::Left}, State::Alive);
     }
-    void tell(const swim::Suspected& event) { move(event.member, {State::Alive}, State::Suspect); }
-    void tell(const swim::Refuted& event) { move(event.member, {State::Suspect}, State::Alive); }
-    void tell(const swim::Died& event) {
-        move(event.member, {State::Alive, State::Suspect}, State::Dead);
+    void checkEvent(const swim::Suspected& event) {
+        checkTransition(event.member, {State::Alive}, State::Suspect);
     }
-    void tell(const swim::Left& event) {
-        move(event.member, {State::Alive, State::Suspect}, State::Left);
+    void checkEvent(const swim::Refuted& event) {
+        checkTransition(event.member, {State::Suspect}, State::Alive);
     }
-    void tell(const swim::SuspicionConfirmed& event) {
+    void checkEvent(const swim::Died& event) {
+        checkTransition(event.member, {State::Alive, State::Suspect}, State::Dead);
+    }
+    void checkEvent(const swim::Left& event) {
+        checkTransition(event.member, {State::Alive, State::Suspect}, State::Left);
+    }
+    void checkEvent(const swim::SuspicionConfirmed& event) {
         require(m_rows.at(std::string(event.member.name())).state == State::Suspect);
     }
-    void tell(const swim::Updated& event) {
+    void checkEvent(const swim::Updated& event) {
         require(m_rows.at(std::string(event.member.name())).state == State::Alive);
         require(!base::equal(event.before->meta(), event.member.identity->meta()));
     }
-    void tell(const swim::Reaped& event) {
+    void checkEvent(const swim::Reaped& event) {
         const auto known = m_rows.find(event.name);
         require(known == m_rows.end() || known->second.state == State::Dead ||
                 known->second.state == State::Left);
         m_rows.erase(event.name);
     }
-    void tell(const swim::Outcome& event) {
+    void checkEvent(const swim::CommandResult& event) {
         require(!event.text.empty());
         require(m_open.contains(event.id));
         if (event.final) {
             m_open.erase(event.id);
         }
     }
-    void tell(const swim::SelfRefuted& event) {
+    void checkEvent(const swim::SelfRefuted& event) {
         // An accusation at the highest incarnation of all makes ours start again at 0, as in
         // memberlist: there is nothing higher to answer with.
-        std::uint32_t& ours = m_rows[m_self].incarnation;
-        require(event.incarnation > ours || event.incarnation == 0);
-        ours = event.incarnation;
+        std::uint32_t& selfIncarnation = m_rows[m_self].incarnation;
+        require(event.incarnation > selfIncarnation || event.incarnation == 0);
+        selfIncarnation = event.incarnation;
     }
-    void tell(const swim::Rejected& event) { require(!event.reason.empty()); }
-    void tell(const swim::MessageReceived& event) { touch(event.bytes); }
+    void checkEvent(const swim::Rejected& event) { require(!event.reason.empty()); }
+    void checkEvent(const swim::MessageReceived& event) { touch(event.bytes); }
     template <typename Other>
-    void tell(const Other&) {}
+    void checkEvent(const Other&) {}
 
     std::string m_self;
     bool m_leaving = false;

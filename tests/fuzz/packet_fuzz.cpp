@@ -12,33 +12,34 @@ public:
         m_scratch.clear();
         switch (type) {
             case wire::MessageType::Ping:
-                return again(wire::decodePing, body);
+                return checkRoundTrip(wire::decodePing, body);
             case wire::MessageType::IndirectPing:
-                return again(wire::decodeIndirectPing, body);
+                return checkRoundTrip(wire::decodeIndirectPing, body);
             case wire::MessageType::Ack:
-                return again(wire::decodeAck, body);
+                return checkRoundTrip(wire::decodeAck, body);
             case wire::MessageType::Nack:
-                return again(wire::decodeNack, body);
+                return checkRoundTrip(wire::decodeNack, body);
             case wire::MessageType::Suspect:
-                return again(wire::decodeSuspect, body);
+                return checkRoundTrip(wire::decodeSuspect, body);
             case wire::MessageType::Dead:
-                return again(wire::decodeDead, body);
+                return checkRoundTrip(wire::decodeDead, body);
             case wire::MessageType::Alive:
-                return again(wire::decodeAlive, body);
+                return checkRoundTrip(wire::decodeAlive, body);
             case wire::MessageType::User:
                 return touch(body);
             default:
                 require(false);
         }
     }
-    void fault(wire::PacketFault, const base::Words& why, base::BytesView bytes) override {
-        require(!why.empty());
+    void fault(wire::PacketFault, const base::LocalizedText& reason,
+               base::BytesView bytes) override {
+        require(!reason.empty());
         touch(bytes);
     }
 
 private:
     template <typename Decode>
-    void again(Decode decode, base::BytesView body) {
+    void checkRoundTrip(Decode decode, base::BytesView body) {
         const auto first = decode(body, m_scratch);
         if (!first) {
             return;

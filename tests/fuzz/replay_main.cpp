@@ -40,7 +40,7 @@ void collect(const nlohmann::json& value, std::vector<Bytes>& seeds) {
     }
 }
 
-std::vector<Bytes> seedsOfVectors() {
+std::vector<Bytes> loadVectorSeeds() {
     std::vector<Bytes> seeds;
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(SWIMSCOPE_VECTORS)) {
         if (entry.path().extension() == ".json") {
@@ -52,7 +52,7 @@ std::vector<Bytes> seedsOfVectors() {
 }
 
 /// An input a line, in hexadecimal.
-std::vector<Bytes> seedsOfFile(const std::string& path) {
+std::vector<Bytes> loadCorpusFile(const std::string& path) {
     std::ifstream stream(path);
     if (!stream) {
         throw std::runtime_error("there is no corpus " + path);
@@ -95,9 +95,9 @@ int run(std::vector<std::string> arguments) {
         folder = arguments[1];
         arguments.erase(arguments.begin(), arguments.begin() + 2);
     }
-    std::vector<Bytes> seeds = seedsOfVectors();
+    std::vector<Bytes> seeds = loadVectorSeeds();
     for (const std::string& path : arguments) {
-        std::ranges::move(seedsOfFile(path), std::back_inserter(seeds));
+        std::ranges::move(loadCorpusFile(path), std::back_inserter(seeds));
     }
     if (!folder.empty()) {
         writeCorpus(folder, seeds);

@@ -46,7 +46,7 @@ Progress decodeInPieces(base::BytesView bytes, std::size_t piece, Role role,
     if (progress == Progress::Done) {
         touchMessage(decoder.message());
     } else {
-        require(!decoder.why().empty());
+        require(!decoder.reason().empty());
     }
     return progress;
 }
@@ -58,7 +58,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     using namespace swimscope;
     const base::BytesView bytes(data, size);
     for (const wire::Security& security : fuzz::securities()) {
-        for (const fuzz::Role role : {fuzz::Role::Acceptor, fuzz::Role::Dialler}) {
+        for (const fuzz::Role role : {fuzz::Role::Acceptor, fuzz::Role::Dialer}) {
             const auto whole = fuzz::decodeInPieces(bytes, size + 1, role, security);
             // How the bytes were cut on the way must not matter.
             fuzz::require(fuzz::decodeInPieces(bytes, 1 + size / 3, role, security) == whole);

@@ -24,16 +24,16 @@ using namespace std::chrono_literals;
 
 constexpr std::array<std::string_view, 4> kNames = {"a", "b", "c", ""};
 
-base::Endpoint endpointOf(std::size_t number) {
+base::Endpoint makeEndpoint(std::size_t number) {
     return {base::IpAddress::v4(10, 0, 0, static_cast<std::uint8_t>(number + 1)), 7946};
 }
 
-class Watch final : public wire::PacketSink {
+class PollerHarness final : public wire::PacketSink {
 public:
-    explicit Watch(FuzzInput& input)
+    explicit PollerHarness(FuzzInput& input)
         : m_input(input),
           m_security(input.below(kSecurities)),
-          m_watcher(optionsOf(input), securityNumber(m_security), input.word()) {}
+          m_poller(makeOptions(input), makeSecurity(m_security), input.word()) {}
 
     void next() {
         switch (m_input.below(10)) {
@@ -52,52 +52,52 @@ public:
             case 7:
                 return resolve();
             case 8:
-                return jump(base::Duration(1ms) * m_input.word());
+                return advanceTime(base::Duration(1ms) * m_input.word());
             default:
                 return waitForDeadline();
         }
     }
     /// Everything that was asked for has ended once.
     void finish() {
-        command(watch::Stop{});
-        jump(30s);
+        command(watch::StopPolling{});
+        advanceTime(30s);
         waitForDeadline();
-        jump(60s);
-        for (const auto& [id, settled] : m_settled) {
+        advanceTime(60s);
+        for (const auto& [id, resultCount] : m_resultCounts) {
             // Single peeks end in their own time.
-            require(settled == 1 || m_peeks.contains(id));
+            require(resultCount == 1 || m_fetches.contains(id));
         }
     }
 
 private:
-    static watch::Options optionsOf(FuzzInput& input) {
-        watch::Options options;
+    static watch::PollerOptions makeOptions(FuzzInput& input) {
+        watch::PollerOptions options;
         options.streamTimeout = 1s;
         if (input.flag()) {
-            options.self = endpointOf(9);
+            options.self = makeEndpoint(9);
         }
         return options;
     }
 
     void drain() {
-        m_watcher.takeActions(m_actions);
+        m_poller.takeActions(m_actions);
         for (const machine::Action& action : m_actions) {
             if (const auto* sent = std::get_if<machine::SendDatagram>(&action)) {
                 m_decoder.decode(sent->bytes, securities()[m_security], *this);
             } else if (const auto* open = std::get_if<machine::OpenStream>(&action)) {
-                m_dialled.push_back(open->id);
+                m_dialed.push_back(open->id);
             } else if (const auto* close = std::get_if<machine::CloseStream>(&action)) {
-                std::erase(m_dialled, close->id);
+                std::erase(m_dialed, close->id);
                 m_open.erase(close->id);
-            } else if (const auto* asked = std::get_if<machine::Resolve>(&action)) {
-                m_questions.push_back(asked->id);
+            } else if (const auto* request = std::get_if<machine::Resolve>(&action)) {
+                m_lookups.push_back(request->id);
             }
         }
-        m_watcher.takeEvents(m_events);
-        for (const watch::Event& event : m_events) {
-            const auto* outcome = std::get_if<watch::Outcome>(&event);
-            if (outcome != nullptr && outcome->final) {
-                require(++m_settled[outcome->id] == 1);
+        m_poller.takeEvents(m_events);
+        for (const watch::PollerEvent& event : m_events) {
+            const auto* result = std::get_if<watch::PollerResult>(&event);
+            if (result != nullptr && result->final) {
+                require(++m_resultCounts[result->id] == 1);
             }
         }
     }
@@ -115,7 +115,9 @@ private:
         require(static_cast<bool>(ping));
         remember(ping->seqNo, std::string(ping->node));
     }
-    void fault(wire::PacketFault, const base::Words&, base::BytesView) override { require(false); }
+    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {
+        require(false);
+    }
     void remember(std::uint32_t seqNo, std::string name) {
         if (m_sent.size() >= 64) {
             m_sent.erase(m_sent.begin());
@@ -123,21 +125,21 @@ private:
         m_sent.emplace_back(seqNo, std::move(name));
     }
 
-    void jump(base::Duration by) {
+    void advanceTime(base::Duration by) {
         m_now += by;
-        m_watcher.expire(m_now);
+        m_poller.expire(m_now);
         drain();
-        const auto deadline = m_watcher.deadline();
+        const auto deadline = m_poller.deadline();
         require(!deadline || *deadline > m_now);
     }
     void waitForDeadline() {
-        if (const auto deadline = m_watcher.deadline()) {
-            jump(std::max(*deadline - m_now, base::Duration{}));
+        if (const auto deadline = m_poller.deadline()) {
+            advanceTime(std::max(*deadline - m_now, base::Duration{}));
         }
     }
 
     void datagram(const base::Bytes& bytes) {
-        m_watcher.datagram(m_now, endpointOf(m_input.below(4)), bytes);
+        m_poller.datagram(m_now, makeEndpoint(m_input.below(4)), bytes);
         drain();
     }
     void send(const base::Bytes& message) {
@@ -160,19 +162,19 @@ private:
     }
     /// Mostly to something that it asked.
     void answerPing() {
-        std::pair<std::uint32_t, std::string> one{m_input.word(), std::string(name())};
+        std::pair<std::uint32_t, std::string> entry{m_input.word(), std::string(name())};
         if (!m_sent.empty()) {
-            one = m_sent[m_input.below(m_sent.size())];
+            entry = m_sent[m_input.below(m_sent.size())];
         }
         switch (m_input.below(3)) {
             case 0:
-                return send(wire::encoded(wire::Ack{one.first, m_input.take(m_input.below(8))}));
+                return send(wire::encoded(wire::Ack{entry.first, m_input.take(m_input.below(8))}));
             case 1:
-                return send(wire::encoded(wire::Nack{one.first}));
+                return send(wire::encoded(wire::Nack{entry.first}));
             default: {
                 wire::Ping ping;
                 ping.seqNo = m_input.word();
-                ping.node = one.second;
+                ping.node = entry.second;
                 m_addr = base::toBytes(m_input.take(m_input.below(18)));
                 ping.sourceAddr = m_addr;
                 ping.sourcePort = m_input.word();
@@ -187,7 +189,7 @@ private:
         std::vector<wire::PushNodeState> nodes;
         const std::size_t count = m_input.below(5);
         for (std::size_t i = 0; i < count; ++i) {
-            addresses[i] = base::toBytes(endpointOf(m_input.below(4)).ip.bytes());
+            addresses[i] = base::toBytes(makeEndpoint(m_input.below(4)).ip.bytes());
             wire::PushNodeState node;
             node.name = kNames[i];
             node.addr = addresses[i];
@@ -215,99 +217,101 @@ private:
         }
     }
     void stream() {
-        if (m_dialled.empty()) {
+        if (m_dialed.empty()) {
             return;
         }
-        const machine::ExchangeId id = m_dialled[m_input.below(m_dialled.size())];
+        const machine::ExchangeId id = m_dialed[m_input.below(m_dialed.size())];
         if (!m_open.contains(id)) {
             return openOrFail(id);
         }
         const base::Bytes bytes = streamBytes();
         const std::size_t cut = bytes.empty() ? 0 : m_input.word() % bytes.size();
-        m_watcher.streamData(m_now, id, base::BytesView(bytes).first(cut));
+        m_poller.streamData(m_now, id, base::BytesView(bytes).first(cut));
         drain();
-        m_watcher.streamData(m_now, id, base::BytesView(bytes).subspan(cut));
+        m_poller.streamData(m_now, id, base::BytesView(bytes).subspan(cut));
         drain();
         if (m_input.flag()) {
-            std::erase(m_dialled, id);
-            m_watcher.streamEnded(m_now, id);
+            std::erase(m_dialed, id);
+            m_poller.streamEnded(m_now, id);
             drain();
         }
     }
     void openOrFail(machine::ExchangeId id) {
         if (m_input.byte() % 4 == 0) {
-            std::erase(m_dialled, id);
-            m_watcher.streamFailed(m_now, id,
-                                   m_input.flag()
-                                       ? machine::NetworkError{machine::Failure::Refused,
-                                                               base::verbatim("connection refused")}
-                                       : machine::NetworkError{machine::Failure::TimedOut,
-                                                               base::verbatim("timed out")});
+            std::erase(m_dialed, id);
+            m_poller.streamFailed(m_now, id,
+                                  m_input.flag()
+                                      ? machine::NetworkError{machine::Failure::Refused,
+                                                              base::verbatim("connection refused")}
+                                      : machine::NetworkError{machine::Failure::TimedOut,
+                                                              base::verbatim("timed out")});
         } else {
             m_open.insert(id);
-            m_watcher.streamOpened(m_now, id);
+            m_poller.streamOpened(m_now, id);
         }
         drain();
     }
     void resolve() {
-        if (m_questions.empty()) {
+        if (m_lookups.empty()) {
             return;
         }
-        const machine::ResolveId id = m_questions.back();
-        m_questions.pop_back();
-        const std::array addresses = {endpointOf(m_input.below(4)), endpointOf(m_input.below(4))};
-        m_watcher.resolved(m_now, id, std::span(addresses).first(m_input.below(3)),
-                           base::verbatim("no such name"));
+        const machine::ResolveId id = m_lookups.back();
+        m_lookups.pop_back();
+        const std::array addresses = {makeEndpoint(m_input.below(4)),
+                                      makeEndpoint(m_input.below(4))};
+        m_poller.resolved(m_now, id, std::span(addresses).first(m_input.below(3)),
+                          base::verbatim("no such name"));
         drain();
     }
 
-    std::string place() {
+    std::string nextAddress() {
         return m_input.byte() % 4 == 0 ? std::string(base::asText(m_input.take(6)))
-                                       : endpointOf(m_input.below(4)).toString();
+                                       : makeEndpoint(m_input.below(4)).toString();
     }
-    watch::Command anyCommand() {
+    watch::PollerCommand anyCommand() {
         switch (m_input.below(7)) {
             case 0:
-                return watch::Peek{place()};
+                return watch::FetchMembers{nextAddress()};
             case 1:
-                return watch::Sweep{{place(), place()}, base::Duration(1s) * m_input.below(3)};
+                return watch::PollCluster{{nextAddress(), nextAddress()},
+                                          base::Duration(1s) * m_input.below(3)};
             case 2:
-                return watch::Tap{static_cast<double>(m_input.byte())};
+                return watch::SampleGossip{static_cast<double>(m_input.byte())};
             case 3:
-                return watch::MeasureLinks{base::Duration(1s) * m_input.below(3)};
+                return watch::MeasureConnectivity{base::Duration(1s) * m_input.below(3)};
             case 4:
-                return watch::TakePulses{base::Duration(1s) * m_input.below(3)};
+                return watch::RunReverseProbes{base::Duration(1s) * m_input.below(3)};
             case 5:
-                return watch::Diagnose{place(), std::string(name())};
+                return watch::CheckEndpoint{nextAddress(), std::string(name())};
             default:
-                return watch::Stop{};
+                return watch::StopPolling{};
         }
     }
-    void command(watch::Command command) {
-        const watch::CommandId id = ++m_commands;
-        m_settled[id] = 0;
-        if (std::holds_alternative<watch::Peek>(command)) {
-            m_peeks.insert(id);
+    void command(watch::PollerCommand command) {
+        const watch::PollerCommandId id = ++m_commands;
+        m_resultCounts[id] = 0;
+        if (std::holds_alternative<watch::FetchMembers>(command)) {
+            m_fetches.insert(id);
         }
-        m_watcher.command(m_now, id, std::move(command));
+        m_poller.command(m_now, id, std::move(command));
         drain();
     }
 
     FuzzInput& m_input;
     std::size_t m_security;
-    watch::Watcher m_watcher;
+    watch::Poller m_poller;
     base::Instant m_now{1s};
     wire::PacketDecoder m_decoder;
     std::vector<machine::Action> m_actions;
-    std::vector<watch::Event> m_events;
-    std::vector<machine::ExchangeId> m_dialled;
+    std::vector<watch::PollerEvent> m_events;
+    std::vector<machine::ExchangeId> m_dialed;
     std::set<machine::ExchangeId> m_open;
-    std::vector<machine::ResolveId> m_questions;
+    std::vector<machine::ResolveId> m_lookups;
     /// Numbers and names of the pings that left last.
     std::vector<std::pair<std::uint32_t, std::string>> m_sent;
-    std::map<watch::CommandId, int> m_settled;
-    std::set<watch::CommandId> m_peeks;
-    watch::CommandId m_commands = 0;
+    std::map<watch::PollerCommandId, int> m_resultCounts;
+    std::set<watch::PollerCommandId> m_fetches;
+    watch::PollerCommandId m_commands = 0;
     base::Bytes m_addr;
 };
 
@@ -319,10 +323,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     /// Longer lives find nothing that shorter ones do not.
     constexpr int kMaxSteps = 400;
     fuzz::FuzzInput input(base::BytesView(data, size));
-    fuzz::Watch life(input);
+    fuzz::PollerHarness harness(input);
     for (int step = 0; step < kMaxSteps && !input.empty(); ++step) {
-        life.next();
+        harness.next();
     }
-    life.finish();
+    harness.finish();
     return 0;
 }

@@ -8,61 +8,61 @@ std::string program(const std::string& name) {
     return SWIMSCOPE_EXAMPLES "/" + name + "/" + name;
 }
 
-TEST(Hello, JoinsASeedThatComesLaterAndGreetsIt) {
+TEST(Hello, JoinsLateSeedAndSendsGreeting) {
     const std::string seed = test::closedAddress(1);
-    Running late(program("hello"), {"late", test::anyPort(2), seed});
-    ASSERT_TRUE(late.says("late is here"));
-    Running first(program("hello"), {"first", seed});
-    ASSERT_TRUE(late.says("first is here"));
-    EXPECT_TRUE(first.says("heard: hello from late"));
-    EXPECT_TRUE(late.says("heard: hello from first"));
-    EXPECT_EQ(late.end(), 0);
-    EXPECT_TRUE(first.says("late has gone"));
-    EXPECT_EQ(first.end(), 0);
+    ExampleProcess late(program("hello"), {"late", test::anyPort(2), seed});
+    ASSERT_TRUE(late.waitForOutput("late is here"));
+    ExampleProcess first(program("hello"), {"first", seed});
+    ASSERT_TRUE(late.waitForOutput("first is here"));
+    EXPECT_TRUE(first.waitForOutput("heard: hello from late"));
+    EXPECT_TRUE(late.waitForOutput("heard: hello from first"));
+    EXPECT_EQ(late.terminate(), 0);
+    EXPECT_TRUE(first.waitForOutput("late has gone"));
+    EXPECT_EQ(first.terminate(), 0);
 }
 
-TEST(Hello, SaysWhyItCannotStart) {
-    Running wrong(program("hello"), {"n", "192.0.2.1:1"});
+TEST(Hello, ExitsWithErrorIfBindFails) {
+    ExampleProcess wrong(program("hello"), {"n", "192.0.2.1:1"});
     EXPECT_EQ(wrong.exitCode(), 1);
 }
 
 /// Two channels that know each other.
 struct Channels {
     std::string seed = test::closedAddress(1);
-    Running a{program("message_channel"), {"a", seed}};
-    Running b{program("message_channel"), {"b", test::anyPort(2), seed}};
+    ExampleProcess a{program("message_channel"), {"a", seed}};
+    ExampleProcess b{program("message_channel"), {"b", test::anyPort(2), seed}};
     Channels() {
-        EXPECT_TRUE(a.says("member b"));
-        EXPECT_TRUE(b.says("member a"));
+        EXPECT_TRUE(a.waitForOutput("member b"));
+        EXPECT_TRUE(b.waitForOutput("member a"));
     }
 };
 
-TEST(MessageChannel, GossipsWhatIsSmallAndStreamsWhatIsLarge) {
+TEST(MessageChannel, GossipsSmallAndStreamsLargeMessages) {
     Channels channels;
-    channels.a.hears(std::string(700, 'x') + "\n");
-    EXPECT_TRUE(channels.b.says("received 700 bytes by gossip"));
-    channels.a.hears(std::string(701, 'x') + "\n");
-    EXPECT_TRUE(channels.b.says("received 701 bytes by stream"));
-    channels.b.hears("back\n");
-    EXPECT_TRUE(channels.a.says("received 4 bytes by gossip"));
-    EXPECT_EQ(channels.a.end(), 0);
-    EXPECT_EQ(channels.b.end(), 0);
+    channels.a.writeInput(std::string(700, 'x') + "\n");
+    EXPECT_TRUE(channels.b.waitForOutput("received 700 bytes by gossip"));
+    channels.a.writeInput(std::string(701, 'x') + "\n");
+    EXPECT_TRUE(channels.b.waitForOutput("received 701 bytes by stream"));
+    channels.b.writeInput("back\n");
+    EXPECT_TRUE(channels.a.waitForOutput("received 4 bytes by gossip"));
+    EXPECT_EQ(channels.a.terminate(), 0);
+    EXPECT_EQ(channels.b.terminate(), 0);
 }
 
-TEST(MessageChannel, DropsAndCountsWhatItsQueueCannotHold) {
+TEST(MessageChannel, DropsAndCountsOnQueueOverflow) {
     Channels channels;
     channels.b.signal(SIGSTOP);
     const std::string large = std::string(1000, 'x') + "\n";
     for (int i = 0; i < 250; ++i) {
-        channels.a.hears(large);
+        channels.a.writeInput(large);
     }
-    EXPECT_TRUE(channels.a.says("dropped 1 so far"));
+    EXPECT_TRUE(channels.a.waitForOutput("dropped 1 so far"));
     channels.b.signal(SIGCONT);
-    EXPECT_TRUE(channels.b.says("received 1000 bytes by stream"));
+    EXPECT_TRUE(channels.b.waitForOutput("received 1000 bytes by stream"));
 }
 
 /// All that a server says to whoever connects.
-std::string askAt(int port) {
+std::string readFromPort(int port) {
     const int fd = ::socket(AF_INET, SOCK_STREAM, 0);
     sockaddr_in address{};
     address.sin_family = AF_INET;
@@ -78,24 +78,24 @@ std::string askAt(int port) {
     return text;
 }
 
-TEST(OwnLoop, ServesItsClientsAndIsAMember) {
+TEST(OwnLoop, ServesClientsWhileJoined) {
     const std::string seed = test::closedAddress(1);
-    Running server(program("own_loop"), {"server", seed});
-    ASSERT_TRUE(server.says("ask at port "));
+    ExampleProcess server(program("own_loop"), {"server", seed});
+    ASSERT_TRUE(server.waitForOutput("ask at port "));
     const int port = std::stoi(server.line.substr(server.line.rfind(' ')));
-    Running other(program("hello"), {"other", test::anyPort(2), seed});
-    ASSERT_TRUE(server.says("other is here"));
-    const std::string members = askAt(port);
-    EXPECT_NE(members.find("other " + test::ownHost(2) + ":"), std::string::npos) << members;
+    ExampleProcess other(program("hello"), {"other", test::anyPort(2), seed});
+    ASSERT_TRUE(server.waitForOutput("other is here"));
+    const std::string members = readFromPort(port);
+    EXPECT_NE(members.find("other " + test::loopbackHost(2) + ":"), std::string::npos) << members;
     EXPECT_NE(members.find("server " + seed), std::string::npos) << members;
-    EXPECT_EQ(server.end(), 0);
-    EXPECT_TRUE(other.says("server has gone"));
+    EXPECT_EQ(server.terminate(), 0);
+    EXPECT_TRUE(other.waitForOutput("server has gone"));
 }
 
-TEST(OwnTransport, NoticesADeathInVirtualTime) {
-    Running first(program("own_transport"), {"7"});
-    EXPECT_TRUE(first.says("five members"));
-    EXPECT_TRUE(first.says("holds member-5 dead"));
+TEST(OwnTransport, DetectsFailureInVirtualTime) {
+    ExampleProcess first(program("own_transport"), {"7"});
+    EXPECT_TRUE(first.waitForOutput("five members"));
+    EXPECT_TRUE(first.waitForOutput("holds member-5 dead"));
     EXPECT_EQ(first.exitCode(), 0);
 }
 

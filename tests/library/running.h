@@ -17,9 +17,9 @@
 namespace swimscope::examples {
 
 /// One example as its own process, with what it has printed so far.
-class Running {
+class ExampleProcess {
 public:
-    Running(const std::string& program, std::vector<std::string> arguments) {
+    ExampleProcess(const std::string& program, std::vector<std::string> arguments) {
         int in[2] = {-1, -1};
         int out[2] = {-1, -1};
         EXPECT_EQ(::pipe(in) + ::pipe(out), 0);
@@ -43,9 +43,9 @@ public:
         m_in = in[1];
         m_out = out[0];
     }
-    Running(const Running&) = delete;
-    Running& operator=(const Running&) = delete;
-    ~Running() {
+    ExampleProcess(const ExampleProcess&) = delete;
+    ExampleProcess& operator=(const ExampleProcess&) = delete;
+    ~ExampleProcess() {
         if (m_pid > 0) {
             ::kill(m_pid, SIGKILL);
             ::waitpid(m_pid, nullptr, 0);
@@ -56,14 +56,15 @@ public:
 
     /// Waits until something printed after the last such wait contains `part`; the rest of the
     /// output so far is taken with it. False after two minutes, or when the program has ended.
-    bool says(const std::string& part) {
+    bool waitForOutput(const std::string& part) {
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
         while (true) {
             const std::size_t found = m_text.find(part);
-            const std::size_t end = found == std::string::npos ? found : m_text.find('\n', found);
-            if (end != std::string::npos) {
-                line = m_text.substr(found, end - found);
-                m_text.erase(0, end + 1);
+            const std::size_t terminate =
+                found == std::string::npos ? found : m_text.find('\n', found);
+            if (terminate != std::string::npos) {
+                line = m_text.substr(found, terminate - found);
+                m_text.erase(0, terminate + 1);
                 return true;
             }
             if (std::chrono::steady_clock::now() > limit || !read()) {
@@ -72,7 +73,7 @@ public:
             }
         }
     }
-    void hears(const std::string& text) {
+    void writeInput(const std::string& text) {
         std::size_t written = 0;
         while (written < text.size()) {
             const ssize_t size = ::write(m_in, text.data() + written, text.size() - written);
@@ -82,7 +83,7 @@ public:
     }
     void signal(int number) const { ::kill(m_pid, number); }
     /// The exit code after a SIGTERM.
-    int end() {
+    int terminate() {
         signal(SIGTERM);
         return exitCode();
     }

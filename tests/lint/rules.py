@@ -200,7 +200,7 @@ def no_change_event_overrides(tree):
     for source in tree.gui():
         for line, _ in source.matches(CHANGE_EVENT, source.code):
             yield Violation(source.path, line,
-                            "use followLanguage() or followChanges() of gui/views/widget_kit.h")
+                            "use onLanguageChange() or onWidgetEvents() of gui/views/widget_kit.h")
 
 
 def no_raw_prefetch(tree):

@@ -190,7 +190,7 @@ class FileRules(RuleTest):
         self.assertViolates(rules.no_change_event_overrides, "gui/views/a.h",
                          "void changeEvent(QEvent* event) override;")
         self.assertPasses(rules.no_change_event_overrides, "gui/views/a.cpp",
-                          "followLanguage(*this, [this] { retranslate(); });")
+                          "onLanguageChange(*this, [this] { retranslate(); });")
 
     def test_raw_prefetch_is_rejected(self):
         self.assertViolates(rules.no_raw_prefetch, "engine/swim/a.h", "__builtin_prefetch(row);")
@@ -335,9 +335,9 @@ class CitationRule(RuleTest):
 class TranslationRule(RuleTest):
     """Every engine string has a Chinese translation, and no translation is obsolete."""
 
-    SOURCE = ('auto a = sentence("{0} is "  // by\n "dead", name);\n'
+    SOURCE = ('auto a = phrase("{0} is "  // by\n "dead", name);\n'
             'auto b = counted(names.size(), "{0} \\"row\\"", "{0} \\"rows\\"");\n'
-            'auto c = sentence("{0}", name);\n')
+            'auto c = phrase("{0}", name);\n')
     DEAD = "<message><source>{0} is dead</source><translation>{0} x</translation></message>"
     ROWS = ('<message numerus="yes"><source>{0} "rows"</source><translation>'
             "<numerusform>{0} y</numerusform></translation></message>")
@@ -351,7 +351,7 @@ class TranslationRule(RuleTest):
         self.assertEqual(self.violations(self.DEAD + self.ROWS), [])
 
     def test_missing_translation_is_rejected(self):
-        self.assertViolates(rules.engine_translations, "engine/watch/a.cpp", 'sentence("it runs");')
+        self.assertViolates(rules.engine_translations, "engine/watch/a.cpp", 'phrase("it runs");')
         self.assertEqual(self.violations(self.DEAD), ["engine/watch/a.cpp"])
 
     def test_faulty_chinese_is_rejected(self):
@@ -361,7 +361,7 @@ class TranslationRule(RuleTest):
             self.assertEqual(self.violations(faulty + self.ROWS), ["engine/watch/a.cpp"], faulty)
 
     def test_obsolete_translation_is_rejected(self):
-        self.assertEqual(self.violations(self.DEAD + self.ROWS, source='sentence("{0} is dead")'),
+        self.assertEqual(self.violations(self.DEAD + self.ROWS, source='phrase("{0} is dead")'),
                          [translations.CHINESE])
 
 

@@ -9,7 +9,7 @@ CHINESE = "resources/translations/swimscope_zh_CN.ts"
 CONTEXT = "Engine"
 STRING = r'"(?:[^"\\\n]|\\.)*"'
 LITERAL = rf"((?:{STRING}\s*)+)"
-ONE_FORM = re.compile(rf"\b(?:sentence|Template<\d+>)\(\s*{LITERAL}[,)]")
+ONE_FORM = re.compile(rf"\b(?:phrase|Template<\d+>)\(\s*{LITERAL}[,)]")
 # The count argument before the two forms must not contain a string literal.
 TWO_FORMS = re.compile(rf'\b(?:plural|counted)\([^";]*?,\s*{LITERAL},\s*{LITERAL}[,)]')
 PLACEHOLDER = re.compile(r"\{\d\}")

@@ -7,12 +7,12 @@
 namespace swimscope::test {
 
 /// What the doctor says, for whoever shows it.
-inline diagnosis::ContactFinding foundAt(const char* address,
-                                         std::optional<diagnosis::CauseCode> cause,
-                                         std::string text) {
-    diagnosis::ContactFinding finding;
+inline diagnosis::EndpointDiagnosis makeEndpointDiagnosis(const char* address,
+                                                          std::optional<diagnosis::CauseCode> cause,
+                                                          std::string text) {
+    diagnosis::EndpointDiagnosis finding;
     finding.cause = cause;
-    finding.answers = !cause;
+    finding.responds = !cause;
     finding.address = *base::Endpoint::parse(address);
     finding.text = base::verbatim(std::move(text));
     finding.evidence = {base::verbatim("TCP: sent"), base::verbatim("TCP: got")};

@@ -11,25 +11,25 @@
 namespace swimscope::test {
 
 /// Bytes in use, and their most since somebody reset it.
-struct Heap {
-    std::size_t now = 0;
-    std::size_t most = 0;
+struct HeapUsage {
+    std::size_t current = 0;
+    std::size_t peak = 0;
 };
-inline Heap g_heap;
+inline HeapUsage g_heap;
 
-inline void* takeFromHeap(std::size_t size) {
+inline void* trackedAlloc(std::size_t size) {
     void* block = std::malloc(size == 0 ? 1 : size);
     if (block == nullptr) {
         throw std::bad_alloc();
     }
-    g_heap.now += malloc_usable_size(block);
-    g_heap.most = std::max(g_heap.most, g_heap.now);
+    g_heap.current += malloc_usable_size(block);
+    g_heap.peak = std::max(g_heap.peak, g_heap.current);
     return block;
 }
 
-inline void giveToHeap(void* block) noexcept {
+inline void trackedFree(void* block) noexcept {
     if (block != nullptr) {
-        g_heap.now -= std::min(g_heap.now, malloc_usable_size(block));
+        g_heap.current -= std::min(g_heap.current, malloc_usable_size(block));
         std::free(block);
     }
 }
@@ -37,26 +37,26 @@ inline void giveToHeap(void* block) noexcept {
 }  // namespace swimscope::test
 
 void* operator new(std::size_t size) {
-    return swimscope::test::takeFromHeap(size);
+    return swimscope::test::trackedAlloc(size);
 }
 void* operator new[](std::size_t size) {
-    return swimscope::test::takeFromHeap(size);
+    return swimscope::test::trackedAlloc(size);
 }
 void* operator new(std::size_t size, const std::nothrow_t&) noexcept {
-    return swimscope::test::takeFromHeap(size);
+    return swimscope::test::trackedAlloc(size);
 }
 void* operator new[](std::size_t size, const std::nothrow_t&) noexcept {
-    return swimscope::test::takeFromHeap(size);
+    return swimscope::test::trackedAlloc(size);
 }
 void operator delete(void* block) noexcept {
-    swimscope::test::giveToHeap(block);
+    swimscope::test::trackedFree(block);
 }
 void operator delete[](void* block) noexcept {
-    swimscope::test::giveToHeap(block);
+    swimscope::test::trackedFree(block);
 }
 void operator delete(void* block, std::size_t) noexcept {
-    swimscope::test::giveToHeap(block);
+    swimscope::test::trackedFree(block);
 }
 void operator delete[](void* block, std::size_t) noexcept {
-    swimscope::test::giveToHeap(block);
+    swimscope::test::trackedFree(block);
 }

@@ -21,25 +21,25 @@ public:
     /// Shared by the nodes added from then on; nothing gives each its own.
     std::shared_ptr<swim::SharedPools> pools;
 
-    Host& add(HostPlan plan) {
+    Host& add(HostConfig config) {
         auto host = std::make_unique<Host>();
-        swim::Options options = plan.options;
-        options.name = plan.name;
-        const std::size_t number = plan.address ? 0 : m_addresses++;
-        host->address = plan.address.value_or(
+        swim::Options options = config.options;
+        options.name = config.name;
+        const std::size_t number = config.address ? 0 : m_addresses++;
+        host->address = config.address.value_or(
             base::Endpoint{base::IpAddress::v4(10, 0, static_cast<std::uint8_t>(number / 250),
                                                static_cast<std::uint8_t>(number % 250 + 1)),
                            7946});
         options.advertise = host->address;
         options.bindPort = host->address.port;
-        host->delegate.meta = base::toBytes(std::string_view(plan.meta));
+        host->delegate.meta = base::toBytes(std::string_view(config.meta));
         wire::Security security;
-        security.label = plan.label;
-        if (!plan.keys.empty()) {
-            security.keyring = *wire::Keyring::create(plan.keys, plan.keys.front());
+        security.label = config.label;
+        if (!config.keys.empty()) {
+            security.keyring = *wire::Keyring::create(config.keys, config.keys.front());
         }
         host->node = std::make_unique<swim::Node>(options, std::move(security), host->delegate,
-                                                  plan.seed + 7919 * ++m_seeds, pools);
+                                                  config.seed + 7919 * ++m_seeds, pools);
         m_hosts.push_back(std::move(host));
         Host& added = *m_hosts.back();
         attach(added.address, *added.node, [&added](base::Instant when) {
@@ -77,14 +77,14 @@ public:
     void inject(const Host& host, const base::Endpoint& from, const base::Bytes& bytes) {
         MemoryNetwork::inject(host.address, from, bytes);
     }
-    base::Bytes converse(const Host& host, const base::Endpoint& from, base::BytesView request) {
-        return MemoryNetwork::converse(host.address, from, request);
+    base::Bytes exchange(const Host& host, const base::Endpoint& from, base::BytesView request) {
+        return MemoryNetwork::exchange(host.address, from, request);
     }
 
     /// Every host that is up lists exactly `count` living members.
     bool converged(std::size_t count) const {
         for (const auto& host : m_hosts) {
-            if (host->up && !host->node->hasLeft() && host->node->livingCount() != count) {
+            if (host->up && !host->node->hasLeft() && host->node->liveCount() != count) {
                 return false;
             }
         }

@@ -10,7 +10,7 @@
 namespace swimscope::test {
 
 /// `number` is 1 to 254.
-inline std::string ownHost(int number = 1) {
+inline std::string loopbackHost(int number = 1) {
     const int process = ::getpid();
     return "127." + std::to_string(192 + process / 256 % 63) + "." + std::to_string(process % 256) +
            "." + std::to_string(number);
@@ -18,12 +18,12 @@ inline std::string ownHost(int number = 1) {
 
 /// To listen on: the kernel chooses the port.
 inline std::string anyPort(int number = 1) {
-    return ownHost(number) + ":0";
+    return loopbackHost(number) + ":0";
 }
 
 /// A place where nothing listens unless the test puts something there.
 inline std::string closedAddress(int number) {
-    return ownHost(number) + ":7946";
+    return loopbackHost(number) + ":7946";
 }
 
 }  // namespace swimscope::test

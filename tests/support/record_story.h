@@ -13,31 +13,32 @@
 namespace swimscope::test {
 
 /// A record that is told events one after the other, each at a second of its own or as given.
-class Story {
+class AnalyzerFixture {
 public:
-    using Change = std::function<void(ViewBuilder&)>;
+    using ViewEditor = std::function<void(ViewBuilder&)>;
 
     base::Instant now() const { return m_now; }
-    Story& wait(base::Duration duration) {
+    AnalyzerFixture& wait(base::Duration duration) {
         m_now += duration;
         return *this;
     }
-    Story& hear(const watch::Event& event) {
-        m_record.hear(m_now, event);
+    AnalyzerFixture& feed(const watch::PollerEvent& event) {
+        m_analyzer.handle(m_now, event);
         return *this;
     }
     /// What our own node tells.
-    Story& hear(const swim::Event& event) {
-        m_record.hear(m_now, event);
+    AnalyzerFixture& feed(const swim::Event& event) {
+        m_analyzer.handle(m_now, event);
         return *this;
     }
-    Story& sees(ViewBuilder view) {
+    AnalyzerFixture& feedView(ViewBuilder view) {
         view.at(m_now - base::Instant{});
         m_now += std::chrono::milliseconds(1);
-        return hear(view.answered());
+        return feed(view.buildEvent());
     }
     /// Everybody in turn, all holding all alive but for what `change` does to each view.
-    Story& sweep(const std::vector<std::string>& observers, const Change& change = nullptr) {
+    AnalyzerFixture& pollAll(const std::vector<std::string>& observers,
+                             const ViewEditor& change = nullptr) {
         for (const std::string& observer : observers) {
             ViewBuilder view(observer);
             for (const std::string& member : observers) {
@@ -46,26 +47,28 @@ public:
             if (change) {
                 change(view);
             }
-            sees(view);
+            feedView(view);
         }
         return *this;
     }
 
     /// The same, as a round of a sweep that comes again every five seconds.
-    Story& round(const std::vector<std::string>& observers, const Change& change = nullptr) {
-        sweep(observers, change);
-        watch::SweepProgress progress;
+    AnalyzerFixture& pollRound(const std::vector<std::string>& observers,
+                               const ViewEditor& change = nullptr) {
+        pollAll(observers, change);
+        watch::PollProgress progress;
         progress.done = true;
-        progress.every = std::chrono::seconds(5);
-        return hear(progress);
+        progress.interval = std::chrono::seconds(5);
+        return feed(progress);
     }
-    Story& silent(const std::string& member, watch::NoAnswer how) {
-        return hear(watch::Unanswered{addressOf(member), member, base::verbatim("no answer"), how});
+    AnalyzerFixture& feedNoResponse(const std::string& member, watch::FetchError reason) {
+        return feed(watch::FetchFailed{addressForName(member), member, base::verbatim("no answer"),
+                                       reason});
     }
 
-    diagnosis::ClusterRecord& record() { return m_record; }
+    diagnosis::Analyzer& analyzer() { return m_analyzer; }
     const diagnosis::ClusterStatus& status() {
-        const diagnosis::ClusterStatus& status = *m_record.conclude(m_now);
+        const diagnosis::ClusterStatus& status = *m_analyzer.evaluate(m_now);
         for (const diagnosis::Finding& finding : status.findings) {
             EXPECT_FALSE(finding.evidence.empty())
                 << finding.text.english() << ": what does it rest on?";
@@ -95,7 +98,7 @@ public:
         return count;
     }
     /// All sentences, for a failure's message.
-    std::string all() {
+    std::string dump() {
         std::string text;
         for (const diagnosis::Finding& finding : findings()) {
             text += std::string(diagnosis::causeName(finding.cause)) + ": " +
@@ -108,49 +111,51 @@ public:
     }
 
 private:
-    diagnosis::ClusterRecord m_record;
+    diagnosis::Analyzer m_analyzer;
     base::Instant m_now = base::Instant{} + std::chrono::seconds(100);
 };
 
 /// "api-01", "api-02", ...
-inline std::vector<std::string> memberNames(const std::string& stem, std::size_t count) {
+inline std::vector<std::string> memberNames(const std::string& prefix, std::size_t count) {
     std::vector<std::string> names;
     for (std::size_t i = 1; i <= count; ++i) {
-        names.push_back(stem + "-" + (i < 10 ? "0" : "") + std::to_string(i));
+        names.push_back(prefix + "-" + (i < 10 ? "0" : "") + std::to_string(i));
     }
     return names;
 }
 
-inline watch::Heard suspicion(const std::string& from, const std::string& of,
-                              const std::string& teller, std::uint32_t incarnation = 1) {
-    watch::Heard heard;
-    heard.kind = watch::GossipKind::Suspect;
-    heard.from = from;
-    heard.node = of;
-    heard.teller = teller;
-    heard.incarnation = incarnation;
-    return heard;
+inline watch::GossipReceived suspectGossip(const std::string& from, const std::string& subject,
+                                           const std::string& sender,
+                                           std::uint32_t incarnation = 1) {
+    watch::GossipReceived gossip;
+    gossip.kind = watch::GossipKind::Suspect;
+    gossip.from = from;
+    gossip.node = subject;
+    gossip.sender = sender;
+    gossip.incarnation = incarnation;
+    return gossip;
 }
-inline watch::Heard death(const std::string& from, const std::string& of, const std::string& teller,
-                          std::uint32_t incarnation = 1) {
-    watch::Heard heard = suspicion(from, of, teller, incarnation);
-    heard.kind = watch::GossipKind::Dead;
-    return heard;
+inline watch::GossipReceived deadGossip(const std::string& from, const std::string& subject,
+                                        const std::string& sender, std::uint32_t incarnation = 1) {
+    watch::GossipReceived gossip = suspectGossip(from, subject, sender, incarnation);
+    gossip.kind = watch::GossipKind::Dead;
+    return gossip;
 }
-inline watch::Heard aliveNews(const std::string& of, const std::string& teller,
-                              std::uint32_t incarnation) {
-    watch::Heard heard = suspicion("", of, teller, incarnation);
-    heard.kind = watch::GossipKind::Alive;
-    heard.address = addressOf(of);
-    return heard;
+inline watch::GossipReceived aliveGossip(const std::string& subject, const std::string& sender,
+                                         std::uint32_t incarnation) {
+    watch::GossipReceived gossip = suspectGossip("", subject, sender, incarnation);
+    gossip.kind = watch::GossipKind::Alive;
+    gossip.address = addressForName(subject);
+    return gossip;
 }
-inline watch::LinkProbed link(const std::string& from, const std::string& to, bool reaches,
-                              base::Duration rtt = std::chrono::milliseconds(1)) {
+inline watch::LinkProbed makeLinkResult(const std::string& from, const std::string& to,
+                                        bool reaches,
+                                        base::Duration rtt = std::chrono::milliseconds(1)) {
     watch::LinkProbed probed;
     probed.from = from;
     probed.to = to;
     probed.verdict =
-        reaches ? watch::LinkProbed::Verdict::Reaches : watch::LinkProbed::Verdict::DoesNot;
+        reaches ? watch::LinkProbed::Verdict::Reachable : watch::LinkProbed::Verdict::Unreachable;
     if (reaches) {
         probed.rtt = rtt;
     }
@@ -158,34 +163,35 @@ inline watch::LinkProbed link(const std::string& from, const std::string& to, bo
 }
 
 /// Every member asked to ping every other; `answer` changes what comes back.
-inline void round(Story& story, const std::vector<std::string>& all,
-                  const std::function<void(watch::LinkProbed&)>& answer = nullptr) {
+inline void probeAllLinks(AnalyzerFixture& builder, const std::vector<std::string>& all,
+                          const std::function<void(watch::LinkProbed&)>& editResult = nullptr) {
     for (const std::string& from : all) {
         for (const std::string& to : all) {
             if (from != to) {
-                watch::LinkProbed probed = link(from, to, /*reaches=*/true);
-                if (answer) {
-                    answer(probed);
+                watch::LinkProbed probed = makeLinkResult(from, to, /*reaches=*/true);
+                if (editResult) {
+                    editResult(probed);
                 }
-                story.wait(std::chrono::milliseconds(10)).hear(probed);
+                builder.wait(std::chrono::milliseconds(10)).feed(probed);
             }
         }
     }
 }
 
-inline bool between(const watch::LinkProbed& probed, const char* a, const char* b) {
+inline bool isBetween(const watch::LinkProbed& probed, const char* a, const char* b) {
     return (probed.from == a && probed.to == b) || (probed.from == b && probed.to == a);
 }
 
 /// `rounds` sweeps, 4 s apart, in which each observer's state is what `of` gives.
-inline void sweeps(Story& story, const std::vector<std::string>& all, int rounds,
-                   const std::function<base::Bytes(const std::string&)>& of) {
+inline void pollWithUserState(AnalyzerFixture& builder, const std::vector<std::string>& all,
+                              int rounds,
+                              const std::function<base::Bytes(const std::string&)>& userState) {
     for (int i = 0; i < rounds; ++i) {
-        story.wait(std::chrono::seconds(4)).sweep(all, [&](ViewBuilder& view) {
+        builder.wait(std::chrono::seconds(4)).pollAll(all, [&](ViewBuilder& view) {
             for (const std::string& name : all) {
                 view.alive(name).meta("");
             }
-            view.state(of(view.build()->observer));
+            view.state(userState(view.build()->observer));
         });
     }
 }

@@ -11,9 +11,9 @@
 namespace swimscope::test {
 
 /// A block of snappy's that repeats nothing.
-inline base::Bytes snappyPlain(base::BytesView bytes) {
+inline base::Bytes snappyLiteralBlock(base::BytesView bytes) {
     base::Bytes block;
-    protoNumber(block, bytes.size());
+    appendVarint(block, bytes.size());
     while (!bytes.empty()) {
         const std::size_t length = std::min<std::size_t>(bytes.size(), 60);
         block.push_back(static_cast<std::uint8_t>((length - 1) << 2));
@@ -32,32 +32,32 @@ public:
     RingBuilder& instance(std::string_view id, std::string_view address, std::uint8_t state,
                           std::string_view zone) {
         base::Bytes instance;
-        protoField(instance, 1, address);
+        appendProtoField(instance, 1, address);
         instance.insert(instance.end(), {3 << 3, state});
-        protoField(instance, 6, base::Bytes{1, 2, 3});
-        protoField(instance, 7, zone);
+        appendProtoField(instance, 6, base::Bytes{1, 2, 3});
+        appendProtoField(instance, 7, zone);
         base::Bytes entry;
-        protoField(entry, 1, id);
-        protoField(entry, 2, instance);
-        protoField(m_ring, 1, entry);
+        appendProtoField(entry, 1, id);
+        appendProtoField(entry, 2, instance);
+        appendProtoField(m_ring, 1, entry);
         return *this;
     }
     /// A key of another codec, with so many bytes.
-    RingBuilder& other(std::string_view key, std::string_view codec, std::size_t size) {
+    RingBuilder& addOtherKey(std::string_view key, std::string_view codec, std::size_t size) {
         add(key, codec, base::Bytes(size, 0xff));
         return *this;
     }
     base::Bytes build() {
-        add(m_key, proto::kRingCodec, snappyPlain(m_ring));
+        add(m_key, proto::kRingCodec, snappyLiteralBlock(m_ring));
         return m_state;
     }
 
 private:
     void add(std::string_view key, std::string_view codec, const base::Bytes& value) {
         base::Bytes pair;
-        protoField(pair, 1, key);
-        protoField(pair, 2, value);
-        protoField(pair, 3, codec);
+        appendProtoField(pair, 1, key);
+        appendProtoField(pair, 2, value);
+        appendProtoField(pair, 3, codec);
         for (int shift = 24; shift >= 0; shift -= 8) {
             m_state.push_back(static_cast<std::uint8_t>(pair.size() >> shift));
         }

@@ -12,23 +12,23 @@
 namespace swimscope::test {
 
 /// 10.0.0.NUMBER:7946
-inline base::Endpoint placeOf(std::uint8_t number) {
+inline base::Endpoint nodeAddress(std::uint8_t number) {
     return {base::IpAddress::v4(10, 0, 0, number), 7946};
 }
 
-inline watch::Row rowAt(const std::string& name, const base::Endpoint& place,
-                        watch::Belief belief = watch::Belief::Alive,
-                        std::uint32_t incarnation = 1) {
-    return {wire::Identity::of(name, place, {}, {}), incarnation, belief};
+inline watch::ViewRow makeRow(const std::string& name, const base::Endpoint& address,
+                              watch::ReportedState state = watch::ReportedState::Alive,
+                              std::uint32_t incarnation = 1) {
+    return {wire::Identity::create(name, address, {}, {}), incarnation, state};
 }
 
-inline watch::View viewFrom(std::string observer, const base::Endpoint& asked,
-                            std::vector<watch::Row> rows) {
-    watch::View made;
-    made.observer = std::move(observer);
-    made.asked = asked;
-    made.rows = std::move(rows);
-    return made;
+inline watch::MemberView makeView(std::string observer, const base::Endpoint& polledAddress,
+                                  std::vector<watch::ViewRow> rows) {
+    watch::MemberView result;
+    result.observer = std::move(observer);
+    result.address = polledAddress;
+    result.rows = std::move(rows);
+    return result;
 }
 
 }  // namespace swimscope::test

@@ -21,7 +21,7 @@ namespace swimscope::test {
 using namespace std::chrono_literals;
 
 /// What a peer does with one stream, given all that it was told on it so far.
-struct StreamAnswer {
+struct StreamResponse {
     base::Bytes bytes;
     bool close = false;
     /// Not empty: the connection breaks.
@@ -33,13 +33,13 @@ class ScriptedPeer {
 public:
     static constexpr base::Duration kRoundTrip = 2ms;
 
-    explicit ScriptedPeer(watch::Options options = {}, wire::Security security = {})
-        : watcher(std::move(options), std::move(security), /*seed=*/1) {}
+    explicit ScriptedPeer(watch::PollerOptions options = {}, wire::Security security = {})
+        : poller(std::move(options), std::move(security), /*seed=*/1) {}
 
     /// Why a connection does not come about; "" takes it, "silence" says nothing.
     std::function<std::string(const base::Endpoint&)> dial = [](const auto&) { return ""; };
-    std::function<StreamAnswer(const base::Bytes& told)> stream = [](const auto&) {
-        return StreamAnswer{};
+    std::function<StreamResponse(const base::Bytes& request)> stream = [](const auto&) {
+        return StreamResponse{};
     };
     /// Datagrams that come back, at once.
     std::function<std::vector<base::Bytes>(const base::Endpoint& to, const base::Bytes&)> datagram =
@@ -52,154 +52,155 @@ public:
 
     /// Streams that were asked for so far, and where the last one leads.
     std::size_t streams = 0;
-    base::Endpoint dialled;
+    base::Endpoint lastDialed;
 
-    watch::Watcher watcher;
+    watch::Poller poller;
     base::Instant now{1h};
-    std::vector<watch::Event> events;
+    std::vector<watch::PollerEvent> events;
     /// Everything that the watcher ever wrote on streams.
     std::vector<base::Bytes> written;
 
-    void command(watch::CommandId id, watch::Command command) {
-        watcher.command(now, id, std::move(command));
-        settle();
+    void command(watch::PollerCommandId id, watch::PollerCommand command) {
+        poller.command(now, id, std::move(command));
+        drain();
     }
     /// Runs until nothing is due any more, or `ceiling` is reached.
-    void run(base::Duration ceiling = 60s) {
-        const base::Instant end = now + ceiling;
-        for (auto due = watcher.deadline(); due && *due <= end; due = watcher.deadline()) {
+    void run(base::Duration timeout = 60s) {
+        const base::Instant end = now + timeout;
+        for (auto due = poller.deadline(); due && *due <= end; due = poller.deadline()) {
             now = std::max(now, *due);
-            watcher.expire(now);
-            settle();
+            poller.expire(now);
+            drain();
         }
     }
     /// What the doctor writes down about a contact.
-    std::shared_ptr<const watch::Chart> examine(std::string at, std::string name = {},
-                                                bool back = false) {
-        command(1, watch::Diagnose{std::move(at), std::move(name), back});
+    std::shared_ptr<const watch::EndpointCheckResult> checkEndpoint(std::string at,
+                                                                    std::string name = {},
+                                                                    bool checkInbound = false) {
+        command(1, watch::CheckEndpoint{std::move(at), std::move(name), checkInbound});
         run();
-        return chart();
+        return checkResult();
     }
-    std::shared_ptr<const watch::Chart> chart() const {
-        for (const watch::Event& event : events) {
-            if (const auto* found = std::get_if<watch::Examined>(&event)) {
-                return found->chart;
+    std::shared_ptr<const watch::EndpointCheckResult> checkResult() const {
+        for (const watch::PollerEvent& event : events) {
+            if (const auto* found = std::get_if<watch::EndpointChecked>(&event)) {
+                return found->result;
             }
         }
         return nullptr;
     }
 
 private:
-    void settle() {
+    void drain() {
         std::vector<machine::Action> actions;
-        for (watcher.takeActions(actions); !actions.empty(); watcher.takeActions(actions)) {
+        for (poller.takeActions(actions); !actions.empty(); poller.takeActions(actions)) {
             now += kRoundTrip;
             for (const machine::Action& action : actions) {
-                std::visit([this](const auto& one) { perform(one); }, action);
+                std::visit([this](const auto& item) { perform(item); }, action);
             }
         }
-        std::vector<watch::Event> said;
-        watcher.takeEvents(said);
-        for (watch::Event& event : said) {
+        std::vector<watch::PollerEvent> newEvents;
+        poller.takeEvents(newEvents);
+        for (watch::PollerEvent& event : newEvents) {
             events.push_back(std::move(event));
         }
     }
     void perform(const machine::OpenStream& open) {
         ++streams;
-        dialled = open.to;
-        const std::string why = dial(open.to);
-        if (why == "silence") {
+        lastDialed = open.to;
+        const std::string reason = dial(open.to);
+        if (reason == "silence") {
             return;
         }
-        if (!why.empty()) {
-            watcher.streamFailed(now, open.id, {dialFailure, base::verbatim(why)});
+        if (!reason.empty()) {
+            poller.streamFailed(now, open.id, {dialFailure, base::verbatim(reason)});
             return;
         }
-        m_told[open.id];
-        watcher.streamOpened(now, open.id);
+        m_received[open.id];
+        poller.streamOpened(now, open.id);
     }
     void perform(const machine::SendOnStream& send) {
         written.push_back(send.bytes);
-        const auto found = m_told.find(send.id);
-        if (found == m_told.end()) {
+        const auto found = m_received.find(send.id);
+        if (found == m_received.end()) {
             return;
         }
         found->second.insert(found->second.end(), send.bytes.begin(), send.bytes.end());
-        const StreamAnswer answer = stream(found->second);
+        const StreamResponse answer = stream(found->second);
         if (!answer.bytes.empty()) {
-            watcher.streamData(now, send.id, answer.bytes);
+            poller.streamData(now, send.id, answer.bytes);
         }
         if (answer.close || !answer.reset.empty()) {
-            m_told.erase(send.id);
+            m_received.erase(send.id);
         }
         if (!answer.reset.empty()) {
-            watcher.streamFailed(now, send.id,
-                                 {machine::Failure::Reset, base::verbatim(answer.reset)});
+            poller.streamFailed(now, send.id,
+                                {machine::Failure::Reset, base::verbatim(answer.reset)});
         } else if (answer.close) {
-            watcher.streamEnded(now, send.id);
+            poller.streamEnded(now, send.id);
         }
     }
-    void perform(const machine::CloseStream& close) { m_told.erase(close.id); }
+    void perform(const machine::CloseStream& close) { m_received.erase(close.id); }
     void perform(const machine::SendDatagram& send) {
         if (datagramError) {
-            return watcher.datagramFailed(now, send.to, *datagramError);
+            return poller.datagramFailed(now, send.to, *datagramError);
         }
         for (const base::Bytes& bytes : datagram(send.to, send.bytes)) {
-            watcher.datagram(now, send.to, bytes);
+            poller.datagram(now, send.to, bytes);
         }
     }
     void perform(const machine::Resolve& resolve) {
         const auto found = names.find(resolve.host);
         if (found == names.end()) {
-            watcher.resolved(now, resolve.id, {}, base::verbatim("host not found"));
+            poller.resolved(now, resolve.id, {}, base::verbatim("host not found"));
         } else {
-            watcher.resolved(now, resolve.id, found->second, {});
+            poller.resolved(now, resolve.id, found->second, {});
         }
     }
 
-    std::map<machine::ExchangeId, base::Bytes> m_told;
+    std::map<machine::ExchangeId, base::Bytes> m_received;
 };
 
 /// A member as far as a doctor sees it: bare wire, no state.
-struct MemberScript {
-    struct Line {
+struct FakeMember {
+    struct Entry {
         std::string name;
         std::string address = "10.0.0.1:7946";
         wire::NodeState state = wire::NodeState::Alive;
         base::Bytes versions = {1, 5, 2, 0, 0, 0};
     };
     std::string name = "a";
-    std::vector<Line> table = {{"a"}};
+    std::vector<Entry> table = {{"a"}};
     wire::Security security;
     bool udp = true;
     bool answersEmptyNames = true;
     bool refusesPushPulls = false;
     /// Its own pings reach the watcher.
-    bool reachesUs = true;
+    bool canReachPoller = true;
 
-    StreamAnswer stream(const base::Bytes& told) const {
+    StreamResponse stream(const base::Bytes& request) const {
         wire::StreamDecoder decoder(security, wire::StreamDecoder::Role::Acceptor);
-        switch (decoder.feed(told)) {
+        switch (decoder.feed(request)) {
             case wire::StreamDecoder::Progress::NeedMore:
                 return {};
             case wire::StreamDecoder::Progress::Failed:
-                return refusal(decoder);
+                return errorResponse(decoder);
             case wire::StreamDecoder::Progress::Done:
                 break;
         }
         if (const auto* ping = std::get_if<wire::Ping>(&decoder.message())) {
-            return {takesName(ping->node) ? sealed(wire::encoded(wire::Ack{ping->seqNo, {}}))
-                                          : base::Bytes{},
+            return {acceptsName(ping->node) ? sealMessage(wire::encoded(wire::Ack{ping->seqNo, {}}))
+                                            : base::Bytes{},
                     true,
                     {}};
         }
-        return {refusesPushPulls ? base::Bytes{} : sealed(answer()), true, {}};
+        return {refusesPushPulls ? base::Bytes{} : sealMessage(encodeState()), true, {}};
     }
     std::vector<base::Bytes> datagram(const base::Bytes& bytes) const {
         struct Sink final : wire::PacketSink {
             std::optional<wire::Ping> ping;
             std::string node;
-            std::string wanted;
+            std::string indirectTarget;
             void message(wire::MessageType type, base::BytesView body) override {
                 wire::Scratch scratch;
                 if (type == wire::MessageType::Ping) {
@@ -209,59 +210,59 @@ struct MemberScript {
                 } else if (type == wire::MessageType::IndirectPing) {
                     // What is encrypted begins like one.
                     const auto read = wire::decodeIndirectPing(body, scratch);
-                    wanted = read ? std::string(read->node) : "";
+                    indirectTarget = read ? std::string(read->node) : "";
                 }
             }
-            void fault(wire::PacketFault, const base::Words&, base::BytesView) override {}
+            void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
         } sink;
         wire::PacketDecoder decoder;
         decoder.decode(bytes, security, sink);
         wire::Ping ping;
-        ping.node = sink.wanted;
-        const bool pings = !sink.wanted.empty() && reachesUs;
-        if (!udp || (!pings && (!sink.ping || !takesName(sink.node)))) {
+        ping.node = sink.indirectTarget;
+        const bool pings = !sink.indirectTarget.empty() && canReachPoller;
+        if (!udp || (!pings && (!sink.ping || !acceptsName(sink.node)))) {
             return {};
         }
-        const base::Bytes said =
+        const base::Bytes reply =
             pings ? wire::encoded(ping) : wire::encoded(wire::Ack{sink.ping->seqNo, {}});
-        const base::BytesView view = said;
+        const base::BytesView view = reply;
         return {wire::encodePacket(std::span(&view, 1), security, {.compress = false})};
     }
-    void play(ScriptedPeer& peer) const {
-        peer.stream = [this](const base::Bytes& told) { return stream(told); };
+    void attachTo(ScriptedPeer& peer) const {
+        peer.stream = [this](const base::Bytes& request) { return stream(request); };
         peer.datagram = [this](const auto&, const base::Bytes& bytes) { return datagram(bytes); };
     }
 
-    base::Bytes answer() const {
+    base::Bytes encodeState() const {
         std::vector<base::Endpoint> addresses;
         addresses.reserve(table.size());
         std::vector<wire::PushNodeState> nodes;
-        for (const Line& line : table) {
-            addresses.push_back(*base::Endpoint::parse(line.address));
+        for (const Entry& entry : table) {
+            addresses.push_back(*base::Endpoint::parse(entry.address));
             wire::PushNodeState node;
-            node.name = line.name;
+            node.name = entry.name;
             node.addr = addresses.back().ip.bytes();
             node.port = addresses.back().port;
             node.incarnation = 1;
-            node.state = static_cast<std::int64_t>(line.state);
-            node.vsn = line.versions;
+            node.state = static_cast<std::int64_t>(entry.state);
+            node.vsn = entry.versions;
             nodes.push_back(node);
         }
         return wire::encodePushPull(/*join=*/false, nodes, {});
     }
-    base::Bytes sealed(base::BytesView message) const {
+    base::Bytes sealMessage(base::BytesView message) const {
         return wire::encodeStream(message, security, /*compress=*/false, {});
     }
 
 private:
-    bool takesName(std::string_view node) const {
+    bool acceptsName(std::string_view node) const {
         return node == name || (node.empty() && answersEmptyNames);
     }
-    StreamAnswer refusal(const wire::StreamDecoder& decoder) const {
-        if (!decoder.wantsErrAnswer()) {
+    StreamResponse errorResponse(const wire::StreamDecoder& decoder) const {
+        if (!decoder.needsErrResponse()) {
             return {{}, true, {}};
         }
-        return {sealed(wire::encoded(wire::Err{decoder.why()})), true, {}};
+        return {sealMessage(wire::encoded(wire::Err{decoder.reason()})), true, {}};
     }
 };
 

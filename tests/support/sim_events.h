@@ -13,32 +13,32 @@ namespace swimscope::test {
 inline swim::Member simMember(const std::string& name, std::uint32_t incarnation, swim::State state,
                               const std::string& meta = "", std::uint8_t lastByte = 1) {
     const base::Endpoint address{base::IpAddress::v4(10, 0, 0, lastByte), 7946};
-    return {swim::Identity::of({name, address, base::asBytes(meta)}), incarnation, state, {}};
+    return {swim::Identity::create({name, address, base::asBytes(meta)}), incarnation, state, {}};
 }
 
 /// Three hosts that run and one checker with one invariant, fed by hand.
 template <typename Rule>
-class Trial {
+class InvariantFixture {
 public:
     template <typename... Arguments>
-    explicit Trial(Arguments... arguments) {
+    explicit InvariantFixture(Arguments... arguments) {
         checker.add(std::make_unique<Rule>(arguments...));
         for (const char* name : {"n-0001", "n-0002", "n-0003"}) {
             const sim::HostId id = truth.add(name);
             truth.host(id).running = true;
-            truth.host(id).life = 1;
-            checker.booted(truth, id, {});
+            truth.host(id).generation = 1;
+            checker.onBoot(truth, id, {});
         }
     }
 
     /// What host 1 reports.
-    void hears(const swim::Event& event) {
+    void feed(const swim::Event& event) {
         now += std::chrono::seconds(1);
-        checker.event(truth, 1, now, event);
+        checker.onNodeEvent(truth, 1, now, event);
     }
-    std::uint64_t violations() const { return checker.findings().count(); }
+    std::uint64_t violations() const { return checker.violations().count(); }
 
-    sim::Truth truth;
+    sim::GroundTruth truth;
     sim::InvariantChecker checker;
     base::Instant now{};
 };

@@ -13,13 +13,13 @@ namespace swimscope::test {
 using Json = nlohmann::json;
 
 /// The two library generations whose output is under tests/vectors.
-inline const std::vector<std::string>& vectorGenerations() {
-    static const std::vector<std::string> kGenerations = {"v0.2.2", "head"};
-    return kGenerations;
+inline const std::vector<std::string>& vectorVersions() {
+    static const std::vector<std::string> kVersions = {"v0.2.2", "head"};
+    return kVersions;
 }
 
 /// A generation as a part of a test's name.
-struct GenerationName {
+struct VectorVersionName {
     template <typename Info>
     std::string operator()(const Info& info) const {
         return info.param == "head" ? "Head" : "Old";
@@ -36,7 +36,7 @@ inline Json loadVectors(const std::string& file) {
 }
 
 /// The cases of a file, by value, so that a loop over them keeps them alive.
-inline Json vectorsIn(const std::string& file, const char* list = "vectors") {
+inline Json loadCases(const std::string& file, const char* list = "vectors") {
     Json vectors = loadVectors(file).at(list);
     if (vectors.empty()) {
         throw std::runtime_error("no cases in " + file);

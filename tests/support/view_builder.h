@@ -13,7 +13,7 @@
 namespace swimscope::test {
 
 /// An address of its own for each name, the same in every view.
-inline base::Endpoint addressOf(const std::string& name) {
+inline base::Endpoint addressForName(const std::string& name) {
     std::uint32_t sum = 2166136261u;
     for (const char letter : name) {
         sum = (sum ^ static_cast<std::uint8_t>(letter)) * 16777619u;
@@ -28,50 +28,52 @@ inline base::Endpoint addressOf(const std::string& name) {
 class ViewBuilder {
 public:
     explicit ViewBuilder(std::string observer) {
-        m_view.asked = addressOf(observer);
+        m_view.address = addressForName(observer);
         m_view.observer = std::move(observer);
     }
 
     ViewBuilder& at(base::Duration sinceStart) {
-        m_view.askedAt = base::Instant{} + sinceStart;
-        m_view.answeredAt = m_view.askedAt + std::chrono::milliseconds(1);
+        m_view.requestedAt = base::Instant{} + sinceStart;
+        m_view.receivedAt = m_view.requestedAt + std::chrono::milliseconds(1);
         return *this;
     }
-    ViewBuilder& asked(const std::string& endpoint) {
-        m_view.asked = *base::Endpoint::parse(endpoint);
+    ViewBuilder& polledAddress(const std::string& endpoint) {
+        m_view.address = *base::Endpoint::parse(endpoint);
         return *this;
     }
     ViewBuilder& alive(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, watch::Belief::Alive, incarnation);
+        return row(name, watch::ReportedState::Alive, incarnation);
     }
     ViewBuilder& suspect(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, watch::Belief::Suspect, incarnation);
+        return row(name, watch::ReportedState::Suspect, incarnation);
     }
     ViewBuilder& dead(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, watch::Belief::Dead, incarnation);
+        return row(name, watch::ReportedState::Dead, incarnation);
     }
     ViewBuilder& left(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, watch::Belief::Left, incarnation);
+        return row(name, watch::ReportedState::Left, incarnation);
     }
-    ViewBuilder& row(const std::string& name, watch::Belief belief, std::uint32_t incarnation) {
+    ViewBuilder& row(const std::string& name, watch::ReportedState state,
+                     std::uint32_t incarnation) {
         m_name = name;
-        put({wire::Identity::of({name, addressOf(name), {}, {1, 5, 2, 2, 5, 4}}), incarnation,
-             belief});
+        put({wire::Identity::create({name, addressForName(name), {}, {1, 5, 2, 2, 5, 4}}),
+             incarnation, state});
         return *this;
     }
 
     // What follows changes the last row.
     ViewBuilder& meta(std::string_view text) {
-        return edit([&](Said& said) { said.meta = base::toBytes(text); });
+        return edit([&](IdentityFields& fields) { fields.meta = base::toBytes(text); });
     }
     ViewBuilder& tags(const dialect::Tags& tags) {
-        return edit([&](Said& said) { said.meta = dialect::encodeTagMap(tags); });
+        return edit([&](IdentityFields& fields) { fields.meta = dialect::encodeTagMap(tags); });
     }
     ViewBuilder& versions(base::Bytes versions) {
-        return edit([&](Said& said) { said.versions = std::move(versions); });
+        return edit([&](IdentityFields& fields) { fields.versions = std::move(versions); });
     }
     ViewBuilder& address(const std::string& endpoint) {
-        return edit([&](Said& said) { said.address = *base::Endpoint::parse(endpoint); });
+        return edit(
+            [&](IdentityFields& fields) { fields.address = *base::Endpoint::parse(endpoint); });
     }
 
     ViewBuilder& state(base::Bytes state) {
@@ -81,30 +83,32 @@ public:
     /// With this one of our keys, from 0.
     ViewBuilder& encrypted(std::size_t key = 0) {
         m_view.encrypted = true;
-        m_view.key = key;
+        m_view.keyIndex = key;
         return *this;
     }
-    ViewBuilder& partial(base::Words why = base::verbatim("the answer breaks off")) {
+    ViewBuilder& partial(base::LocalizedText reason = base::verbatim("the answer breaks off")) {
         m_view.partial = true;
-        m_view.why = std::move(why);
+        m_view.reason = std::move(reason);
         return *this;
     }
 
-    watch::ViewRef build() const { return std::make_shared<watch::View>(m_view); }
-    operator watch::ViewRef() const { return build(); }
-    watch::Answered answered() const { return {build()}; }
+    watch::MemberViewRef build() const { return std::make_shared<watch::MemberView>(m_view); }
+    operator watch::MemberViewRef() const { return build(); }
+    watch::FetchSucceeded buildEvent() const { return {build()}; }
 
 private:
-    struct Said {
+    struct IdentityFields {
         base::Endpoint address;
         base::Bytes meta;
         base::Bytes versions;
     };
 
-    static bool byName(const watch::Row& row, std::string_view name) { return row.name() < name; }
+    static bool byName(const watch::ViewRow& row, std::string_view name) {
+        return row.name() < name;
+    }
 
-    void put(watch::Row row) {
-        std::vector<watch::Row>& rows = m_view.rows.edit();
+    void put(watch::ViewRow row) {
+        std::vector<watch::ViewRow>& rows = m_view.rows.edit();
         const auto at = std::lower_bound(rows.begin(), rows.end(), row.name(), byName);
         if (at != rows.end() && at->name() == row.name()) {
             *at = std::move(row);
@@ -114,16 +118,17 @@ private:
     }
     template <typename Change>
     ViewBuilder& edit(Change change) {
-        std::vector<watch::Row>& rows = m_view.rows.edit();
+        std::vector<watch::ViewRow>& rows = m_view.rows.edit();
         const auto at = std::lower_bound(rows.begin(), rows.end(), m_name, byName);
-        const wire::Identity& was = *at->identity;
-        Said said{was.address(), base::toBytes(was.meta()), base::toBytes(was.versionBytes())};
-        change(said);
-        at->identity = wire::Identity::of(m_name, said.address, said.meta, said.versions);
+        const wire::Identity& previous = *at->identity;
+        IdentityFields fields{previous.address(), base::toBytes(previous.meta()),
+                              base::toBytes(previous.versionBytes())};
+        change(fields);
+        at->identity = wire::Identity::create(m_name, fields.address, fields.meta, fields.versions);
         return *this;
     }
 
-    watch::View m_view;
+    watch::MemberView m_view;
     /// Of the last row.
     std::string m_name;
 };

@@ -26,9 +26,9 @@ public:
     std::vector<std::pair<base::Bytes, bool>> merged;
     std::optional<std::string> mergeVeto;
     std::optional<std::string> aliveVeto;
-    bool asksAlive = false;
-    bool asksMerge = false;
-    int mergesAsked = 0;
+    bool aliveCheckEnabled = false;
+    bool mergeCheckEnabled = false;
+    int mergeCheckCount = 0;
 
     base::Bytes nodeMeta(std::size_t) override { return meta; }
     void broadcasts(std::size_t overhead, std::size_t limit,
@@ -45,19 +45,19 @@ public:
         merged.emplace_back(base::toBytes(bytes), join);
     }
     std::optional<base::Bytes> ackPayload() override { return ack; }
-    std::optional<std::string> vetoMerge(std::span<const swim::PeerClaim>) override {
-        ++mergesAsked;
+    std::optional<std::string> vetoMerge(std::span<const swim::PeerInfo>) override {
+        ++mergeCheckCount;
         return mergeVeto;
     }
-    std::optional<std::string> vetoAlive(const swim::PeerClaim&) override { return aliveVeto; }
-    bool checksAlive() const override { return asksAlive; }
-    bool checksMerge() const override { return asksMerge || mergeVeto; }
+    std::optional<std::string> vetoAlive(const swim::PeerInfo&) override { return aliveVeto; }
+    bool checksAlive() const override { return aliveCheckEnabled; }
+    bool checksMerge() const override { return mergeCheckEnabled || mergeVeto; }
 };
 
 /// What a test may choose about a node.
-struct HostPlan {
+struct HostConfig {
     std::string name;
-    swim::Options options = swim::Options::of(swim::Timing::Local);
+    swim::Options options = swim::Options::preset(swim::Timing::Local);
     std::vector<base::Bytes> keys;
     std::string label;
     std::string meta;
@@ -86,18 +86,18 @@ public:
         return found;
     }
     template <typename T>
-    bool saw() const {
+    bool hasEvent() const {
         return !all<T>().empty();
     }
-    std::optional<swim::Outcome> outcome(swim::CommandId id) const {
-        for (const auto& event : all<swim::Outcome>()) {
+    std::optional<swim::CommandResult> result(swim::CommandId id) const {
+        for (const auto& event : all<swim::CommandResult>()) {
             if (event.id == id && event.final) {
                 return event;
             }
         }
         return std::nullopt;
     }
-    std::optional<swim::State> believes(const std::string& name) const {
+    std::optional<swim::State> stateOf(const std::string& name) const {
         const auto member = node->find(name);
         return !member ? std::nullopt : std::optional(member->state);
     }

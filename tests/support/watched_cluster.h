@@ -18,96 +18,99 @@ namespace swimscope::test {
 using namespace std::chrono_literals;
 
 /// A watcher that shows every action on its way out.
-class ShownWatcher final : public machine::Machine {
+class SpyPoller final : public machine::StateMachine {
 public:
-    ShownWatcher(watch::Options options, wire::Security security, std::uint64_t seed)
-        : m_watcher(options, std::move(security), seed) {}
+    SpyPoller(watch::PollerOptions options, wire::Security security, std::uint64_t seed)
+        : m_poller(options, std::move(security), seed) {}
 
-    watch::Watcher& watcher() { return m_watcher; }
-    std::function<void(const machine::Action&)> show;
+    watch::Poller& poller() { return m_poller; }
+    std::function<void(const machine::Action&)> onAction;
 
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override {
-        m_watcher.datagram(now, from, bytes);
+        m_poller.datagram(now, from, bytes);
     }
     void datagramFailed(base::Instant now, const base::Endpoint& to,
                         const machine::NetworkError& error) override {
-        m_watcher.datagramFailed(now, to, error);
+        m_poller.datagramFailed(now, to, error);
     }
     void streamOpened(base::Instant now, machine::ExchangeId id) override {
-        m_watcher.streamOpened(now, id);
+        m_poller.streamOpened(now, id);
     }
     void streamAccepted(base::Instant now, machine::ExchangeId id,
                         const base::Endpoint& from) override {
-        m_watcher.streamAccepted(now, id, from);
+        m_poller.streamAccepted(now, id, from);
     }
     void streamData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) override {
-        m_watcher.streamData(now, id, bytes);
+        m_poller.streamData(now, id, bytes);
     }
     void streamEnded(base::Instant now, machine::ExchangeId id) override {
-        m_watcher.streamEnded(now, id);
+        m_poller.streamEnded(now, id);
     }
     void streamFailed(base::Instant now, machine::ExchangeId id,
                       const machine::NetworkError& error) override {
-        m_watcher.streamFailed(now, id, error);
+        m_poller.streamFailed(now, id, error);
     }
     void resolved(base::Instant now, machine::ResolveId id,
-                  std::span<const base::Endpoint> addresses, const base::Words& why) override {
-        m_watcher.resolved(now, id, addresses, why);
+                  std::span<const base::Endpoint> addresses,
+                  const base::LocalizedText& reason) override {
+        m_poller.resolved(now, id, addresses, reason);
     }
-    void expire(base::Instant now) override { m_watcher.expire(now); }
-    std::optional<base::Instant> deadline() const override { return m_watcher.deadline(); }
+    void expire(base::Instant now) override { m_poller.expire(now); }
+    std::optional<base::Instant> deadline() const override { return m_poller.deadline(); }
     void takeActions(std::vector<machine::Action>& out) override {
-        m_watcher.takeActions(out);
-        if (show) {
+        m_poller.takeActions(out);
+        if (onAction) {
             for (const machine::Action& action : out) {
-                show(action);
+                onAction(action);
             }
         }
     }
 
 private:
-    watch::Watcher m_watcher;
+    watch::Poller m_poller;
 };
 
-inline const base::Endpoint kWatcherAddress{base::IpAddress::v4(192, 0, 2, 1), 7946};
+inline const base::Endpoint kPollerAddress{base::IpAddress::v4(192, 0, 2, 1), 7946};
 
 /// A cluster, a watcher in front of it, and everything that the watcher said.
-class WatchedCluster {
+class PolledCluster {
 public:
-    struct Said {
+    struct TimedEvent {
         base::Instant when{};
-        watch::Event event;
+        watch::PollerEvent event;
     };
 
-    explicit WatchedCluster(sim::ClusterOptions clusterOptions, watch::Options options = {},
-                            std::uint64_t seed = 1)
+    explicit PolledCluster(sim::ClusterOptions clusterOptions, watch::PollerOptions options = {},
+                           std::uint64_t seed = 1)
         : cluster(std::move(clusterOptions)),
-          shown(options, cluster.options().secrets.security(), seed) {
-        m_id = cluster.attach(shown, kWatcherAddress, [this] { listen(); });
+          spy(options, cluster.options().secrets.security(), seed) {
+        m_id = cluster.attach(spy, kPollerAddress, [this] { drainEvents(); });
     }
-    WatchedCluster(const WatchedCluster&) = delete;
-    WatchedCluster& operator=(const WatchedCluster&) = delete;
+    PolledCluster(const PolledCluster&) = delete;
+    PolledCluster& operator=(const PolledCluster&) = delete;
 
-    watch::Watcher& watcher() { return shown.watcher(); }
+    watch::Poller& poller() { return spy.poller(); }
     sim::HostId id() const { return m_id; }
 
-    watch::CommandId command(watch::Command command) {
-        watcher().command(cluster.now(), ++m_lastCommand, std::move(command));
-        cluster.attend(m_id);
+    watch::PollerCommandId command(watch::PollerCommand command) {
+        poller().command(cluster.now(), ++m_lastCommand, std::move(command));
+        cluster.drainActions(m_id);
         return m_lastCommand;
     }
     /// The last word on a command, awaited for at most `ceiling` of virtual time.
-    std::optional<watch::Outcome> await(watch::CommandId id, base::Duration ceiling = 60s) {
-        cluster.runUntil([&] { return outcome(id).has_value(); }, ceiling);
-        return outcome(id);
+    std::optional<watch::PollerResult> await(watch::PollerCommandId id,
+                                             base::Duration timeout = 60s) {
+        cluster.runUntil([&] { return result(id).has_value(); }, timeout);
+        return result(id);
     }
-    std::optional<watch::Outcome> run(watch::Command wanted, base::Duration ceiling = 60s) {
-        return await(command(std::move(wanted)), ceiling);
+    std::optional<watch::PollerResult> run(watch::PollerCommand request,
+                                           base::Duration timeout = 60s) {
+        return await(command(std::move(request)), timeout);
     }
 
-    std::optional<watch::Outcome> outcome(watch::CommandId id) const {
-        for (const auto& [when, event] : said) {
-            const auto* found = std::get_if<watch::Outcome>(&event);
+    std::optional<watch::PollerResult> result(watch::PollerCommandId id) const {
+        for (const auto& [when, event] : eventLog) {
+            const auto* found = std::get_if<watch::PollerResult>(&event);
             if (found != nullptr && found->id == id && found->final) {
                 return *found;
             }
@@ -117,7 +120,7 @@ public:
     template <typename T>
     std::vector<T> all() const {
         std::vector<T> found;
-        for (const auto& [when, event] : said) {
+        for (const auto& [when, event] : eventLog) {
             if (const T* match = std::get_if<T>(&event)) {
                 found.push_back(*match);
             }
@@ -125,10 +128,10 @@ public:
         return found;
     }
     /// The last view of an observer.
-    watch::ViewRef view(const std::string& observer) const {
-        watch::ViewRef found;
-        for (const auto& one : all<watch::Answered>()) {
-            found = one.view->observer == observer ? one.view : found;
+    watch::MemberViewRef view(const std::string& observer) const {
+        watch::MemberViewRef found;
+        for (const auto& item : all<watch::FetchSucceeded>()) {
+            found = item.view->observer == observer ? item.view : found;
         }
         return found;
     }
@@ -137,28 +140,28 @@ public:
     }
 
     sim::Cluster cluster;
-    ShownWatcher shown;
-    std::vector<Said> said;
+    SpyPoller spy;
+    std::vector<TimedEvent> eventLog;
     /// Off for long runs: events are handed to `hear` alone.
-    bool keeps = true;
-    std::function<void(const watch::Event&)> hear;
+    bool recordsEvents = true;
+    std::function<void(const watch::PollerEvent&)> onEvent;
 
 private:
-    void listen() {
-        std::vector<watch::Event> events;
-        watcher().takeEvents(events);
-        for (watch::Event& event : events) {
-            if (hear) {
-                hear(event);
+    void drainEvents() {
+        std::vector<watch::PollerEvent> events;
+        poller().takeEvents(events);
+        for (watch::PollerEvent& event : events) {
+            if (onEvent) {
+                onEvent(event);
             }
-            if (keeps) {
-                said.push_back({cluster.now(), std::move(event)});
+            if (recordsEvents) {
+                eventLog.push_back({cluster.now(), std::move(event)});
             }
         }
     }
 
     sim::HostId m_id = sim::kNoHost;
-    watch::CommandId m_lastCommand = 0;
+    watch::PollerCommandId m_lastCommand = 0;
 };
 
 inline sim::ClusterOptions convergedCluster(std::size_t nodes, std::uint64_t seed = 1) {

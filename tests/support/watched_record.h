@@ -12,44 +12,44 @@ namespace swimscope::test {
 /// A watched cluster whose watcher sweeps, and unless it only peeks also taps, measures links and
 /// takes pulses all the time, and a record that hears everything. Findings are worked out every
 /// quarter of a second, and each is kept with the moment when it was first seen.
-class WatchedRecord {
+class AnalyzedCluster {
 public:
-    struct Seen {
+    struct TimedFinding {
         base::Instant when{};
         diagnosis::Finding finding;
     };
 
-    enum class ContactLevel { Peek, Tap };
+    enum class AccessMode { ObserveTcp, Observe };
 
-    explicit WatchedRecord(sim::ClusterOptions options, base::Duration sweepEvery = 2s,
-                           ContactLevel contact = ContactLevel::Tap)
-        : watched(std::move(options), watcherOptions()) {
-        watched.keeps = false;
-        watched.hear = [this](const watch::Event& event) {
-            record.hear(watched.cluster.now(), event);
+    explicit AnalyzedCluster(sim::ClusterOptions options, base::Duration pollInterval = 2s,
+                             AccessMode mode = AccessMode::Observe)
+        : polled(std::move(options), pollerOptions()) {
+        polled.recordsEvents = false;
+        polled.onEvent = [this](const watch::PollerEvent& event) {
+            analyzer.handle(polled.cluster.now(), event);
         };
-        watched.command(watch::Sweep{{watched.addressOf(1)}, sweepEvery});
-        if (contact == ContactLevel::Tap) {
-            watched.command(watch::Tap{10});
-            watched.command(watch::MeasureLinks{1s});
-            watched.command(watch::TakePulses{5s});
+        polled.command(watch::PollCluster{{polled.addressOf(1)}, pollInterval});
+        if (mode == AccessMode::Observe) {
+            polled.command(watch::SampleGossip{10});
+            polled.command(watch::MeasureConnectivity{1s});
+            polled.command(watch::RunReverseProbes{5s});
         }
     }
 
-    static watch::Options watcherOptions() {
-        watch::Options options;
-        options.self = kWatcherAddress;
+    static watch::PollerOptions pollerOptions() {
+        watch::PollerOptions options;
+        options.self = kPollerAddress;
         return options;
     }
 
     /// Runs on; false as soon as `stop` says so.
     template <typename Stop>
     bool run(base::Duration duration, Stop stop) {
-        const base::Instant end = watched.cluster.now() + duration;
-        while (watched.cluster.now() < end) {
-            watched.cluster.runFor(250ms);
+        const base::Instant end = polled.cluster.now() + duration;
+        while (polled.cluster.now() < end) {
+            polled.cluster.runFor(250ms);
             for (const diagnosis::Finding& finding : status().findings) {
-                note(finding);
+                recordFinding(finding);
             }
             if (stop()) {
                 return false;
@@ -61,8 +61,9 @@ public:
         run(duration, [] { return false; });
     }
     /// True when a finding of the kind, about `subject` unless that is "", shows within `ceiling`.
-    bool finds(diagnosis::CauseCode kind, const std::string& subject, base::Duration ceiling) {
-        return !run(ceiling, [&] { return find(kind, subject) != nullptr; });
+    bool waitForFinding(diagnosis::CauseCode kind, const std::string& subject,
+                        base::Duration timeout) {
+        return !run(timeout, [&] { return find(kind, subject) != nullptr; });
     }
     /// Among the findings of this moment.
     const diagnosis::Finding* find(diagnosis::CauseCode kind, const std::string& subject = "") {
@@ -74,33 +75,33 @@ public:
         return nullptr;
     }
     /// All that was ever found, for a failure's message.
-    std::string all() const {
+    std::string dump() const {
         std::string text;
-        for (const Seen& one : seen) {
-            text += std::to_string(base::toSeconds(one.when - base::Instant{})) + " s " +
-                    diagnosis::causeName(one.finding.cause) + ": " + one.finding.text.english() +
+        for (const TimedFinding& item : history) {
+            text += std::to_string(base::toSeconds(item.when - base::Instant{})) + " s " +
+                    diagnosis::causeName(item.finding.cause) + ": " + item.finding.text.english() +
                     "\n";
-            for (const std::string& line : base::english(one.finding.evidence)) {
+            for (const std::string& line : base::english(item.finding.evidence)) {
                 text += "        " + line + "\n";
             }
         }
         return text;
     }
 
-    const diagnosis::ClusterStatus& status() { return *record.conclude(watched.cluster.now()); }
+    const diagnosis::ClusterStatus& status() { return *analyzer.evaluate(polled.cluster.now()); }
 
-    WatchedCluster watched;
-    diagnosis::ClusterRecord record;
-    std::vector<Seen> seen;
+    PolledCluster polled;
+    diagnosis::Analyzer analyzer;
+    std::vector<TimedFinding> history;
 
 private:
-    void note(const diagnosis::Finding& finding) {
-        for (const Seen& one : seen) {
-            if (one.finding.cause == finding.cause && one.finding.subject == finding.subject) {
+    void recordFinding(const diagnosis::Finding& finding) {
+        for (const TimedFinding& item : history) {
+            if (item.finding.cause == finding.cause && item.finding.subject == finding.subject) {
                 return;
             }
         }
-        seen.push_back({watched.cluster.now(), finding});
+        history.push_back({polled.cluster.now(), finding});
     }
 };
 

@@ -9,35 +9,36 @@
 namespace swimscope::diagnosis {
 
 /// We ourselves: our own firewall, our own network.
-void proposeOurselves(const Evidence& evidence, Hypotheses& out);
+void proposeLocalCauses(const RuleContext& context, Hypotheses& out);
 /// No datagram passes between us and any member; then none of them is to blame.
-bool isOwnUdpClosed(const Evidence& evidence);
+bool isLocalUdpBlocked(const RuleContext& context);
 /// Groups, or one member, that the network keeps apart.
-void proposeSplits(const Evidence& evidence, Hypotheses& out);
+void proposePartitions(const RuleContext& context, Hypotheses& out);
 /// One side of a split holds it dead, and it was not asked itself yet: it may live on the other.
-bool mayLiveBeyond(const Evidence& evidence, std::size_t member);
+bool mayBeAcrossPartition(const RuleContext& context, std::size_t member);
 /// Members that are dead.
-void proposeDead(const Evidence& evidence, Hypotheses& out);
+void proposeDead(const RuleContext& context, Hypotheses& out);
 /// Members that live and do not answer in every way: hung, without file handles, stuck, or with
 /// one of the two transports blocked.
-void proposeUnresponsive(const Evidence& evidence, Hypotheses& out);
+void proposeUnresponsive(const RuleContext& context, Hypotheses& out);
 /// One member that doubts many who live.
-void proposeFalseAccusers(const Evidence& evidence, Hypotheses& out);
+void proposeFalseSuspicions(const RuleContext& context, Hypotheses& out);
 /// Members that doubt each other in turn while all of them live: no single one of them is to blame.
 /// False when it is not so.
-bool proposeMutualDoubts(const Evidence& evidence, Hypotheses& out);
+bool proposeMutualSuspicions(const RuleContext& context, Hypotheses& out);
 /// Members that some hold alive and that are gone, and members that live and are dead for some.
-void proposeGhosts(const Evidence& evidence, Hypotheses& out);
+void proposeStaleMembers(const RuleContext& context, Hypotheses& out);
 
 /// Processes that end and start, and members that are doubted again and again.
-void proposeRestarts(const Evidence& evidence, Hypotheses& out);
+void proposeRestarts(const RuleContext& context, Hypotheses& out);
 /// Names, addresses and IDs that are not one member's alone.
-void proposeIdentities(const Evidence& evidence, Hypotheses& out);
+void proposeIdentityConflicts(const RuleContext& context, Hypotheses& out);
 
 /// Every room, in the order of the catalogue.
-void proposeAll(const Evidence& evidence, Hypotheses& out);
+void proposeAll(const RuleContext& context, Hypotheses& out);
 
 /// What nothing explains, said plainly as what it is.
-std::vector<Finding> tellUnexplained(const Situation& situation, std::vector<Symptom> symptoms);
+std::vector<Finding> reportUnexplained(const ClusterSnapshot& snapshot,
+                                       std::vector<Symptom> symptoms);
 
 }  // namespace swimscope::diagnosis

@@ -13,67 +13,68 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Members that die within this time may have one cause.
-constexpr base::Duration kTogether = 60s;
+constexpr base::Duration kCommonCauseWindow = 60s;
 /// Whoever is cut off has soon lost so many.
-constexpr std::size_t kLost = 2;
+constexpr std::size_t kMinLostPeers = 2;
 
-class Crossing {
+class StateCounter {
 public:
-    void count(std::optional<watch::Belief> held) {
-        ++m_held[held ? 1 + static_cast<std::size_t>(*held) : 0];
+    void count(std::optional<watch::ReportedState> reported) {
+        ++m_counts[reported ? 1 + static_cast<std::size_t>(*reported) : 0];
     }
-    Sentence text() const {
-        std::vector<Sentence> parts;
-        const auto part = [&parts](std::size_t count, const Sentence& what) {
+    Phrase text() const {
+        std::vector<Phrase> parts;
+        const auto part = [&parts](std::size_t count, const Phrase& description) {
             if (count > 0) {
-                parts.push_back(sentence("{0} ({1})", what, count));
+                parts.push_back(phrase("{0} ({1})", description, count));
             }
         };
-        part(times(watch::Belief::Dead) + times(watch::Belief::Unknown), sentence("dead"));
-        part(times(watch::Belief::Suspect), sentence("suspect"));
-        part(times(watch::Belief::Left), sentence("left"));
-        part(m_held[0], sentence("not listed"));
-        part(times(watch::Belief::Alive), sentence("still alive"));
-        return listed(std::move(parts));
+        part(times(watch::ReportedState::Dead) + times(watch::ReportedState::Unknown),
+             phrase("dead"));
+        part(times(watch::ReportedState::Suspect), phrase("suspect"));
+        part(times(watch::ReportedState::Left), phrase("left"));
+        part(m_counts[0], phrase("not listed"));
+        part(times(watch::ReportedState::Alive), phrase("still alive"));
+        return formatList(std::move(parts));
     }
 
 private:
-    std::size_t times(watch::Belief belief) const {
-        return m_held[1 + static_cast<std::size_t>(belief)];
+    std::size_t times(watch::ReportedState state) const {
+        return m_counts[1 + static_cast<std::size_t>(state)];
     }
 
     /// Not listed, and then by belief.
-    std::array<std::size_t, 2 + static_cast<std::size_t>(watch::Belief::Unknown)> m_held{};
+    std::array<std::size_t, 2 + static_cast<std::size_t>(watch::ReportedState::Unknown)> m_counts{};
 };
 
 /// What one group says of all the others.
-Sentence evidenceOf(const Evidence& evidence, std::size_t group) {
-    const Situation& situation = evidence.situation;
-    const Islands& islands = evidence.islands;
-    std::vector<std::optional<std::size_t>> others;
-    for (std::size_t other = 0; other < situation.witnesses(); ++other) {
-        if (islands.groupOf(other) != group) {
-            others.push_back(situation.opinions().findMember(situation.name(other)));
+Phrase formatGroupView(const RuleContext& context, std::size_t group) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const Partitions& partitions = context.partitions;
+    std::vector<std::optional<std::size_t>> peers;
+    for (std::size_t other = 0; other < snapshot.responderCount(); ++other) {
+        if (partitions.groupOf(other) != group) {
+            peers.push_back(snapshot.matrix().findMember(snapshot.responderName(other)));
         }
     }
-    Crossing crossing;
-    for (const std::size_t witness : islands.groups()[group]) {
-        const OpinionTable::Voice voice = situation.voice(witness);
-        for (const auto& other : others) {
-            crossing.count(other ? voice.held(*other) : std::nullopt);
+    StateCounter counter;
+    for (const std::size_t responder : partitions.groups()[group]) {
+        const ViewMatrix::ColumnReader reader = snapshot.columnReader(responder);
+        for (const auto& other : peers) {
+            counter.count(other ? reader.state(*other) : std::nullopt);
         }
     }
-    const auto& members = islands.groups()[group];
+    const auto& members = partitions.groups()[group];
     return plural(members.size(), "{0} says of the others: {1}", "{0} say of the others: {1}",
-                  listed(situation.names(members), 8), crossing.text());
+                  formatList(snapshot.responderNames(members), 8), counter.text());
 }
 
-FindingBuilder aboutSplit(CauseCode cause, const std::string& subject) {
+FindingBuilder makePartitionFinding(CauseCode cause, const std::string& subject) {
     FindingBuilder finding(cause, Severity::Critical, subject);
     finding.advice(
-        sentence("Check the network between the groups. If they belong in one cluster and stay "
-                 "apart after the repair, join one node of each group to another group. Do not "
-                 "join separate clusters or Consul's LAN and WAN pools."));
+        phrase("Check the network between the groups. If they belong in one cluster and stay "
+               "apart after the repair, join one node of each group to another group. Do not "
+               "join separate clusters or Consul's LAN and WAN pools."));
     return finding;
 }
 
@@ -81,15 +82,15 @@ using Groups = std::vector<std::vector<std::size_t>>;
 
 /// The islands, the largest first. Of our own nodes nothing is told: who is there with one of them
 /// alone is there with nobody.
-Groups groupsOfTheirs(const Evidence& evidence) {
-    const Situation& situation = evidence.situation;
-    const auto isTheirs = [&](std::size_t witness) {
-        const auto known = situation.opinions().findMember(situation.name(witness));
-        return !(known && situation.status(*known).swimscope());
+Groups findPeerGroups(const RuleContext& context) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const auto isPeer = [&](std::size_t responder) {
+        const auto known = snapshot.matrix().findMember(snapshot.responderName(responder));
+        return !(known && snapshot.status(*known).isSwimscope());
     };
     Groups groups;
-    for (const auto& group : evidence.islands.groups()) {
-        if (std::any_of(group.begin(), group.end(), isTheirs)) {
+    for (const auto& group : context.partitions.groups()) {
+        if (std::any_of(group.begin(), group.end(), isPeer)) {
             groups.push_back(group);
         }
     }
@@ -97,78 +98,84 @@ Groups groupsOfTheirs(const Evidence& evidence) {
 }
 
 /// A doubt that is refuted at once cuts nobody off, and whoever was restarted has to be heard of.
-bool isDeniedForLong(const Situation& situation, std::size_t member) {
-    const auto& since = situation.status(member).past()->deniedSince;
-    return since && (situation.once() || situation.now() > *since + Situation::kRefuting);
+bool isDisputedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member) {
+    const auto& since = snapshot.status(member).history()->disputedSince;
+    return since &&
+           (snapshot.isOneShot() || snapshot.now() > *since + ClusterSnapshot::kRefuteTime);
 }
 
 /// It cannot read the others' key, or somebody else answers where it says that it is: that is told
 /// as such, and the others doubt it for that.
-bool isDeniedForItself(const Evidence& evidence, std::size_t member) {
-    const MemberStatus& status = evidence.situation.status(member);
+bool hasKeyOrAddressFault(const RuleContext& context, std::size_t member) {
+    const MemberStatus& status = context.snapshot.status(member);
     const std::string_view there =
-        status.recorded() ? evidence.names.lastAt(status.address()) : status.name();
-    return evidence.situation.writesWithOtherKey(status.name()) ||
+        status.hasRecord() ? context.names.lastNameAt(status.address()) : status.name();
+    return context.snapshot.usesMinorityKey(status.name()) ||
            (!there.empty() && there != status.name());
 }
 
 /// Nobody knows anybody of the others: whoever asks both asks two clusters.
-void severalClusters(const Situation& situation, const Groups& groups, Hypotheses& out) {
-    FindingBuilder finding(CauseCode::Split, Severity::Info, "cluster");
-    finding.text(sentence("these are {0} clusters that know nothing of each other", groups.size()))
-        .advice(sentence("Look at each of them by itself."));
+void proposeSeparateClusters(const ClusterSnapshot& snapshot, const Groups& groups,
+                             Hypotheses& out) {
+    FindingBuilder finding(CauseCode::Partition, Severity::Info, "cluster");
+    finding.text(phrase("these are {0} clusters that know nothing of each other", groups.size()))
+        .advice(phrase("Look at each of them by itself."));
     for (const auto& group : groups) {
-        finding.evidence(listed(situation.names(group), 12)).nodes(situation.names(group));
+        finding.evidence(formatList(snapshot.responderNames(group), 12))
+            .nodes(snapshot.responderNames(group));
     }
     out.prove(finding.build());
 }
 
 /// Members of several groups answer us, so their tables prove it. False when what is apart is no
 /// split of theirs.
-bool provenSplit(const Evidence& evidence, Hypotheses& out) {
-    const Situation& situation = evidence.situation;
-    const Groups groups = groupsOfTheirs(evidence);
+bool proposeProvenPartition(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const Groups groups = findPeerGroups(context);
     if (groups.size() < 2) {
         return false;
     }
-    if (evidence.islands.strangers()) {
-        severalClusters(situation, groups, out);
+    if (context.partitions.areSeparateClusters()) {
+        proposeSeparateClusters(snapshot, groups, out);
         return true;
     }
-    const bool alone = groups.size() == 2 && groups[1].size() == 1 && groups[0].size() > 1;
-    const std::string loner = alone ? situation.name(groups[1][0]) : std::string();
-    const auto member = situation.opinions().findMember(loner);
-    if (alone && (!member || situation.flaps(*member) || !isDeniedForLong(situation, *member))) {
+    const bool isSingleNode = groups.size() == 2 && groups[1].size() == 1 && groups[0].size() > 1;
+    const std::string isolatedName =
+        isSingleNode ? snapshot.responderName(groups[1][0]) : std::string();
+    const auto member = snapshot.matrix().findMember(isolatedName);
+    if (isSingleNode &&
+        (!member || snapshot.isFlapping(*member) || !isDisputedPastTimeout(snapshot, *member))) {
         return false;
     }
-    if (std::all_of(groups[1].begin(), groups[1].end(), [&](std::size_t witness) {
-            const auto one = situation.opinions().findMember(situation.name(witness));
-            return one && isDeniedForItself(evidence, *one);
+    if (std::all_of(groups[1].begin(), groups[1].end(), [&](std::size_t responder) {
+            const auto row = snapshot.matrix().findMember(snapshot.responderName(responder));
+            return row && hasKeyOrAddressFault(context, *row);
         })) {
         return false;
     }
-    FindingBuilder finding =
-        alone ? aboutSplit(CauseCode::CutOff, loner) : aboutSplit(CauseCode::Split, "cluster");
+    FindingBuilder finding = isSingleNode ? makePartitionFinding(CauseCode::Isolated, isolatedName)
+                                          : makePartitionFinding(CauseCode::Partition, "cluster");
     std::vector<std::vector<std::string>> named;
     for (const auto& group : groups) {
-        named.push_back(situation.names(group));
+        named.push_back(snapshot.responderNames(group));
     }
     finding.text(
-        alone ? sentence("{0} is cut off: it and the {1} do not hold each other alive, "
-                         "though all of them answer us",
-                         loner,
-                         counted(groups[0].size(), "{0} other observer", "{0} other observers"))
-              : splitInWords(named));
+        isSingleNode
+            ? phrase("{0} is cut off: it and the {1} do not hold each other alive, "
+                     "though all of them answer us",
+                     isolatedName,
+                     counted(groups[0].size(), "{0} other observer", "{0} other observers"))
+            : formatPartition(named));
     for (auto group = named.rbegin(); group != named.rend(); ++group) {
         finding.nodes(*group);
     }
-    for (const std::size_t one : situation.notable()) {
-        if (mayLiveBeyond(evidence, one)) {
-            finding.node(situation.member(one));
+    for (const std::size_t row : snapshot.notable()) {
+        if (mayBeAcrossPartition(context, row)) {
+            finding.node(snapshot.memberName(row));
         }
     }
     for (const auto& group : groups) {
-        finding.evidence(evidenceOf(evidence, evidence.islands.groupOf(group.front())));
+        finding.evidence(formatGroupView(context, context.partitions.groupOf(group.front())));
     }
     out.prove(finding.build());
     return true;
@@ -176,63 +183,67 @@ bool provenSplit(const Evidence& evidence, Hypotheses& out) {
 
 /// Whoever is cut off alone doubts the others itself, and tells nobody: that others are doubted
 /// elsewhere has another cause.
-bool isAloneBeyond(const Evidence& evidence, const std::string& lone) {
-    const Situation& situation = evidence.situation;
-    const auto own = situation.find(lone);
-    const auto isOther = [&](std::size_t witness) { return witness != own; };
-    std::size_t doubted = 0;
-    for (const std::size_t member : situation.notable()) {
-        const MemberStatus& status = situation.status(member);
-        if (status.name() == lone || status.swimscope() || !situation.answers(member)) {
+bool isOnlyIsolatedNode(const RuleContext& context, const std::string& isolatedName) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const auto selfIndex = snapshot.findResponder(isolatedName);
+    const auto isOther = [&](std::size_t responder) { return responder != selfIndex; };
+    std::size_t suspectedCount = 0;
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.name() == isolatedName || status.isSwimscope() ||
+            !snapshot.isResponding(member)) {
             continue;
         }
-        const Sides sides = situation.sides(member);
-        doubted += own && situation.held(member, *own) != watch::Belief::Alive ? 1 : 0;
-        if (evidence.accusations.beganWith(situation, member) != lone &&
+        const ObserversByState sides = snapshot.observersByState(member);
+        suspectedCount +=
+            selfIndex && snapshot.reportedState(member, *selfIndex) != watch::ReportedState::Alive
+                ? 1
+                : 0;
+        if (context.suspicions.firstSuspecter(snapshot, member) != isolatedName &&
             (std::any_of(sides.suspect.begin(), sides.suspect.end(), isOther) ||
              std::any_of(sides.dead.begin(), sides.dead.end(), isOther))) {
             return false;
         }
     }
-    return !own || doubted >= std::min(kLost, situation.witnesses() - 1);
+    return !selfIndex || suspectedCount >= std::min(kMinLostPeers, snapshot.responderCount() - 1);
 }
 
 /// Members that answer us, and that most others hold suspect or dead. One is cut off; several are
 /// the beginning of a split that the tables do not show to its end yet.
-void cutOffMembers(const Evidence& evidence, Hypotheses& out) {
-    const Situation& situation = evidence.situation;
+void proposeIsolatedNodes(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
     std::vector<std::string> names;
     Tally of;
-    for (const std::size_t member : situation.notable()) {
-        const MemberStatus& status = situation.status(member);
-        const Tally tally = situation.opinions().tally(member);
-        if (isDeniedForLong(situation, member) && !status.swimscope() && tally.all() > 1 &&
-            !situation.flaps(member) && !isDeniedForItself(evidence, member)) {
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        const Tally tally = snapshot.matrix().tally(member);
+        if (isDisputedPastTimeout(snapshot, member) && !status.isSwimscope() && tally.all() > 1 &&
+            !snapshot.isFlapping(member) && !hasKeyOrAddressFault(context, member)) {
             names.emplace_back(status.name());
             of = tally;
         }
     }
-    if (names.size() == 1 && !isAloneBeyond(evidence, names.front())) {
+    if (names.size() == 1 && !isOnlyIsolatedNode(context, names.front())) {
         return;
     }
     if (names.size() == 1) {
         const std::string& name = names.front();
-        FindingBuilder finding(CauseCode::CutOff, Severity::Critical, name);
+        FindingBuilder finding(CauseCode::Isolated, Severity::Critical, name);
         finding
-            .text(sentence("{0} is cut off from the others: it runs and answers us, and {1} of {2} "
-                           "do not hold it alive",
-                           name, of.all() - of.alive, of.all()))
-            .advice(sentence("Look at the network between {0} and the others, UDP first; it runs, "
-                             "so do not remove it.",
-                             name))
+            .text(phrase("{0} is cut off from the others: it runs and answers us, and {1} of {2} "
+                         "do not hold it alive",
+                         name, of.all() - of.alive, of.all()))
+            .advice(phrase("Look at the network between {0} and the others, UDP first; it runs, "
+                           "so do not remove it.",
+                           name))
             .culprit(name);
         out.propose(finding.build());
     } else if (!names.empty()) {
-        FindingBuilder finding = aboutSplit(CauseCode::Split, "cluster");
+        FindingBuilder finding = makePartitionFinding(CauseCode::Partition, "cluster");
         finding
-            .text(sentence("the cluster is falling apart: {0} answer us, and most others doubt "
-                           "them",
-                           listed(names, 6)))
+            .text(phrase("the cluster is falling apart: {0} answer us, and most others doubt "
+                         "them",
+                         formatList(names, 6)))
             .nodes(names);
         out.propose(finding.build());
     }
@@ -240,82 +251,83 @@ void cutOffMembers(const Evidence& evidence, Hypotheses& out) {
 
 /// Its host refuses the connection, or accepts it for a process that says nothing: nothing cuts it
 /// off from here.
-bool hostIsThere(const MemberContact* contact) {
-    return contact && contact->failing() &&
-           (contact->how == watch::NoAnswer::Refused ||
-            contact->how == watch::NoAnswer::Unresponsive);
+bool isHostUp(const Reachability* reach) {
+    return reach && reach->isFailing() &&
+           (reach->failureKind == watch::FetchError::Refused ||
+            reach->failureKind == watch::FetchError::Unresponsive);
 }
 
 /// Seen from one side only: several died together, and none of their hosts can be reached.
-void oneSidedSplit(const Evidence& evidence, Hypotheses& out) {
-    const Situation& situation = evidence.situation;
-    std::vector<std::string> gone;
-    std::set<base::Endpoint> places;
-    std::size_t unplaced = 0;
-    bool asked = true;
+void proposeOneSidedPartition(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    std::vector<std::string> departed;
+    std::set<base::Endpoint> addresses;
+    std::size_t withoutAddress = 0;
+    bool allPolled = true;
     base::Instant first = base::Instant::max();
     base::Instant last = base::Instant::min();
-    for (const std::size_t member : situation.notable()) {
-        const MemberStatus& status = situation.status(member);
-        if (status.verdict() != Verdict::Dead || status.swimscope()) {
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.verdict() != Verdict::Dead || status.isSwimscope()) {
             continue;
         }
         // Of whom memberlist had forgotten when we came nobody knows that they went together.
-        const bool longGone =
-            status.sinceBefore() && situation.opinions().tally(member).listed() == 0;
-        if (longGone || hostIsThere(situation.contacts().find(status.name()))) {
+        const bool reapedBeforeStart =
+            status.sinceIsUpperBound() && snapshot.matrix().tally(member).listed() == 0;
+        if (reapedBeforeStart || isHostUp(snapshot.reachability().find(status.name()))) {
             continue;
         }
-        gone.emplace_back(status.name());
-        const MemberContact* contact = situation.contacts().find(status.name());
-        asked = asked && contact && contact->failing();
+        departed.emplace_back(status.name());
+        const Reachability* reach = snapshot.reachability().find(status.name());
+        allPolled = allPolled && reach && reach->isFailing();
         // Whom only Serf's list names has no address.
-        const bool placed = status.address().ip.isV4() || status.address().ip.isV6();
-        placed ? void(places.insert(status.address())) : void(++unplaced);
+        const bool hasAddress = status.address().ip.isV4() || status.address().ip.isV6();
+        hasAddress ? void(addresses.insert(status.address())) : void(++withoutAddress);
         first = std::min(first, status.since());
         last = std::max(last, status.since());
     }
     // Several names at one place were one process after the other.
-    if (places.size() + unplaced < 2 || last - first > kTogether || situation.witnesses() == 0) {
+    if (addresses.size() + withoutAddress < 2 || last - first > kCommonCauseWindow ||
+        snapshot.responderCount() == 0) {
         return;
     }
-    FindingBuilder finding = aboutSplit(CauseCode::Split, "cluster");
+    FindingBuilder finding = makePartitionFinding(CauseCode::Partition, "cluster");
     finding
-        .text(asked ? sentence("{0} are gone together: they are cut off from the others and from "
-                               "here, or dead",
-                               listed(gone, 6))
-                    : sentence("{0} are gone together: they are cut off from the others, or dead",
-                               listed(gone, 6)))
-        .evidence(asked ? sentence("none of their hosts says that its port is closed")
-                  : unplaced == 0
-                      ? sentence("they were not asked themselves: a sweep does that")
-                      : sentence("where they are is not known to us, so they were not asked: "
-                                 "agents may remember it"))
-        .advice(sentence("Look whether they run: if not, start them again; if they do, find what "
-                         "cuts the network between them and the others."))
-        .nodes(gone);
+        .text(allPolled ? phrase("{0} are gone together: they are cut off from the others and from "
+                                 "here, or dead",
+                                 formatList(departed, 6))
+                        : phrase("{0} are gone together: they are cut off from the others, or dead",
+                                 formatList(departed, 6)))
+        .evidence(allPolled ? phrase("none of their hosts says that its port is closed")
+                  : withoutAddress == 0
+                      ? phrase("they were not asked themselves: a sweep does that")
+                      : phrase("where they are is not known to us, so they were not asked: "
+                               "agents may remember it"))
+        .advice(phrase("Look whether they run: if not, start them again; if they do, find what "
+                       "cuts the network between them and the others."))
+        .nodes(departed);
     out.propose(finding.build());
 }
 
 }  // namespace
 
-bool mayLiveBeyond(const Evidence& evidence, std::size_t member) {
-    const Situation& situation = evidence.situation;
-    const MemberStatus& status = situation.status(member);
-    const bool placed = status.address().ip.isV4() || status.address().ip.isV6();
-    return evidence.islands.split() && status.verdict() == Verdict::Dead && !status.swimscope() &&
-           placed && !situation.contacts().find(status.name());
+bool mayBeAcrossPartition(const RuleContext& context, std::size_t member) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const MemberStatus& status = snapshot.status(member);
+    const bool hasAddress = status.address().ip.isV4() || status.address().ip.isV6();
+    return context.partitions.isPartitioned() && status.verdict() == Verdict::Dead &&
+           !status.isSwimscope() && hasAddress && !snapshot.reachability().find(status.name());
 }
 
-void proposeSplits(const Evidence& evidence, Hypotheses& out) {
-    if (!evidence.situation.once() && !evidence.situation.wholeRound()) {
+void proposePartitions(const RuleContext& context, Hypotheses& out) {
+    if (!context.snapshot.isOneShot() && !context.snapshot.hasCompletedRound()) {
         return;
     }
-    if (evidence.islands.split() && provenSplit(evidence, out)) {
+    if (context.partitions.isPartitioned() && proposeProvenPartition(context, out)) {
         return;
     }
-    cutOffMembers(evidence, out);
-    oneSidedSplit(evidence, out);
+    proposeIsolatedNodes(context, out);
+    proposeOneSidedPartition(context, out);
 }
 
 }  // namespace swimscope::diagnosis

@@ -10,66 +10,67 @@ namespace swimscope::diagnosis {
 namespace {
 
 /// Whoever was asked twice in vain.
-constexpr base::Duration kTwice = std::chrono::seconds(5);
+constexpr base::Duration kTwoPollsTime = std::chrono::seconds(5);
 
 /// It accepts a stream and gives nothing, or the way to its port is closed for streams.
-bool accepts(const MemberContact& contact) {
-    return contact.how == watch::NoAnswer::Unresponsive || contact.how == watch::NoAnswer::Closed;
+bool acceptsWithoutReply(const Reachability& reach) {
+    return reach.failureKind == watch::FetchError::Unresponsive ||
+           reach.failureKind == watch::FetchError::Closed;
 }
 
 /// It answers pings by datagram, and its table cannot be read.
-void datagramsOnly(std::string_view name, const MemberContact& contact, Hypotheses& out) {
-    if (accepts(contact)) {
-        FindingBuilder finding(CauseCode::OutOfHandles, Severity::Warning, name);
+void proposeUdpOnly(std::string_view name, const Reachability& reach, Hypotheses& out) {
+    if (acceptsWithoutReply(reach)) {
+        FindingBuilder finding(CauseCode::FdExhaustion, Severity::Warning, name);
         finding
-            .text(sentence("{0} lives and takes no streams: it has probably no file handles left",
-                           name))
-            .evidence(sentence("it answers pings, and says nothing to whoever connects"))
-            .advice(sentence(
+            .text(phrase("{0} lives and takes no streams: it has probably no file handles left",
+                         name))
+            .evidence(phrase("it answers pings, and says nothing to whoever connects"))
+            .advice(phrase(
                 "Check the open files of {0} and their limit (ls /proc/PID/fd, /proc/PID/limits). "
                 "If the limit is reached, look for a leak or raise the limit.",
                 name))
             .culprit(name);
         return out.propose(finding.build());
     }
-    if (contact.how != watch::NoAnswer::TimedOut && contact.how != watch::NoAnswer::Unreachable &&
-        contact.how != watch::NoAnswer::Refused) {
+    if (reach.failureKind != watch::FetchError::TimedOut &&
+        reach.failureKind != watch::FetchError::Unreachable &&
+        reach.failureKind != watch::FetchError::Refused) {
         return;
     }
     FindingBuilder finding(CauseCode::TcpBlocked, Severity::Warning, name);
     finding
-        .text(sentence("{0} is pinged, but no table passes: TCP to {1} is blocked", name,
-                       contact.address.toString()))
-        .evidence(sentence("it answers pings by UDP"))
-        .advice(sentence("Open TCP for the gossip port of {0}: without it nobody exchanges tables "
-                         "with it, and what gossip misses is never repaired.",
-                         name))
+        .text(phrase("{0} is pinged, but no table passes: TCP to {1} is blocked", name,
+                     reach.address.toString()))
+        .evidence(phrase("it answers pings by UDP"))
+        .advice(phrase("Open TCP for the gossip port of {0}: without it nobody exchanges tables "
+                       "with it, and what gossip misses is never repaired.",
+                       name))
         .culprit(name);
     out.propose(finding.build());
 }
 
 /// Its streams pass, and a share of its datagrams does not.
-void lossy(std::string_view name, const MemberContact& contact, Hypotheses& out) {
-    FindingBuilder finding(CauseCode::Lossy, Severity::Warning, name);
-    finding.text(sentence("datagrams to {0} or from it get lost, more than elsewhere", name))
-        .evidence(counted(static_cast<std::size_t>(std::popcount(contact.lostBits)),
+void proposePacketLoss(std::string_view name, const Reachability& reach, Hypotheses& out) {
+    FindingBuilder finding(CauseCode::PacketLoss, Severity::Warning, name);
+    finding.text(phrase("datagrams to {0} or from it get lost, more than elsewhere", name))
+        .evidence(counted(static_cast<std::size_t>(std::popcount(reach.lostBits)),
                           "{0} ping of ours was lost of late",
                           "{0} pings of ours were lost of late"))
-        .advice(sentence("Look at the network card, the link and the load of {0}; others will "
-                         "suspect it now and then.",
-                         name))
+        .advice(phrase("Look at the network card, the link and the load of {0}; others will "
+                       "suspect it now and then.",
+                       name))
         .culprit(name);
     out.prove(finding.build());
 }
 
-void hung(const MemberStatus& status, const MemberContact& contact, Hypotheses& out) {
+void proposeHung(const MemberStatus& status, const Reachability& reach, Hypotheses& out) {
     const std::string_view name = status.name();
     FindingBuilder finding(CauseCode::Hung, Severity::Critical, name);
-    finding
-        .text(sentence("{0} hangs: its host accepts connections, and nothing in it answers", name))
-        .evidence(contact.lostInARow > 0 ? sentence("neither a stream nor a ping is answered")
-                                         : sentence("its streams are accepted and stay silent"))
-        .advice(sentence(
+    finding.text(phrase("{0} hangs: its host accepts connections, and nothing in it answers", name))
+        .evidence(reach.consecutiveLosses > 0 ? phrase("neither a stream nor a ping is answered")
+                                              : phrase("its streams are accepted and stay silent"))
+        .advice(phrase(
             "Check whether the process of {0} is stopped, swapped out or blocked, or whether a "
             "proxy accepts its connections. Do not remove the node: it may still be running.",
             name))
@@ -77,49 +78,50 @@ void hung(const MemberStatus& status, const MemberContact& contact, Hypotheses& 
     out.propose(finding.build());
 }
 
-void stuck(std::string_view name, Hypotheses& out) {
-    FindingBuilder finding(CauseCode::StuckCallback, Severity::Critical, name);
-    finding.text(sentence("{0} runs, but its gossip stands still: it never gives its table", name))
-        .evidence(sentence("it answers a ping by stream, and nothing else on a stream"))
-        .advice(sentence("Check the log and a thread dump of {0} for a blocked event handler or "
-                         "delegate. A restart is needed only if the handler stays blocked.",
-                         name))
+void proposeGossipStalled(std::string_view name, Hypotheses& out) {
+    FindingBuilder finding(CauseCode::GossipStalled, Severity::Critical, name);
+    finding.text(phrase("{0} runs, but its gossip stands still: it never gives its table", name))
+        .evidence(phrase("it answers a ping by stream, and nothing else on a stream"))
+        .advice(phrase("Check the log and a thread dump of {0} for a blocked event handler or "
+                       "delegate. A restart is needed only if the handler stays blocked.",
+                       name))
         .culprit(name);
     out.propose(finding.build());
 }
 
 }  // namespace
 
-void proposeUnresponsive(const Evidence& evidence, Hypotheses& out) {
-    const Situation& situation = evidence.situation;
-    const bool ownUdpClosed = isOwnUdpClosed(evidence);
-    for (const std::size_t member : situation.notable()) {
-        const MemberStatus& status = situation.status(member);
-        const MemberContact* contact = situation.contacts().find(status.name());
-        if (!contact || status.verdict() == Verdict::Left) {
+void proposeUnresponsive(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const bool localUdpBlocked = isLocalUdpBlocked(context);
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        const Reachability* reach = snapshot.reachability().find(status.name());
+        if (!reach || status.verdict() == Verdict::Left) {
             continue;
         }
-        const bool loses = contact->losesPings();
-        const bool misplaced =
-            contact->misplaced() || ((loses || contact->takesStreamsOnly()) &&
-                                     sharesPlace(situation, evidence.names, member));
+        const bool hasLoss = reach->hasPacketLoss();
+        const bool isAmbiguous =
+            reach->hasAmbiguousAddress() ||
+            ((hasLoss || reach->isTcpOnly()) && hasSharedAddress(snapshot, context.names, member));
         // One answer that does not come is none.
-        const bool lasts =
-            situation.once() || (contact->failures > (contact->losesSome() ? 3u : 1u) &&
-                                 situation.now() > *contact->failedSince + kTwice);
-        if (!misplaced && loses) {
-            lossy(status.name(), *contact, out);
-        } else if (lasts && contact->takesStreamPings() && accepts(*contact) &&
-                   (situation.once() || contact->failsThoughStreamAcked > 0)) {
-            stuck(status.name(), out);
-        } else if (contact->acksThough() &&
-                   (situation.once() ||
-                    contact->failsThoughAcked > (contact->losesSome() ? 3u : 0u))) {
-            datagramsOnly(status.name(), *contact, out);
-        } else if (lasts && contact->failing() && contact->how == watch::NoAnswer::Unresponsive) {
-            hung(status, *contact, out);
-        } else if (!misplaced && contact->takesStreamsOnly() && !ownUdpClosed) {
-            out.prove(udpBlocked(status.name()).build());
+        const bool isPersistent =
+            snapshot.isOneShot() || (reach->failures > (reach->hasRecentLoss() ? 3u : 1u) &&
+                                     snapshot.now() > *reach->failedSince + kTwoPollsTime);
+        if (!isAmbiguous && hasLoss) {
+            proposePacketLoss(status.name(), *reach, out);
+        } else if (isPersistent && reach->hasTcpAckSinceFailure() && acceptsWithoutReply(*reach) &&
+                   (snapshot.isOneShot() || reach->failuresAfterTcpAck > 0)) {
+            proposeGossipStalled(status.name(), out);
+        } else if (reach->hasUdpAckSinceFailure() &&
+                   (snapshot.isOneShot() ||
+                    reach->failuresAfterUdpAck > (reach->hasRecentLoss() ? 3u : 0u))) {
+            proposeUdpOnly(status.name(), *reach, out);
+        } else if (isPersistent && reach->isFailing() &&
+                   reach->failureKind == watch::FetchError::Unresponsive) {
+            proposeHung(status, *reach, out);
+        } else if (!isAmbiguous && reach->isTcpOnly() && !localUdpBlocked) {
+            out.prove(makeUdpBlockedFinding(status.name()).build());
         }
     }
 }

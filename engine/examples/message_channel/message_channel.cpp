@@ -52,7 +52,7 @@ private:
                 if (member.name != m_cluster.name()) {
                     ++m_underWay;
                     m_cluster.send(member.name, m_waiting.front(),
-                                   [this](const swimscope::Outcome&) { sent(); });
+                                   [this](const swimscope::OperationResult&) { sent(); });
                 }
             }
             m_waiting.pop_front();

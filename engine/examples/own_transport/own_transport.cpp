@@ -34,11 +34,11 @@ public:
         m_network.flush(m_address);
     }
     const base::Endpoint& address() const { return m_address; }
-    std::size_t living() const { return m_node.livingCount(); }
+    std::size_t living() const { return m_node.liveCount(); }
 
 private:
     static swim::Options options(int number, const base::Endpoint& address) {
-        swim::Options options = swim::Options::of(swim::Timing::Lan);
+        swim::Options options = swim::Options::preset(swim::Timing::Lan);
         options.name = "member-" + std::to_string(number);
         options.advertise = address;
         return options;

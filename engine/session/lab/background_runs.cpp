@@ -8,87 +8,88 @@ namespace swimscope::session {
 
 base::Status BackgroundRuns::compare(const sim::SavedRun& run, const sim::OptionMap& options,
                                      const sim::Timeline& timeline) {
-    auto rival = sim::withOptions(run.script, run.overrides, options);
-    if (!rival) {
-        return base::Error{rival.error()};
+    auto variant = sim::withOptions(run.script, run.overrides, options);
+    if (!variant) {
+        return base::Error{variant.error()};
     }
-    auto comparison = std::make_unique<sim::Comparison>(*std::move(rival), options, timeline);
+    auto comparison = std::make_unique<sim::Comparison>(*std::move(variant), options, timeline);
     if (!comparison->isDifferent()) {
         return base::Error{
-            base::sentence("with these options the other run would be the same as this one")};
+            base::phrase("with these options the other run would be the same as this one")};
     }
     m_comparison = std::move(comparison);
-    m_shownComparison = m_comparison->picture(timeline);
+    m_comparisonSnapshot = m_comparison->snapshot(timeline);
     m_stale = true;
     return {};
 }
 
 void BackgroundRuns::stopComparing() {
     m_comparison = nullptr;
-    m_shownComparison = nullptr;
+    m_comparisonSnapshot = nullptr;
 }
 
 void BackgroundRuns::follow(const sim::Mark& mark, const sim::Timeline& timeline) {
     m_dissemination = std::make_unique<sim::DisseminationRun>(timeline, mark);
-    m_shownDissemination = m_dissemination->picture();
+    m_disseminationSnapshot = m_dissemination->snapshot();
     m_stale = true;
 }
 
 void BackgroundRuns::stopFollowing() {
     m_dissemination = nullptr;
-    m_shownDissemination = nullptr;
+    m_disseminationSnapshot = nullptr;
 }
 
-void BackgroundRuns::tell(const sim::TraceWindow& window, const sim::Timeline& timeline) {
+void BackgroundRuns::startTrace(const sim::TraceWindow& window, const sim::Timeline& timeline) {
     if (m_recorder == nullptr) {
         m_recorder = std::make_unique<sim::TraceRecorder>(timeline, window);
     } else {
-        m_recorder->tell(timeline, window);
+        m_recorder->setWindow(timeline, window);
     }
     m_stale = true;
 }
 
-void BackgroundRuns::stopTelling() {
+void BackgroundRuns::stopTrace() {
     m_recorder = nullptr;
-    m_shownTrace = nullptr;
+    m_traceSnapshot = nullptr;
 }
 
 void BackgroundRuns::work(const sim::Timeline& timeline, net::Loop& loop) {
-    m_stale = m_stale || m_busy || m_place != timeline.run().place();
-    m_place = timeline.run().place();
+    m_stale = m_stale || m_busy || m_position != timeline.run().position();
+    m_position = timeline.run().position();
     m_busy = false;
-    const auto goOn = [&](auto& companion) {
+    const auto advance = [&](auto& backgroundRun) {
         const base::Instant begin = loop.now();
-        companion.follow(timeline);
+        backgroundRun.sync(timeline);
         bool done = false;
         do {
-            done = companion.work(kBackgroundBudget);
+            done = backgroundRun.advance(kBackgroundBudget);
         } while (!done && loop.now() - begin < kBackgroundSlice);
         m_busy = m_busy || !done;
     };
     if (m_comparison != nullptr) {
-        goOn(*m_comparison);
+        advance(*m_comparison);
     }
     if (m_dissemination != nullptr) {
-        goOn(*m_dissemination);
+        advance(*m_dissemination);
     }
     if (m_recorder != nullptr) {
-        goOn(*m_recorder);
+        advance(*m_recorder);
     }
 }
 
-void BackgroundRuns::show(const sim::Timeline& timeline, base::Instant wall, sim::LabFrame& frame) {
+void BackgroundRuns::fillFrame(const sim::Timeline& timeline, base::Instant wall,
+                               sim::LabFrame& frame) {
     const bool settled = !m_busy && !frame.running;
-    if (m_stale && (settled || wall - m_shownWhen >= kBackgroundInterval)) {
-        m_shownComparison = m_comparison ? m_comparison->picture(timeline) : nullptr;
-        m_shownDissemination = m_dissemination ? m_dissemination->picture() : nullptr;
-        m_shownTrace = m_recorder ? m_recorder->picture() : nullptr;
-        m_shownWhen = wall;
+    if (m_stale && (settled || wall - m_snapshotTime >= kBackgroundInterval)) {
+        m_comparisonSnapshot = m_comparison ? m_comparison->snapshot(timeline) : nullptr;
+        m_disseminationSnapshot = m_dissemination ? m_dissemination->snapshot() : nullptr;
+        m_traceSnapshot = m_recorder ? m_recorder->snapshot() : nullptr;
+        m_snapshotTime = wall;
         m_stale = false;
     }
-    frame.comparison = m_shownComparison;
-    frame.dissemination = m_shownDissemination;
-    frame.trace = m_shownTrace;
+    frame.comparison = m_comparisonSnapshot;
+    frame.dissemination = m_disseminationSnapshot;
+    frame.trace = m_traceSnapshot;
 }
 
 }  // namespace swimscope::session

@@ -24,28 +24,28 @@ public:
     void follow(const sim::Mark& mark, const sim::Timeline& timeline);
     void stopFollowing();
     /// The host must be there.
-    void tell(const sim::TraceWindow& window, const sim::Timeline& timeline);
-    void stopTelling();
+    void startTrace(const sim::TraceWindow& window, const sim::Timeline& timeline);
+    void stopTrace();
 
     /// Goes on for a slice.
     void work(const sim::Timeline& timeline, net::Loop& loop);
     /// There is more to do.
-    bool busy() const { return m_busy; }
+    bool isBusy() const { return m_busy; }
     /// What is shown is not how things stand.
-    bool stale() const { return m_stale; }
+    bool isStale() const { return m_stale; }
     /// Puts what there is to see into a picture; makes it anew now and then, and when all is done.
-    void show(const sim::Timeline& timeline, base::Instant wall, sim::LabFrame& frame);
+    void fillFrame(const sim::Timeline& timeline, base::Instant wall, sim::LabFrame& frame);
 
 private:
     std::unique_ptr<sim::Comparison> m_comparison;
-    std::shared_ptr<const sim::LabComparison> m_shownComparison;
+    std::shared_ptr<const sim::LabComparison> m_comparisonSnapshot;
     std::unique_ptr<sim::DisseminationRun> m_dissemination;
-    std::shared_ptr<const sim::LabDissemination> m_shownDissemination;
+    std::shared_ptr<const sim::LabDissemination> m_disseminationSnapshot;
     std::unique_ptr<sim::TraceRecorder> m_recorder;
-    std::shared_ptr<const sim::MessageTrace> m_shownTrace;
+    std::shared_ptr<const sim::MessageTrace> m_traceSnapshot;
     /// Where the lab's own run was last.
-    sim::RunPosition m_place;
-    base::Instant m_shownWhen{};
+    sim::RunPosition m_position;
+    base::Instant m_snapshotTime{};
     bool m_busy = false;
     bool m_stale = false;
 };

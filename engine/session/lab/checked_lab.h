@@ -8,13 +8,13 @@
 namespace swimscope::session {
 
 /// What a person typed, read and found usable.
-struct CheckedLab {
-    LabSettings given;
+struct LabConfig {
+    LabSettings settings;
     /// Of a saved run, its interventions and its hash too.
     sim::SavedRun run;
     std::shared_ptr<const sim::Script> script;
 };
 /// An error is one sentence; about a script or a saved run it names the line.
-base::Result<CheckedLab> checkLab(LabSettings settings);
+base::Result<LabConfig> parseLabConfig(LabSettings settings);
 
 }  // namespace swimscope::session

@@ -11,111 +11,112 @@ namespace swimscope::session {
 namespace {
 
 /// Nothing for a number that memberlist does not know.
-std::optional<swim::State> stateHeld(watch::Belief belief) {
-    switch (belief) {
-        case watch::Belief::Alive:
+std::optional<swim::State> toMemberState(watch::ReportedState state) {
+    switch (state) {
+        case watch::ReportedState::Alive:
             return swim::State::Alive;
-        case watch::Belief::Suspect:
+        case watch::ReportedState::Suspect:
             return swim::State::Suspect;
-        case watch::Belief::Dead:
+        case watch::ReportedState::Dead:
             return swim::State::Dead;
-        case watch::Belief::Left:
+        case watch::ReportedState::Left:
             return swim::State::Left;
-        case watch::Belief::Unknown:
+        case watch::ReportedState::Unknown:
             break;
     }
     return std::nullopt;
 }
 
 /// What the observer's table says of all hosts, where that is not that they live.
-void addBeliefs(const sim::Truth& truth, sim::HostId observer, const watch::View& view,
-                std::vector<sim::LabBelief>& beliefs) {
+void addReportedStates(const sim::GroundTruth& truth, sim::HostId observer,
+                       const watch::MemberView& view, std::vector<sim::LabReportedState>& states) {
     for (std::size_t i = 0; i < truth.size(); ++i) {
         const auto subject = static_cast<sim::HostId>(i + 1);
-        const watch::Row* row = view.find(truth.host(subject).name);
-        const auto held = row != nullptr ? stateHeld(row->belief) : std::nullopt;
-        if (held != swim::State::Alive && (row == nullptr || held)) {
-            beliefs.push_back({observer, subject, held});
+        const watch::ViewRow* row = view.find(truth.host(subject).name);
+        const auto state = row != nullptr ? toMemberState(row->state) : std::nullopt;
+        if (state != swim::State::Alive && (row == nullptr || state)) {
+            states.push_back({observer, subject, state});
         }
     }
 }
 
 }  // namespace
 
-GuestWatch::GuestWatch(net::Loop& loop, const sim::LabWorld& world, Say say)
-    : m_loop(loop), m_world(world), m_say(std::move(say)) {}
+ExternalNodeMonitor::ExternalNodeMonitor(net::Loop& loop, const sim::LabWorld& world,
+                                         IsolationHandler onIsolation)
+    : m_loop(loop), m_world(world), m_onIsolation(std::move(onIsolation)) {}
 
-GuestWatch::~GuestWatch() = default;
+ExternalNodeMonitor::~ExternalNodeMonitor() = default;
 
-base::Status GuestWatch::bind(const base::IpAddress& on) {
-    auto sockets = net::Sockets::bind(m_loop, {on, 0});
+base::Status ExternalNodeMonitor::bind(const base::IpAddress& address) {
+    auto sockets = net::Sockets::bind(m_loop, {address, 0});
     if (!sockets) {
         return base::Error{sockets.error()};
     }
-    m_address = on;
-    watch::Options options;
+    m_address = address;
+    watch::PollerOptions options;
     options.self = (*sockets)->local();
-    m_watcher =
-        std::make_unique<watch::Watcher>(options, m_world.options().secrets.security(), drawSeed());
-    m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_watcher,
+    m_poller = std::make_unique<watch::Poller>(options, m_world.options().secrets.security(),
+                                               randomSeed());
+    m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_poller,
                                              [this](base::Instant) { drain(); });
     return {};
 }
 
-void GuestWatch::start() {
+void ExternalNodeMonitor::start() {
     m_driver->start();
     tick();
 }
 
-void GuestWatch::close() {
+void ExternalNodeMonitor::close() {
     m_alive.reset();
     m_driver.reset();
 }
 
-void GuestWatch::tick() {
-    readTables();
-    measureLinks();
+void ExternalNodeMonitor::tick() {
+    fetchMemberLists();
+    measureConnectivity();
     publish();
-    m_loop.after(kGuestInterval, [weak = std::weak_ptr<GuestWatch*>(m_alive)] {
+    m_loop.after(kExternalPollInterval, [weak = std::weak_ptr<ExternalNodeMonitor*>(m_alive)] {
         if (const auto alive = weak.lock()) {
             (*alive)->tick();
         }
     });
 }
 
-void GuestWatch::ask(watch::Command command) {
-    m_watcher->command(m_loop.now(), ++m_lastId, std::move(command));
+void ExternalNodeMonitor::submit(watch::PollerCommand command) {
+    m_poller->command(m_loop.now(), ++m_lastId, std::move(command));
     m_driver->flush();
 }
 
-void GuestWatch::readTables() {
+void ExternalNodeMonitor::fetchMemberLists() {
     const base::Instant now = m_loop.now();
     for (std::size_t i = 0; i < m_world.truth().size(); ++i) {
         const auto id = static_cast<sim::HostId>(i + 1);
-        if (!m_world.truth().host(id).outside) {
+        if (!m_world.truth().host(id).external) {
             continue;
         }
-        Guest& guest = m_read[id];
-        if (guest.view != nullptr && now - guest.view->answeredAt > kGuestSilent) {
-            guest.view = nullptr;
+        PollState& node = m_pollStates[id];
+        if (node.view != nullptr && now - node.view->receivedAt > kExternalTimeout) {
+            node.view = nullptr;
         }
-        if (now >= guest.nextAsked) {
-            guest.nextAsked = now + (guest.view != nullptr ? kGuestInterval : kGuestSilent);
-            ask(watch::Peek{m_world.addressOf(id).toString()});
+        if (now >= node.nextPoll) {
+            node.nextPoll = now + (node.view != nullptr ? kExternalPollInterval : kExternalTimeout);
+            submit(watch::FetchMembers{m_world.addressOf(id).toString()});
         }
     }
 }
 
 /// Programs on one computer always reach each other, so that only a network is worth it.
-void GuestWatch::measureLinks() {
+void ExternalNodeMonitor::measureConnectivity() {
     std::set<std::string> present;
-    for (const auto& [id, guest] : m_read) {
-        if (guest.view != nullptr) {
+    for (const auto& [id, node] : m_pollStates) {
+        if (node.view != nullptr) {
             present.insert(m_world.truth().host(id).name);
         }
     }
     const base::Instant now = m_loop.now();
-    const bool due = present != m_measured || now - m_measuredAt > kGuestLinksAgain;
+    const bool due = present != m_measured || now - m_measuredAt > kExternalMeasureInterval;
     if (m_address.isLoopback() || m_measuring != 0 || present.size() < 2 || !due) {
         return;
     }
@@ -125,39 +126,40 @@ void GuestWatch::measureLinks() {
     m_measured = present;
     m_measuredAt = now;
     m_measuring = m_lastId + 1;
-    ask(watch::MeasureLinks{{}, std::move(present)});
+    submit(watch::MeasureConnectivity{{}, std::move(present)});
 }
 
-void GuestWatch::drain() {
-    m_watcher->takeEvents(m_events);
-    for (const watch::Event& event : std::exchange(m_events, {})) {
-        if (const auto* answered = std::get_if<watch::Answered>(&event)) {
+void ExternalNodeMonitor::drain() {
+    m_poller->takeEvents(m_events);
+    for (const watch::PollerEvent& event : std::exchange(m_events, {})) {
+        if (const auto* answered = std::get_if<watch::FetchSucceeded>(&event)) {
             onView(answered->view);
         } else if (const auto* link = std::get_if<watch::LinkProbed>(&event)) {
             if (link->verdict != watch::LinkProbed::Verdict::HelperUnresponsive) {
                 m_links[{link->from, link->to}] =
-                    link->verdict == watch::LinkProbed::Verdict::Reaches;
+                    link->verdict == watch::LinkProbed::Verdict::Reachable;
             }
-        } else if (const auto* outcome = std::get_if<watch::Outcome>(&event)) {
-            if (outcome->final && outcome->id == m_measuring) {
+        } else if (const auto* result = std::get_if<watch::PollerResult>(&event)) {
+            if (result->final && result->id == m_measuring) {
                 m_measuring = 0;
             }
         }
     }
 }
 
-void GuestWatch::onView(const watch::ViewRef& view) {
-    for (auto& [id, guest] : m_read) {
-        const bool there = view->observer.empty() ? m_world.addressOf(id) == view->asked
-                                                  : m_world.truth().host(id).name == view->observer;
-        if (there) {
-            guest.view = view;
+void ExternalNodeMonitor::onView(const watch::MemberViewRef& view) {
+    for (auto& [id, node] : m_pollStates) {
+        const bool matches = view->observer.empty()
+                                 ? m_world.addressOf(id) == view->address
+                                 : m_world.truth().host(id).name == view->observer;
+        if (matches) {
+            node.view = view;
         }
     }
 }
 
 /// Whoever shares a computer with the other one, or with the lab, needs no network for it.
-bool GuestWatch::onOtherComputers(const std::string& from, const std::string& to) const {
+bool ExternalNodeMonitor::areOnSeparateHosts(const std::string& from, const std::string& to) const {
     const auto addressOf = [this](const std::string& name) {
         const sim::HostId id = m_world.truth().find(name);
         return id == sim::kNoHost ? m_address : m_world.addressOf(id).ip.unmapped();
@@ -168,53 +170,53 @@ bool GuestWatch::onOtherComputers(const std::string& from, const std::string& to
 }
 
 /// A round begins with one pair of each guest, so that the first answers are a fair sample.
-void GuestWatch::judgeLinks(sim::LabGuests& now) const {
+void ExternalNodeMonitor::evaluateLinks(sim::LabExternalNodes& snapshot) const {
     std::size_t pairs = 0;
-    std::size_t apart = 0;
+    std::size_t unreachable = 0;
     for (const auto& [pair, reaches] : m_links) {
-        if (onOtherComputers(pair.first, pair.second)) {
+        if (areOnSeparateHosts(pair.first, pair.second)) {
             ++pairs;
-            apart += reaches ? 0 : 1;
+            unreachable += reaches ? 0 : 1;
         }
     }
     if (pairs == 0) {
         return;
     }
     if (pairs < m_measured.size()) {
-        now.reach = m_guests->reach;
-        now.separated = m_guests->separated;
+        snapshot.reachability = m_snapshot->reachability;
+        snapshot.separated = m_snapshot->separated;
         return;
     }
-    now.separated = apart * 10 >= pairs * 9;
-    if (now.separated) {
-        now.reach = base::sentence(
+    snapshot.separated = unreachable * 10 >= pairs * 9;
+    if (snapshot.separated) {
+        snapshot.reachability = base::phrase(
             "This network keeps its computers apart (client isolation), so guests may accuse each "
             "other although they run: take a cable, a phone's hotspot, or this computer as the "
             "access point");
-    } else if (apart == 0) {
-        now.reach = base::sentence("The guests reach each other");
+    } else if (unreachable == 0) {
+        snapshot.reachability = base::phrase("The guests reach each other");
     } else {
-        now.reach = base::sentence(
+        snapshot.reachability = base::phrase(
             "{0} of {1} pairs of guests do not reach each other, which a firewall on one of their "
             "computers can do",
-            apart, pairs);
+            unreachable, pairs);
     }
 }
 
-void GuestWatch::publish() {
-    sim::LabGuests now;
-    for (const auto& [id, guest] : m_read) {
-        if (guest.view != nullptr) {
-            now.read.emplace(id, guest.view->answeredAt);
-            addBeliefs(m_world.truth(), id, *guest.view, now.beliefs);
+void ExternalNodeMonitor::publish() {
+    sim::LabExternalNodes snapshot;
+    for (const auto& [id, node] : m_pollStates) {
+        if (node.view != nullptr) {
+            snapshot.lastPolled.emplace(id, node.view->receivedAt);
+            addReportedStates(m_world.truth(), id, *node.view, snapshot.reportedStates);
         }
     }
-    judgeLinks(now);
-    if (now.separated != m_guests->separated && !now.reach.empty()) {
-        m_say(now.separated, now.reach);
+    evaluateLinks(snapshot);
+    if (snapshot.separated != m_snapshot->separated && !snapshot.reachability.empty()) {
+        m_onIsolation(snapshot.separated, snapshot.reachability);
     }
-    if (!(now == *m_guests)) {
-        m_guests = std::make_shared<const sim::LabGuests>(std::move(now));
+    if (!(snapshot == *m_snapshot)) {
+        m_snapshot = std::make_shared<const sim::LabExternalNodes>(std::move(snapshot));
     }
 }
 

@@ -14,27 +14,27 @@ public:
     LabCommandHandler(LabEngine& engine, swim::CommandId id)
         : m_engine(engine), m_run(*engine.m_run), m_id(id) {}
 
-    void obey(const LabCommand& command);
-    void obey(const Command& command);
+    void execute(const LabCommand& command);
+    void execute(const SessionCommand& command);
 
 private:
     void setViewpoint(sim::HostId host);
     void inspect(std::uint64_t serial);
-    void intervene(const sim::Intervention& intervention);
+    void applyAction(const sim::LabAction& action);
     /// The same at the viewpoint, which `faultOf` is given.
-    template <typename FaultOf>
-    void interveneHere(FaultOf faultOf);
+    template <typename MakeFault>
+    void applyAtViewpoint(MakeFault makeFault);
     /// To a node by its name.
-    template <typename FaultOf>
-    void interveneAt(const std::string& name, FaultOf faultOf);
-    void tellMembers();
-    void tellHealth();
+    template <typename MakeFault>
+    void applyAtNode(const std::string& name, MakeFault makeFault);
+    void reportMembers();
+    void reportHealth();
 
-    const sim::Truth& truth() const { return m_run.world().truth(); }
+    const sim::GroundTruth& truth() const { return m_run.world().truth(); }
     /// The viewpoint; says so and gives kNoHost when it is everybody's.
-    sim::HostId self();
-    sim::HostId named(const std::string& name);
-    void answer(bool ok, base::Words text) { m_engine.answer(m_id, ok, std::move(text)); }
+    sim::HostId requireViewpoint();
+    sim::HostId requireHost(const std::string& name);
+    void reply(bool ok, base::LocalizedText text) { m_engine.reply(m_id, ok, std::move(text)); }
 
     LabEngine& m_engine;
     LabRun& m_run;

@@ -8,37 +8,37 @@ namespace swimscope::session {
 
 namespace {
 
-bool isListedByNobody(const diagnosis::Tally& tally) {
+bool isUnlistedEverywhere(const diagnosis::Tally& tally) {
     return tally.absent > 0 && tally.absent == tally.all();
 }
 
 }  // namespace
 
-void drawClockwork(const swim::Node& node, const HostOf& hostOf, sim::LabNode& shown) {
-    const swim::Clockwork clockwork = node.clockwork();
-    shown.health = clockwork.health;
-    shown.incarnation = clockwork.incarnation;
-    shown.nextProbe = clockwork.nextProbe;
-    if (shown.nextProbe) {
-        shown.periodStart = *shown.nextProbe - node.options().probeInterval;
+void fillProbeState(const swim::Node& node, const HostLookup& findHost, sim::LabNode& labNode) {
+    const swim::TimerSnapshot timers = node.timerSnapshot();
+    labNode.health = timers.health;
+    labNode.incarnation = timers.incarnation;
+    labNode.nextProbe = timers.nextProbe;
+    if (labNode.nextProbe) {
+        labNode.periodStart = *labNode.nextProbe - node.options().probeInterval;
     }
-    if (!clockwork.probing.empty()) {
-        shown.probing = hostOf(clockwork.probing);
-        shown.probeDeadline = clockwork.probeDeadline;
+    if (!timers.probeTarget.empty()) {
+        labNode.probeTarget = findHost(timers.probeTarget);
+        labNode.probeDeadline = timers.probeDeadline;
     }
 }
 
-void drawBelief(const swim::MemberTable& table, swim::Slot row, sim::LabNode& shown) {
+void fillReportedState(const swim::MemberTable& table, swim::Slot row, sim::LabNode& labNode) {
     if (row == swim::MemberTable::kNone) {
-        shown.incarnation = 0;
+        labNode.incarnation = 0;
         return;
     }
-    shown.belief = table.state(row);
-    shown.incarnation = table.incarnation(row);
-    shown.suspicion = suspicionOf(table, row);
+    labNode.reportedState = table.state(row);
+    labNode.incarnation = table.incarnation(row);
+    labNode.suspicion = findSuspicion(table, row);
 }
 
-std::optional<sim::LabSuspicion> suspicionOf(const swim::MemberTable& table, swim::Slot row) {
+std::optional<sim::LabSuspicion> findSuspicion(const swim::MemberTable& table, swim::Slot row) {
     const swim::Suspicion* suspicion =
         row == swim::MemberTable::kNone ? nullptr : table.suspicion(row);
     if (suspicion == nullptr) {
@@ -46,50 +46,51 @@ std::optional<sim::LabSuspicion> suspicionOf(const swim::MemberTable& table, swi
     }
     return sim::LabSuspicion{suspicion->start(),         suspicion->deadline(),
                              suspicion->confirmations(), suspicion->expected(),
-                             suspicion->shortest(),      suspicion->longest()};
+                             suspicion->minTimeout(),    suspicion->maxTimeout()};
 }
 
-void showSooner(std::optional<sim::LabSuspicion>& shown,
-                const std::optional<sim::LabSuspicion>& other) {
-    if (other && (!shown || other->deadline < shown->deadline)) {
-        shown = other;
+void keepEarlierSuspicion(std::optional<sim::LabSuspicion>& labNode,
+                          const std::optional<sim::LabSuspicion>& other) {
+    if (other && (!labNode || other->deadline < labNode->deadline)) {
+        labNode = other;
     }
 }
 
-CommonVerdicts::CommonVerdicts(const sim::BeliefTally& beliefs, const std::vector<sim::Mark>& marks,
-                               std::size_t running, base::Instant now)
-    : m_beliefs(beliefs), m_marks(marks), m_running(running), m_now(now) {}
+VerdictCalculator::VerdictCalculator(const sim::StateTally& states,
+                                     const std::vector<sim::Mark>& marks, std::size_t running,
+                                     base::Instant now)
+    : m_states(states), m_marks(marks), m_running(running), m_now(now) {}
 
-diagnosis::Judgement CommonVerdicts::about(sim::HostId subject, bool runs) {
-    const std::array<std::uint32_t, 4>& against = m_beliefs.against(subject);
-    diagnosis::Testimony testimony;
-    diagnosis::Tally& tally = testimony.tally;
+diagnosis::NodeVerdict VerdictCalculator::verdictFor(sim::HostId subject, bool isRunning) {
+    const std::array<std::uint32_t, 4>& against = m_states.stateCounts(subject);
+    diagnosis::StateVotes votes;
+    diagnosis::Tally& tally = votes.tally;
     tally.suspect = against[static_cast<std::size_t>(swim::State::Suspect)];
     tally.dead = against[static_cast<std::size_t>(swim::State::Dead)];
     tally.left = against[static_cast<std::size_t>(swim::State::Left)];
-    tally.absent = m_beliefs.unlisted(subject);
-    const std::size_t voices = m_running - (runs && m_running > 0 ? 1 : 0);
-    tally.alive = static_cast<std::uint32_t>(voices - std::min<std::size_t>(voices, tally.all()));
-    testimony.answers = runs && voices == 0;
-    testimony.isNews = m_beliefs.isNewcomer(subject);
-    if (runs && testimony.isNews && isListedByNobody(tally)) {
+    tally.absent = m_states.unlistedCount(subject);
+    const std::size_t voters = m_running - (isRunning && m_running > 0 ? 1 : 0);
+    tally.alive = static_cast<std::uint32_t>(voters - std::min<std::size_t>(voters, tally.all()));
+    votes.responds = isRunning && voters == 0;
+    votes.isRecentJoin = m_states.isNewcomer(subject);
+    if (isRunning && votes.isRecentJoin && isUnlistedEverywhere(tally)) {
         return {};
     }
     if (tally.dead + tally.left + tally.absent == 0) {
-        testimony.before = diagnosis::Verdict::Alive;
-        return diagnosis::judge(testimony);
+        votes.previous = diagnosis::Verdict::Alive;
+        return diagnosis::computeVerdict(votes);
     }
     const sim::Mark* last = lastMark(subject);
     if (last != nullptr && last->kind == sim::MarkKind::Left) {
-        testimony.before = diagnosis::Verdict::Left;
-        testimony.hasLeft = true;
+        votes.previous = diagnosis::Verdict::Left;
+        votes.hasLeft = true;
     }
-    testimony.contradicted = diagnosis::contradict(tally, /*answers=*/false) &&
-                             (last == nullptr || m_now - last->at > kLabNewsTravels);
-    return diagnosis::judge(testimony);
+    votes.contradicted = diagnosis::hasConflict(tally, /*responds=*/false) &&
+                         (last == nullptr || m_now - last->at > kLabPropagationTime);
+    return diagnosis::computeVerdict(votes);
 }
 
-const sim::Mark* CommonVerdicts::lastMark(sim::HostId host) {
+const sim::Mark* VerdictCalculator::lastMark(sim::HostId host) {
     if (m_last.empty()) {
         m_last.resize(1);
         for (const sim::Mark& mark : m_marks) {
@@ -102,8 +103,8 @@ const sim::Mark* CommonVerdicts::lastMark(sim::HostId host) {
     return host < m_last.size() ? m_last[host] : nullptr;
 }
 
-std::optional<swim::State> stateOf(const diagnosis::Judgement& judgement) {
-    switch (judgement.verdict) {
+std::optional<swim::State> toSwimState(const diagnosis::NodeVerdict& verdict) {
+    switch (verdict.verdict) {
         case diagnosis::Verdict::Alive:
             return swim::State::Alive;
         case diagnosis::Verdict::Suspect:
@@ -118,35 +119,35 @@ std::optional<swim::State> stateOf(const diagnosis::Judgement& judgement) {
     return std::nullopt;
 }
 
-BeliefList listBeliefs(const sim::BeliefTally& tally, std::size_t hosts) {
-    auto beliefs = std::make_shared<std::vector<sim::LabBelief>>();
-    BeliefList list;
-    list.leftOut = tally.full();
-    const auto add = [&](const sim::LabBelief& belief) {
-        if (beliefs->size() < kMaxShownBeliefs) {
-            beliefs->push_back(belief);
+ReportedStateList listReportedStates(const sim::StateTally& tally, std::size_t hosts) {
+    auto states = std::make_shared<std::vector<sim::LabReportedState>>();
+    ReportedStateList list;
+    list.truncated = tally.hasOverflowed();
+    const auto add = [&](const sim::LabReportedState& entry) {
+        if (states->size() < kMaxFrameStates) {
+            states->push_back(entry);
         } else {
-            list.leftOut = true;
+            list.truncated = true;
         }
     };
     for (std::size_t i = 0; i < hosts; ++i) {
         const auto observer = static_cast<sim::HostId>(i + 1);
-        for (const auto& [subject, state] : tally.heldBy(observer)) {
+        for (const auto& [subject, state] : tally.statesReportedBy(observer)) {
             add({observer, subject, state});
         }
-        for (const sim::HostId subject : tally.forgottenBy(observer)) {
+        for (const sim::HostId subject : tally.unlistedBy(observer)) {
             add({observer, subject, std::nullopt});
         }
     }
-    list.beliefs = std::move(beliefs);
+    list.states = std::move(states);
     return list;
 }
 
-void keepLinks(std::shared_ptr<const sim::LabLinks>& kept, const sim::Network& network,
-               const sim::Link& atTheStart, std::size_t hosts) {
-    sim::LabLinks now = sim::linksOf(network, atTheStart, hosts);
-    if (kept == nullptr || !(*kept == now)) {
-        kept = std::make_shared<const sim::LabLinks>(std::move(now));
+void updateLinks(std::shared_ptr<const sim::LabLinks>& cached, const sim::Network& network,
+                 const sim::Link& initialLink, std::size_t hosts) {
+    sim::LabLinks links = sim::collectLinkChanges(network, initialLink, hosts);
+    if (cached == nullptr || !(*cached == links)) {
+        cached = std::make_shared<const sim::LabLinks>(std::move(links));
     }
 }
 

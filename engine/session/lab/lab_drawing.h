@@ -20,37 +20,38 @@
 namespace swimscope::session {
 
 /// The host of that name, kNoHost when there is none.
-using HostOf = std::function<sim::HostId(std::string_view name)>;
+using HostLookup = std::function<sim::HostId(std::string_view name)>;
 
 /// What the node itself is about: its health, its clock, whom it probes.
-void drawClockwork(const swim::Node& node, const HostOf& hostOf, sim::LabNode& shown);
+void fillProbeState(const swim::Node& node, const HostLookup& findHost, sim::LabNode& labNode);
 
 /// What the owner of the table believes of the member in that row; kNone where it lists none.
-void drawBelief(const swim::MemberTable& table, swim::Slot row, sim::LabNode& shown);
+void fillReportedState(const swim::MemberTable& table, swim::Slot row, sim::LabNode& labNode);
 
-std::optional<sim::LabSuspicion> suspicionOf(const swim::MemberTable& table, swim::Slot row);
+std::optional<sim::LabSuspicion> findSuspicion(const swim::MemberTable& table, swim::Slot row);
 
 /// Of two suspicions the one that ends first is shown.
-void showSooner(std::optional<sim::LabSuspicion>& shown,
-                const std::optional<sim::LabSuspicion>& other);
+void keepEarlierSuspicion(std::optional<sim::LabSuspicion>& labNode,
+                          const std::optional<sim::LabSuspicion>& other);
 
 /// What the running nodes say of each other, by the rule of every other table
-/// (diagnosis::judge). All their words are there, so that nobody's own answer adds to them: a
-/// member that runs and is dead for all others is shown as dead, and as running by its truth.
-class CommonVerdicts {
+/// (diagnosis::computeVerdict). All their words are there, so that nobody's own answer adds to
+/// them: a member that runs and is dead for all others is shown as dead, and as running by its
+/// truth.
+class VerdictCalculator {
 public:
     /// All borrowed. `running`: how many nodes there are that say something.
-    CommonVerdicts(const sim::BeliefTally& beliefs, const std::vector<sim::Mark>& marks,
-                   std::size_t running, base::Instant now);
+    VerdictCalculator(const sim::StateTally& states, const std::vector<sim::Mark>& marks,
+                      std::size_t running, base::Instant now);
 
     /// `runs`: the subject is one of the running nodes itself.
-    diagnosis::Judgement about(sim::HostId subject, bool runs);
+    diagnosis::NodeVerdict verdictFor(sim::HostId subject, bool isRunning);
 
 private:
     /// The newest thing that was noted of a host; null when there is none.
     const sim::Mark* lastMark(sim::HostId host);
 
-    const sim::BeliefTally& m_beliefs;
+    const sim::StateTally& m_states;
     const std::vector<sim::Mark>& m_marks;
     std::size_t m_running;
     base::Instant m_now;
@@ -58,17 +59,17 @@ private:
     std::vector<const sim::Mark*> m_last;
 };
 /// Nothing where nobody can tell.
-std::optional<swim::State> stateOf(const diagnosis::Judgement& judgement);
+std::optional<swim::State> toSwimState(const diagnosis::NodeVerdict& verdict);
 
-struct BeliefList {
-    std::shared_ptr<const std::vector<sim::LabBelief>> beliefs;
-    bool leftOut = false;
+struct ReportedStateList {
+    std::shared_ptr<const std::vector<sim::LabReportedState>> states;
+    bool truncated = false;
 };
 /// Of the first `hosts` hosts.
-BeliefList listBeliefs(const sim::BeliefTally& tally, std::size_t hosts);
+ReportedStateList listReportedStates(const sim::StateTally& tally, std::size_t hosts);
 
 /// Looks again, and keeps what it has when nothing is otherwise, so that frames share it.
-void keepLinks(std::shared_ptr<const sim::LabLinks>& kept, const sim::Network& network,
-               const sim::Link& atTheStart, std::size_t hosts);
+void updateLinks(std::shared_ptr<const sim::LabLinks>& cached, const sim::Network& network,
+                 const sim::Link& initialLink, std::size_t hosts);
 
 }  // namespace swimscope::session

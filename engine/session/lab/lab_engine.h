@@ -19,76 +19,76 @@ namespace swimscope::session {
 /// The part of a lab that lives on the engine thread, simulated or live: lets its run go on in
 /// slices, so that it looks at its commands every few milliseconds, reports what the viewpoint
 /// hears, and makes pictures.
-class LabEngine final : private LabAudience {
+class LabEngine final : private LabRunListener {
 public:
-    using Sink = std::function<void(observe::Report)>;
+    using Sink = std::function<void(observe::EventRecord)>;
 
-    LabEngine(net::Loop& loop, CheckedLab settings, Sink sink);
+    LabEngine(net::Loop& loop, LabConfig settings, Sink sink);
     ~LabEngine() override;
 
     /// Before the engine thread runs. An error is one sentence.
     base::Status bind();
     /// Makes the cluster.
     void start();
-    void execute(swim::CommandId id, const Command& command);
+    void execute(swim::CommandId id, const SessionCommand& command);
     void execute(swim::CommandId id, const LabCommand& command);
     /// Ends at once, live nodes as if killed: calls `done`.
     void finish(const std::function<void()>& done);
-    observe::Roster roster() const;
+    observe::MemberListing memberListing() const;
     void countDropped(std::function<std::uint64_t()> dropped) { m_dropped = std::move(dropped); }
     /// Any thread.
-    std::shared_ptr<const LabFrame> frame() const { return m_shown.get(); }
+    std::shared_ptr<const LabFrame> frame() const { return m_frames.get(); }
 
 private:
     friend class LabCommandHandler;
     /// What was told last.
-    struct Told {
+    struct LastReported {
         /// Which life of the viewpoint's host.
-        std::uint32_t life = 0;
+        std::uint32_t generation = 0;
         /// How far beliefs had changed, and how many hosts there were.
-        std::uint64_t beliefs = 0;
+        std::uint64_t stateChanges = 0;
         std::size_t hosts = 0;
     };
 
-    void heard(sim::HostId observer, const observe::Event& event) override;
-    void report(observe::Event event) override;
-    void answer(swim::CommandId id, bool ok, base::Words text) override;
-    void jumped(base::Instant undoneFrom) override;
-    void catchUp() override;
+    void onNodeEvent(sim::HostId observer, const observe::SessionEvent& event) override;
+    void report(observe::SessionEvent event) override;
+    void reply(swim::CommandId id, bool ok, base::LocalizedText text) override;
+    void onSeek(base::Instant undoneFrom) override;
+    void refresh() override;
 
     const sim::LabWorld& world() const { return m_run->world(); }
     /// Null when nobody runs at the viewpoint, and from everybody's.
-    const swim::Node* viewed() const;
+    const swim::Node* viewpointNode() const;
     /// Which life of the viewpoint's host is looked from; 0 when none runs.
-    std::uint32_t lifeViewed() const;
+    std::uint32_t viewpointGeneration() const;
     /// Whoever was looked from has been restarted or has ended.
-    void followLife();
+    void checkViewpointRestart();
     /// The lab is another one to look at.
-    void turn(observe::ViewpointChanged turned);
+    void announceViewpoint(observe::ViewpointChanged change);
     void resync();
-    void tellTraffic(swim::CommandId id = 0);
+    void reportMetrics(swim::CommandId id = 0);
     void tick();
-    void tell(sim::HostId observer, observe::Event event);
+    void emitEvent(sim::HostId observer, observe::SessionEvent event);
 
     void wake();
     void pump();
-    void picture();
-    void later(base::Duration delay, std::function<void(LabEngine&)> work);
+    void publishFrame();
+    void schedule(base::Duration delay, std::function<void(LabEngine&)> work);
 
     net::Loop& m_loop;
-    CheckedLab m_settings;
+    LabConfig m_config;
     Sink m_sink;
     std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };
     std::unique_ptr<LabRun> m_run;
-    LabPicture m_picture;
-    LabWhy m_why;
+    LabFrameBuilder m_frameBuilder;
+    LabDecisionLog m_decisionLog;
     sim::HostId m_viewpoint = 1;
     std::shared_ptr<const LabInspection> m_inspection;
-    Told m_told;
-    bool m_pumpPlanned = false;
+    LastReported m_reported;
+    bool m_pumpScheduled = false;
     /// Something was done; the next picture does not wait.
     bool m_dirty = true;
-    ShownFrame m_shown;
+    FrameSlot m_frames;
     /// Expires with the engine, for what is still planned then.
     std::shared_ptr<LabEngine*> m_self = std::make_shared<LabEngine*>(this);
 };

@@ -14,36 +14,36 @@ namespace swimscope::session {
 namespace {
 
 /// Calls `each` with every node of ours that runs.
-template <typename Each>
-void forEachNode(const sim::LabWorld& world, Each each) {
+template <typename Visitor>
+void forEachNode(const sim::LabWorld& world, Visitor visit) {
     for (std::size_t i = 0; i < world.truth().size(); ++i) {
         if (const swim::Node* node = world.node(static_cast<sim::HostId>(i + 1))) {
-            each(*node);
+            visit(*node);
         }
     }
 }
 
-CommonVerdicts verdictsOf(const sim::LabWorld& world, const sim::Notes& notes) {
+VerdictCalculator makeVerdictCalculator(const sim::LabWorld& world, const sim::LabJournal& notes) {
     std::size_t running = 0;
     forEachNode(world, [&running](const swim::Node&) { ++running; });
-    return {notes.beliefs(), notes.marks(), running, world.now()};
+    return {notes.stateTally(), notes.marks(), running, world.now()};
 }
 
-const swim::Node* viewedNode(const sim::LabWorld& world, sim::HostId viewpoint) {
+const swim::Node* viewpointNode(const sim::LabWorld& world, sim::HostId viewpoint) {
     const bool known = viewpoint != sim::kNoHost && viewpoint <= world.truth().size();
     return known ? world.node(viewpoint) : nullptr;
 }
 
 /// What a host's node knows of itself, or else the first one that lists it; of very many, some are
 /// asked.
-std::optional<swim::Member> rowAbout(const sim::LabWorld& world, sim::HostId id) {
-    constexpr std::size_t kAsked = 128;
+std::optional<swim::Member> findMember(const sim::LabWorld& world, sim::HostId id) {
+    constexpr std::size_t kMaxSearched = 128;
     const std::string& name = world.truth().host(id).name;
     std::optional<swim::Member> row;
-    if (const swim::Node* own = world.node(id)) {
-        row = own->find(name);
+    if (const swim::Node* hostNode = world.node(id)) {
+        row = hostNode->find(name);
     }
-    for (std::size_t i = 0; !row && i < std::min(kAsked, world.truth().size()); ++i) {
+    for (std::size_t i = 0; !row && i < std::min(kMaxSearched, world.truth().size()); ++i) {
         if (const swim::Node* node = world.node(static_cast<sim::HostId>(i + 1))) {
             row = node->find(name);
         }
@@ -53,15 +53,15 @@ std::optional<swim::Member> rowAbout(const sim::LabWorld& world, sim::HostId id)
 
 /// Of a program from outside nothing is known but what our nodes believe; one that they have
 /// forgotten was dead before. Who still suspects it while others hold it dead has not heard it yet.
-LabTruth truthOfOutside(const LabNode& node) {
+HostStatus inferExternalState(const LabNode& node) {
     constexpr auto kDead = static_cast<std::size_t>(swim::State::Dead);
-    switch (node.common.verdict) {
+    switch (node.verdict.verdict) {
         case diagnosis::Verdict::Dead:
-            return LabTruth::Killed;
+            return HostStatus::Killed;
         case diagnosis::Verdict::Left:
-            return LabTruth::Left;
+            return HostStatus::Left;
         case diagnosis::Verdict::Suspect:
-            return node.against[kDead] > 0 ? LabTruth::Killed : node.truth;
+            return node.stateCounts[kDead] > 0 ? HostStatus::Killed : node.truth;
         case diagnosis::Verdict::Alive:
         case diagnosis::Verdict::Unknown:
             break;
@@ -70,64 +70,68 @@ LabTruth truthOfOutside(const LabNode& node) {
 }
 
 /// From everybody's view: the common verdicts, and the suspicions that end first.
-void drawFromAll(const sim::LabWorld& world, const std::vector<LabBelief>& beliefs,
-                 std::vector<LabNode>& nodes) {
+void fillCombinedView(const sim::LabWorld& world, const std::vector<LabReportedState>& states,
+                      std::vector<LabNode>& nodes) {
     for (LabNode& node : nodes) {
-        node.belief = stateOf(node.common);
-        if (node.outside) {
-            const auto row = rowAbout(world, node.id);
+        node.reportedState = toSwimState(node.verdict);
+        if (node.external) {
+            const auto row = findMember(world, node.id);
             node.incarnation = row ? row->incarnation : 0;
         }
     }
-    for (const LabBelief& belief : beliefs) {
+    for (const LabReportedState& entry : states) {
         const swim::Node* observer =
-            belief.state == swim::State::Suspect ? world.node(belief.observer) : nullptr;
+            entry.state == swim::State::Suspect ? world.node(entry.observer) : nullptr;
         if (observer != nullptr) {
-            showSooner(nodes[sim::indexOf(belief.subject)].suspicion,
-                       suspicionOf(observer->table(),
-                                   sim::rowOf(world, observer->table(), belief.subject)));
+            keepEarlierSuspicion(
+                nodes[sim::indexOf(entry.subject)].suspicion,
+                findSuspicion(observer->table(),
+                              sim::findSlot(world, observer->table(), entry.subject)));
         }
     }
 }
 
-void drawNodes(const sim::LabWorld& world, const sim::Notes& notes, LabFrame& frame) {
-    CommonVerdicts verdicts = verdictsOf(world, notes);
-    const swim::Node* viewed = viewedNode(world, frame.viewpoint);
-    const HostOf hostOf = [&world](std::string_view name) { return world.truth().find(name); };
+void fillNodes(const sim::LabWorld& world, const sim::LabJournal& notes, LabFrame& frame) {
+    VerdictCalculator verdicts = makeVerdictCalculator(world, notes);
+    const swim::Node* viewed = viewpointNode(world, frame.viewpoint);
+    const HostLookup findHost = [&world](std::string_view name) {
+        return world.truth().find(name);
+    };
     frame.nodes.resize(world.truth().size());
     for (std::size_t i = 0; i < frame.nodes.size(); ++i) {
         LabNode& node = frame.nodes[i];
         node.id = static_cast<sim::HostId>(i + 1);
-        node.outside = world.truth().host(node.id).outside;
-        node.truth = truthOf(world, node.id);
-        node.against = notes.beliefs().against(node.id);
-        const swim::Node* own = world.node(node.id);
-        if (node.truth != LabTruth::NotStarted) {
-            node.common = verdicts.about(node.id, own != nullptr);
+        node.external = world.truth().host(node.id).external;
+        node.truth = hostStatus(world, node.id);
+        node.stateCounts = notes.stateTally().stateCounts(node.id);
+        const swim::Node* hostNode = world.node(node.id);
+        if (node.truth != HostStatus::NotStarted) {
+            node.verdict = verdicts.verdictFor(node.id, hostNode != nullptr);
         }
-        if (node.outside) {
-            node.truth = truthOfOutside(node);
+        if (node.external) {
+            node.truth = inferExternalState(node);
         }
-        if (own != nullptr) {
-            drawClockwork(*own, hostOf, node);
+        if (hostNode != nullptr) {
+            fillProbeState(*hostNode, findHost, node);
         }
         if (viewed != nullptr) {
-            drawBelief(viewed->table(), sim::rowOf(world, viewed->table(), node.id), node);
+            fillReportedState(viewed->table(), sim::findSlot(world, viewed->table(), node.id),
+                              node);
         }
     }
 }
 
-void drawMessages(const sim::LabWorld& world, LabFrame& frame) {
+void fillMessages(const sim::LabWorld& world, LabFrame& frame) {
     world.forEachMessage([&frame](const sim::MessageView& message) {
-        if (frame.messages.size() >= kMaxShownMessages) {
-            ++frame.messagesLeftOut;
+        if (frame.messages.size() >= kMaxFrameMessages) {
+            ++frame.omittedMessages;
             return;
         }
-        frame.messages.push_back(sim::asShown(message));
+        frame.messages.push_back(sim::toLabMessage(message));
     });
 }
 
-void drawFigures(const sim::LabWorld& world, const sim::Notes& notes, LabFrame& frame) {
+void fillMetrics(const sim::LabWorld& world, const sim::LabJournal& notes, LabFrame& frame) {
     frame.now = world.now();
     frame.end = frame.now;
     frame.steps = world.steps();
@@ -139,22 +143,24 @@ void drawFigures(const sim::LabWorld& world, const sim::Notes& notes, LabFrame& 
 }
 
 /// A host that no running node lists any more, as it was made.
-swim::Member forgottenMember(const sim::LabWorld& world, sim::HostId id) {
+swim::Member makeReapedMember(const sim::LabWorld& world, sim::HostId id) {
     swim::Member member;
-    member.identity = swim::Identity::of(
-        {world.truth().host(id).name, world.addressOf(id), {}, world.options().of(id).versions});
+    member.identity = swim::Identity::create({world.truth().host(id).name,
+                                              world.addressOf(id),
+                                              {},
+                                              world.options().optionsFor(id).versions});
     return member;
 }
 
 }  // namespace
 
-std::vector<swim::Member> membersSeenBy(const sim::LabWorld& world, const sim::Notes& notes,
-                                        sim::HostId viewpoint) {
+std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world, const sim::LabJournal& notes,
+                                           sim::HostId viewpoint) {
     if (viewpoint != sim::kNoHost) {
-        const swim::Node* node = viewedNode(world, viewpoint);
+        const swim::Node* node = viewpointNode(world, viewpoint);
         return node != nullptr ? node->members() : std::vector<swim::Member>();
     }
-    CommonVerdicts verdicts = verdictsOf(world, notes);
+    VerdictCalculator verdicts = makeVerdictCalculator(world, notes);
     // What was noted last of each: about when most came to believe what they do.
     std::vector<base::Instant> since(world.truth().size() + 1);
     for (const sim::Mark& mark : notes.marks()) {
@@ -165,12 +171,12 @@ std::vector<swim::Member> membersSeenBy(const sim::LabWorld& world, const sim::N
     std::vector<swim::Member> members;
     for (std::size_t i = 0; i < world.truth().size(); ++i) {
         const auto id = static_cast<sim::HostId>(i + 1);
-        const auto state = world.truth().host(id).life > 0
-                               ? stateOf(verdicts.about(id, world.node(id) != nullptr))
+        const auto state = world.truth().host(id).generation > 0
+                               ? toSwimState(verdicts.verdictFor(id, world.node(id) != nullptr))
                                : std::nullopt;
         if (state) {
-            auto row = rowAbout(world, id);
-            members.push_back(row ? *std::move(row) : forgottenMember(world, id));
+            auto row = findMember(world, id);
+            members.push_back(row ? *std::move(row) : makeReapedMember(world, id));
             members.back().state = *state;
             members.back().since = since[id];
         }
@@ -178,42 +184,44 @@ std::vector<swim::Member> membersSeenBy(const sim::LabWorld& world, const sim::N
     return members;
 }
 
-std::shared_ptr<LabFrame> LabPicture::frame(const sim::LabWorld& world, const sim::Notes& notes,
-                                            sim::HostId viewpoint) {
+std::shared_ptr<LabFrame> LabFrameBuilder::build(const sim::LabWorld& world,
+                                                 const sim::LabJournal& notes,
+                                                 sim::HostId viewpoint) {
     auto frame = std::make_shared<LabFrame>();
     frame->number = ++m_number;
     frame->viewpoint = viewpoint;
-    drawFigures(world, notes, *frame);
-    drawNodes(world, notes, *frame);
-    drawKeys(world, notes, *frame);
-    drawMessages(world, *frame);
-    keepIdentities(world);
-    keepLinks(m_links, world.network(), world.options().link, frame->nodes.size());
-    keepBeliefs(notes, frame->nodes.size());
+    fillMetrics(world, notes, *frame);
+    fillNodes(world, notes, *frame);
+    fillKeys(world, notes, *frame);
+    fillMessages(world, *frame);
+    updateIdentities(world);
+    updateLinks(m_links, world.network(), world.options().link, frame->nodes.size());
+    updateReportedStates(notes, frame->nodes.size());
     if (viewpoint == sim::kNoHost) {
-        drawFromAll(world, *m_beliefs, frame->nodes);
+        fillCombinedView(world, *m_states, frame->nodes);
     }
     if (m_options == nullptr) {
         m_options = std::make_shared<const LabOptions>(sim::optionValues(world.options().node));
     }
     frame->identities = m_identities;
-    frame->beliefs = m_beliefs;
-    frame->beliefsLeftOut = m_beliefsLeftOut;
+    frame->reportedStates = m_states;
+    frame->statesTruncated = m_statesTruncated;
     frame->links = m_links;
     frame->options = m_options;
     return frame;
 }
 
-void LabPicture::drawKeys(const sim::LabWorld& world, const sim::Notes& notes, LabFrame& frame) {
-    m_keys.learn(notes.keys());
+void LabFrameBuilder::fillKeys(const sim::LabWorld& world, const sim::LabJournal& notes,
+                               LabFrame& frame) {
+    m_keys.merge(notes.keys());
     for (LabNode& node : frame.nodes) {
-        if (const swim::Node* own = world.node(node.id)) {
-            node.keys = m_keys.of(own->security().keyring);
+        if (const swim::Node* hostNode = world.node(node.id)) {
+            node.keys = m_keys.assignNumbers(hostNode->security().keyring);
         }
     }
 }
 
-void LabPicture::keepIdentities(const sim::LabWorld& world) {
+void LabFrameBuilder::updateIdentities(const sim::LabWorld& world) {
     const std::size_t size = world.truth().size();
     bool same = m_identities != nullptr && m_identities->size() == size;
     for (std::size_t i = 0; same && i < size; ++i) {
@@ -232,13 +240,13 @@ void LabPicture::keepIdentities(const sim::LabWorld& world) {
     m_identities = std::move(identities);
 }
 
-void LabPicture::keepBeliefs(const sim::Notes& notes, std::size_t hosts) {
-    const sim::BeliefTally& tally = notes.beliefs();
-    if (m_beliefs == nullptr || m_beliefChanges != tally.changes()) {
-        const BeliefList list = listBeliefs(tally, hosts);
-        m_beliefs = list.beliefs;
-        m_beliefsLeftOut = list.leftOut;
-        m_beliefChanges = tally.changes();
+void LabFrameBuilder::updateReportedStates(const sim::LabJournal& notes, std::size_t hosts) {
+    const sim::StateTally& tally = notes.stateTally();
+    if (m_states == nullptr || m_stateChanges != tally.changes()) {
+        const ReportedStateList list = listReportedStates(tally, hosts);
+        m_states = list.states;
+        m_statesTruncated = list.truncated;
+        m_stateChanges = tally.changes();
     }
 }
 

@@ -12,27 +12,27 @@ namespace swimscope::session {
 
 /// Makes frames of a lab's world. Keeps what has not changed since the last one, so that frames
 /// share it.
-class LabPicture {
+class LabFrameBuilder {
 public:
     /// Everything that there is to see now; how time stands is its run's to say.
-    std::shared_ptr<LabFrame> frame(const sim::LabWorld& world, const sim::Notes& notes,
+    std::shared_ptr<LabFrame> build(const sim::LabWorld& world, const sim::LabJournal& notes,
                                     sim::HostId viewpoint);
     /// The next frame is of another world.
-    void forget() {
-        m_beliefs = nullptr;
+    void reset() {
+        m_states = nullptr;
         m_keys = {};
     }
 
 private:
-    void drawKeys(const sim::LabWorld& world, const sim::Notes& notes, LabFrame& frame);
-    void keepIdentities(const sim::LabWorld& world);
-    void keepBeliefs(const sim::Notes& notes, std::size_t hosts);
+    void fillKeys(const sim::LabWorld& world, const sim::LabJournal& notes, LabFrame& frame);
+    void updateIdentities(const sim::LabWorld& world);
+    void updateReportedStates(const sim::LabJournal& notes, std::size_t hosts);
 
     std::uint64_t m_number = 0;
     std::shared_ptr<const std::vector<LabIdentity>> m_identities;
-    std::shared_ptr<const std::vector<LabBelief>> m_beliefs;
-    bool m_beliefsLeftOut = false;
-    std::uint64_t m_beliefChanges = 0;
+    std::shared_ptr<const std::vector<LabReportedState>> m_states;
+    bool m_statesTruncated = false;
+    std::uint64_t m_stateChanges = 0;
     std::shared_ptr<const sim::LabLinks> m_links;
     std::shared_ptr<const LabOptions> m_options;
     /// Those of the notes, and what guests brought.
@@ -40,7 +40,7 @@ private:
 };
 
 /// The table of a host, or the common verdicts about everybody for kNoHost.
-std::vector<swim::Member> membersSeenBy(const sim::LabWorld& world, const sim::Notes& notes,
-                                        sim::HostId viewpoint);
+std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world, const sim::LabJournal& notes,
+                                           sim::HostId viewpoint);
 
 }  // namespace swimscope::session

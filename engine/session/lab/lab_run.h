@@ -12,22 +12,22 @@
 namespace swimscope::session {
 
 /// Who hears what comes of a LabRun.
-class LabAudience {
+class LabRunListener {
 public:
-    virtual ~LabAudience() = default;
+    virtual ~LabRunListener() = default;
     /// A node said it.
-    virtual void heard(sim::HostId observer, const observe::Event& event) = 0;
-    virtual void report(observe::Event event) = 0;
-    virtual void answer(swim::CommandId id, bool ok, base::Words text) = 0;
-    void answer(swim::CommandId id, const base::Status& status, base::Words done) {
-        answer(id, static_cast<bool>(status),
-               status ? std::move(done) : base::Words(status.error()));
+    virtual void onNodeEvent(sim::HostId observer, const observe::SessionEvent& event) = 0;
+    virtual void report(observe::SessionEvent event) = 0;
+    virtual void reply(swim::CommandId id, bool ok, base::LocalizedText text) = 0;
+    void reply(swim::CommandId id, const base::Status& status, base::LocalizedText successText) {
+        reply(id, static_cast<bool>(status),
+              status ? std::move(successText) : base::LocalizedText(status.error()));
     }
     /// The world is another one. What was told to have happened at `undoneFrom` or later did not
     /// happen in it.
-    virtual void jumped(base::Instant undoneFrom) = 0;
+    virtual void onSeek(base::Instant undoneFrom) = 0;
     /// The figures and the table that were told last are not how things stand.
-    virtual void catchUp() = 0;
+    virtual void refresh() = 0;
 };
 
 /// How the world of a lab comes about and goes on: a simulation, whose time can be stopped, sped up
@@ -41,24 +41,25 @@ public:
     /// sentence.
     virtual base::Status bind() = 0;
     /// Makes the world, which may take a while.
-    virtual void make() = 0;
+    virtual void create() = 0;
     virtual void begin() = 0;
     virtual void close() = 0;
 
     /// Once it has been made; a jump makes another one.
     virtual const sim::LabWorld& world() const = 0;
-    virtual const sim::Notes& notes() const = 0;
+    virtual const sim::LabJournal& notes() const = 0;
     /// The world's time as a date.
     virtual std::chrono::system_clock::time_point date() const = 0;
 
     /// An error is one sentence, and nothing has been done.
-    virtual base::Status intervene(const sim::Intervention& intervention) = 0;
+    virtual base::Status applyAction(const sim::LabAction& action) = 0;
     /// Everything that is about time. Answers.
     virtual void control(swim::CommandId id, const LabCommand& command) = 0;
     /// Whether nodes can be asked that by their own commands, apart from interventions.
-    virtual bool takes(const Command& command) const = 0;
+    virtual bool supports(const SessionCommand& command) const = 0;
     /// Answers, or lets the node.
-    virtual void ask(swim::CommandId id, sim::HostId host, const Command& command) = 0;
+    virtual void sendToNode(swim::CommandId id, sim::HostId host,
+                            const SessionCommand& command) = 0;
 
     /// Goes on for a slice.
     virtual void work() = 0;
@@ -69,7 +70,7 @@ public:
     /// There is work that should not wait for the next picture.
     virtual bool isBusy() const = 0;
     /// Adds what only it knows: how time stands, marks, branches, what runs beside it.
-    virtual void show(LabFrame& frame) = 0;
+    virtual void fillFrame(LabFrame& frame) = 0;
 };
 
 }  // namespace swimscope::session

@@ -9,7 +9,7 @@ namespace swimscope::session {
 
 namespace {
 
-const char* timingWord(swim::Timing timing) {
+const char* timingName(swim::Timing timing) {
     switch (timing) {
         case swim::Timing::Lan:
             return "lan";
@@ -21,36 +21,36 @@ const char* timingWord(swim::Timing timing) {
     return "lan";
 }
 
-std::string shareWord(double share) {
+std::string formatPercent(double share) {
     char text[32];
     std::snprintf(text, sizeof text, "%.9g%%", share * 100);
     return text;
 }
 
-std::string linkLines(const sim::Link& link) {
-    std::string text = "link latency " + sim::latencyText(link.latency) + "\n";
+std::string formatLinkLines(const sim::Link& link) {
+    std::string text = "link latency " + sim::formatLatency(link.latency) + "\n";
     if (link.loss > 0) {
-        text += "link loss " + shareWord(link.loss) + "\n";
+        text += "link loss " + formatPercent(link.loss) + "\n";
     }
     if (link.duplicate > 0) {
-        text += "link duplicate " + shareWord(link.duplicate) + "\n";
+        text += "link duplicate " + formatPercent(link.duplicate) + "\n";
     }
     if (link.reorder > 0) {
-        text += "link reorder " + shareWord(link.reorder) + " by " +
-                sim::durationText(link.reorderBy) + "\n";
+        text += "link reorder " + formatPercent(link.reorder) + " by " +
+                sim::formatScriptDuration(link.reorderBy) + "\n";
     }
     return text;
 }
 
 }  // namespace
 
-std::string labScript(const LabSettings& settings) {
+std::string makeLabScript(const LabSettings& settings) {
     if (!settings.script.empty()) {
         return settings.script;
     }
     std::string text = "nodes " + std::to_string(settings.nodes.value_or(50)) + "\n";
     text += "seed " + std::to_string(settings.seed.value_or(1)) + "\n";
-    text += std::string("timing ") + timingWord(settings.timing) + "\n";
+    text += std::string("timing ") + timingName(settings.timing) + "\n";
     for (const base::Bytes& key : settings.keys) {
         text += "secret " + base::toHex(key) + "\n";
     }
@@ -58,7 +58,7 @@ std::string labScript(const LabSettings& settings) {
         text += "label " + settings.label + "\n";
     }
     text += settings.converged ? "start converged\n" : "start cold\n";
-    text += linkLines(settings.link);
+    text += formatLinkLines(settings.link);
     for (const auto& [name, value] : settings.options) {
         text += "option " + name + " " + value + "\n";
     }
@@ -70,15 +70,14 @@ namespace {
 /// What a live lab cannot do, before anything is read.
 base::Status checkLive(const LabSettings& settings) {
     if (!settings.savedRun.empty()) {
-        return base::Error{base::sentence("a saved run plays in a simulation, not in a live lab")};
+        return base::Error{base::phrase("a saved run plays in a simulation, not in a live lab")};
     }
-    if (settings.dialect != "plain" && settings.dialect != "serf") {
-        return base::Error{
-            base::sentence("a live lab speaks plain or serf, not {0}", settings.dialect)};
+    if (settings.app != "plain" && settings.app != "serf") {
+        return base::Error{base::phrase("a live lab speaks plain or serf, not {0}", settings.app)};
     }
     const auto address = base::IpAddress::parse(settings.bind);
     if (!address || address->isUnspecified()) {
-        return base::Error{base::sentence(
+        return base::Error{base::phrase(
             "a live lab listens on one address of this computer, such as 10.0.0.5, not {0}",
             settings.bind)};
     }
@@ -86,20 +85,20 @@ base::Status checkLive(const LabSettings& settings) {
 }
 
 base::Status checkLive(const sim::Script& script) {
-    if (!script.entries.empty() || !script.atTheEnd.empty()) {
+    if (!script.entries.empty() || !script.finalAssertions.empty()) {
         return base::Error{
-            base::sentence("a script with times plays in a simulation; in a live lab it may only "
-                           "say how the cluster is made")};
+            base::phrase("a script with times plays in a simulation; in a live lab it may only "
+                         "say how the cluster is made")};
     }
     if (script.cluster.nodes > kMaxLiveNodes) {
         return base::Error{
-            base::sentence("a live lab has at most {0} nodes of its own", kMaxLiveNodes)};
+            base::phrase("a live lab has at most {0} nodes of its own", kMaxLiveNodes)};
     }
     return {};
 }
 
 /// Between two programs of one computer lies what the computer puts there, unless more is asked.
-void forRealWires(sim::Script& script) {
+void removeDefaultLatency(sim::Script& script) {
     if (script.cluster.link.latency == sim::Link{}.latency) {
         script.cluster.link.latency = {};
     }
@@ -107,18 +106,18 @@ void forRealWires(sim::Script& script) {
 
 }  // namespace
 
-base::Result<CheckedLab> checkLab(LabSettings settings) {
-    CheckedLab checked;
+base::Result<LabConfig> parseLabConfig(LabSettings settings) {
+    LabConfig checked;
     if (settings.live) {
         if (auto status = checkLive(settings); !status) {
             return base::Error{status.error()};
         }
         if (settings.script.empty() && !settings.nodes) {
-            settings.nodes = kUsualLiveNodes;
+            settings.nodes = kDefaultLiveNodes;
         }
     }
     if (settings.savedRun.empty()) {
-        checked.run.script = labScript(settings);
+        checked.run.script = makeLabScript(settings);
         checked.run.overrides = {settings.nodes, settings.seed};
     } else {
         auto run = sim::readRun(settings.savedRun);
@@ -127,28 +126,28 @@ base::Result<CheckedLab> checkLab(LabSettings settings) {
         }
         checked.run = *std::move(run);
     }
-    auto script = sim::scriptOf(checked.run);
+    auto script = sim::parseSavedScript(checked.run);
     if (!script) {
         return base::Error{script.error()};
     }
     if ((*script)->cluster.nodes > kMaxLabNodes) {
-        return base::Error{base::sentence("a lab has at most {0} nodes", kMaxLabNodes)};
+        return base::Error{base::phrase("a lab has at most {0} nodes", kMaxLabNodes)};
     }
     if (settings.live) {
         if (auto status = checkLive(**script); !status) {
             return base::Error{status.error()};
         }
         auto real = std::make_shared<sim::Script>(**script);
-        forRealWires(*real);
+        removeDefaultLatency(*real);
         script = std::shared_ptr<const sim::Script>(std::move(real));
     }
     checked.script = *std::move(script);
-    checked.given = std::move(settings);
+    checked.settings = std::move(settings);
     return checked;
 }
 
-base::Status usableLab(const LabSettings& settings) {
-    const auto checked = checkLab(settings);
+base::Status validateLab(const LabSettings& settings) {
+    const auto checked = parseLabConfig(settings);
     return checked ? base::Status() : base::Error{checked.error()};
 }
 

@@ -8,7 +8,7 @@ namespace swimscope::session {
 
 namespace {
 
-class LabSession final : public EngineSession<LabEngine, CheckedLab, Lab> {
+class LabSession final : public EngineSession<LabEngine, LabConfig, Lab> {
 public:
     using EngineSession::EngineSession;
 
@@ -19,7 +19,7 @@ public:
 }  // namespace
 
 base::Result<std::unique_ptr<Lab>> startLab(LabSettings settings, std::function<void()> onWake) {
-    auto checked = checkLab(std::move(settings));
+    auto checked = parseLabConfig(std::move(settings));
     if (!checked) {
         return base::Error{checked.error()};
     }

@@ -6,73 +6,77 @@
 
 namespace swimscope::session {
 
-void LabWhy::keep(sim::Decision decision) {
+void LabDecisionLog::add(sim::Decision decision) {
     if (sim::isDecision(decision.event)) {
-        decision.number = ++m_heard;
+        decision.number = ++m_lastNumber;
         Store& store = sim::isRoutine(decision.event) ? m_routine : m_rare;
-        store.keep(std::move(decision));
+        store.add(std::move(decision));
     }
 }
 
-void LabWhy::startFrom(std::vector<sim::Decision> decisions) {
-    forget();
+void LabDecisionLog::assign(std::vector<sim::Decision> decisions) {
+    clear();
     for (sim::Decision& decision : decisions) {
-        keep(std::move(decision));
+        add(std::move(decision));
     }
 }
 
-void LabWhy::Store::keep(sim::Decision one) {
-    if (!one.helpers) {
-        one.helpers = sim::helpersAsked(unexplained.empty() ? nullptr : &unexplained.back(), one);
+void LabDecisionLog::Store::add(sim::Decision decision) {
+    if (!decision.helpers) {
+        decision.helpers =
+            sim::indirectProbeCount(unexplained.empty() ? nullptr : &unexplained.back(), decision);
     }
-    unexplained.push_back(std::move(one));
-    if (unexplained.size() > kMaxShownSteps) {
+    unexplained.push_back(std::move(decision));
+    if (unexplained.size() > kMaxFrameSteps) {
         unexplained.pop_front();
     }
 }
 
-void LabWhy::forget() {
+void LabDecisionLog::clear() {
     m_routine = {};
     m_rare = {};
-    m_steps = std::make_shared<const std::vector<sim::LabStep>>();
+    m_steps = std::make_shared<const std::vector<sim::LabDecision>>();
 }
 
-bool LabWhy::Store::explain(const SpeakerOf& speakerOf) {
+bool LabDecisionLog::Store::explain(const ContextLookup& findContext) {
     bool changed = false;
-    for (const sim::Decision& one : unexplained) {
-        const Speaker speaker = speakerOf(one.observer);
-        auto why = sim::explain(one.event, {speaker.name, *speaker.options, one.known, one.at,
-                                            speaker.nameAt, one.helpers, speaker.nodeName});
-        if (why) {
-            steps.emplace_back(one.number,
-                               sim::LabStep{one.at, one.observer, *std::move(why), one.about});
+    for (const sim::Decision& decision : unexplained) {
+        const NodeContext context = findContext(decision.observer);
+        auto explanation = sim::explain(
+            decision.event, {context.name, *context.options, decision.memberCount, decision.at,
+                             context.nameAt, decision.helpers, context.nodeName});
+        if (explanation) {
+            steps.emplace_back(decision.number,
+                               sim::LabDecision{decision.at, decision.observer,
+                                                *std::move(explanation), decision.subjects});
             changed = true;
         }
     }
     unexplained.clear();
-    while (steps.size() > kMaxShownSteps) {
+    while (steps.size() > kMaxFrameSteps) {
         steps.pop_front();
     }
     return changed;
 }
 
-std::shared_ptr<const std::vector<sim::LabStep>> LabWhy::explain(const SpeakerOf& speakerOf) {
-    const bool routine = m_routine.explain(speakerOf);
-    const bool rare = m_rare.explain(speakerOf);
+std::shared_ptr<const std::vector<sim::LabDecision>> LabDecisionLog::explain(
+    const ContextLookup& findContext) {
+    const bool routine = m_routine.explain(findContext);
+    const bool rare = m_rare.explain(findContext);
     if (!routine && !rare) {
         return m_steps;
     }
-    auto steps = std::make_shared<std::vector<sim::LabStep>>();
+    auto steps = std::make_shared<std::vector<sim::LabDecision>>();
     steps->reserve(m_routine.steps.size() + m_rare.steps.size());
-    auto usual = m_routine.steps.begin();
+    auto routineStep = m_routine.steps.begin();
     for (const auto& [number, step] : m_rare.steps) {
-        for (; usual != m_routine.steps.end() && usual->first < number; ++usual) {
-            steps->push_back(usual->second);
+        for (; routineStep != m_routine.steps.end() && routineStep->first < number; ++routineStep) {
+            steps->push_back(routineStep->second);
         }
         steps->push_back(step);
     }
-    for (; usual != m_routine.steps.end(); ++usual) {
-        steps->push_back(usual->second);
+    for (; routineStep != m_routine.steps.end(); ++routineStep) {
+        steps->push_back(routineStep->second);
     }
     m_steps = std::move(steps);
     return m_steps;

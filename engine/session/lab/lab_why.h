@@ -18,10 +18,10 @@ namespace swimscope::session {
 
 /// Keeps what was decided since the last picture and puts into words what the next one shows, and
 /// no more than that.
-class LabWhy {
+class LabDecisionLog {
 public:
     /// Who an observer is, at the time of explaining.
-    struct Speaker {
+    struct NodeContext {
         std::string name;
         const swim::Options* options = nullptr;
         /// Who is found at an address; empty for strangers.
@@ -29,33 +29,33 @@ public:
         /// What its node is called, where that is not `name`.
         std::string nodeName = {};
     };
-    using SpeakerOf = std::function<Speaker(sim::HostId observer)>;
+    using ContextLookup = std::function<NodeContext(sim::HostId observer)>;
 
     /// Takes what is a decision.
-    void keep(sim::Decision decision);
-    void forget();
+    void add(sim::Decision decision);
+    void clear();
     /// What was decided before instead of what is kept: from another viewpoint or after a jump.
-    void startFrom(std::vector<sim::Decision> decisions);
+    void assign(std::vector<sim::Decision> decisions);
     /// The last steps, oldest first.
-    std::shared_ptr<const std::vector<sim::LabStep>> explain(const SpeakerOf& speakerOf);
+    std::shared_ptr<const std::vector<sim::LabDecision>> explain(const ContextLookup& findContext);
 
-    std::shared_ptr<const std::vector<sim::LabStep>> steps() const { return m_steps; }
+    std::shared_ptr<const std::vector<sim::LabDecision>> steps() const { return m_steps; }
 
 private:
     struct Store {
-        void keep(sim::Decision one);
-        bool explain(const SpeakerOf& speakerOf);
+        void add(sim::Decision decision);
+        bool explain(const ContextLookup& findContext);
 
         std::deque<sim::Decision> unexplained;
         /// By the number of each, which grows.
-        std::deque<std::pair<std::uint64_t, sim::LabStep>> steps;
+        std::deque<std::pair<std::uint64_t, sim::LabDecision>> steps;
     };
 
     Store m_routine;
     Store m_rare;
-    std::uint64_t m_heard = 0;
-    std::shared_ptr<const std::vector<sim::LabStep>> m_steps =
-        std::make_shared<const std::vector<sim::LabStep>>();
+    std::uint64_t m_lastNumber = 0;
+    std::shared_ptr<const std::vector<sim::LabDecision>> m_steps =
+        std::make_shared<const std::vector<sim::LabDecision>>();
 };
 
 }  // namespace swimscope::session

@@ -13,11 +13,11 @@ namespace swimscope::session {
 namespace {
 
 /// Whom an event is about, as its teller knows it now; null for events about nobody.
-const swim::Member* memberIn(const swim::Event& event) {
+const swim::Member* eventMember(const swim::Event& event) {
     return std::visit(
-        [](const auto& one) -> const swim::Member* {
-            if constexpr (requires { one.member; }) {
-                return &one.member;
+        [](const auto& item) -> const swim::Member* {
+            if constexpr (requires { item.member; }) {
+                return &item.member;
             } else {
                 return nullptr;
             }
@@ -27,22 +27,22 @@ const swim::Member* memberIn(const swim::Event& event) {
 
 }  // namespace
 
-LiveCluster::LiveCluster(net::Loop& loop, LiveOptions options, Heard heard)
+LiveCluster::LiveCluster(net::Loop& loop, LiveClusterOptions options, EventHandler handler)
     : m_loop(loop),
       m_options(std::move(options)),
-      m_heard(std::move(heard)),
-      m_wires(m_options.cluster.link, drawSeed(),
-              {[this](sim::MessageKind kind, bool lost) {
-                   m_notes.sent(kind);
-                   if (lost) {
-                       m_notes.lost(kind);
-                   }
-               },
-               [this](const base::Endpoint& from) {
-                   return std::any_of(m_peers.begin(), m_peers.end(), [&](const Peer& peer) {
-                       return peer.host != nullptr && peer.host->dials(from);
-                   });
-               }}),
+      m_onEvent(std::move(handler)),
+      m_network(m_options.cluster.link, randomSeed(),
+                {[this](sim::MessageKind kind, bool lost) {
+                     m_notes.countSent(kind);
+                     if (lost) {
+                         m_notes.countLost(kind);
+                     }
+                 },
+                 [this](const base::Endpoint& from) {
+                     return std::any_of(m_peers.begin(), m_peers.end(), [&](const Peer& peer) {
+                         return peer.host != nullptr && peer.host->hasDialedFrom(from);
+                     });
+                 }}),
       m_nextPort(m_options.address.isLoopback() ? kLivePort : kDefaultPort) {
     m_truth.lossy = m_options.cluster.link.loss > 0;
 }
@@ -59,16 +59,16 @@ base::Status LiveCluster::bind() {
 }
 
 /// At the next free port: a host that comes back at another address must not get its old one.
-base::Status LiveCluster::bindSomewhere(LiveHost& host) {
+base::Status LiveCluster::bindFreePort(LiveHost& host) {
     for (int i = 0; i < kLivePortTries; ++i) {
         if (host.bind({m_options.address, m_nextPort++})) {
-            m_wires.place(host.id(), host.address(), /*outside=*/false);
+            m_network.attach(host.id(), host.address(), /*external=*/false);
             return {};
         }
     }
     base::Status status = host.bind({m_options.address, 0});
     if (status) {
-        m_wires.place(host.id(), host.address(), /*outside=*/false);
+        m_network.attach(host.id(), host.address(), /*external=*/false);
     }
     return status;
 }
@@ -79,7 +79,7 @@ void LiveCluster::start() {
         const auto id = static_cast<sim::HostId>(i + 1);
         boot(id);
         if (id > 1) {
-            command(id, swim::Join{{addressOf(1).toString()}}, sim::kOwnJoin);
+            command(id, swim::Join{{addressOf(1).toString()}}, sim::kInternalJoinId);
         }
     }
 }
@@ -94,8 +94,8 @@ void LiveCluster::close() {
 }
 
 const swim::Node* LiveCluster::node(sim::HostId id) const {
-    const LiveHost* host = ours(id);
-    return host != nullptr && host->running() ? &host->node() : nullptr;
+    const LiveHost* host = ownHost(id);
+    return host != nullptr && host->isRunning() ? &host->node() : nullptr;
 }
 
 const base::Endpoint& LiveCluster::addressOf(sim::HostId id) const {
@@ -103,111 +103,114 @@ const base::Endpoint& LiveCluster::addressOf(sim::HostId id) const {
     return peer.host != nullptr ? peer.host->address() : peer.address;
 }
 
-bool LiveCluster::isLate(sim::HostId id) const {
-    const LiveHost* host = ours(id);
-    return host != nullptr && (host->slow() || host->blocked());
+bool LiveCluster::isDelayed(sim::HostId id) const {
+    const LiveHost* host = ownHost(id);
+    return host != nullptr && (host->isSlow() || host->isBlocked());
 }
 
 std::uint64_t LiveCluster::datagramsLost(sim::HostId id) const {
-    return ours(id) != nullptr ? ours(id)->datagramsLost() : 0;
+    return ownHost(id) != nullptr ? ownHost(id)->datagramsLost() : 0;
 }
 
-void LiveCluster::forEachMessage(const std::function<void(const sim::MessageView&)>& each) const {
-    for (const LiveFlight& flight : m_wires.flights(m_loop.now())) {
-        each({flight.serial, flight.kind, flight.from, flight.to, flight.sent, flight.arrival,
-              flight.size, flight.bytes});
+void LiveCluster::forEachMessage(const std::function<void(const sim::MessageView&)>& visit) const {
+    for (const LiveMessage& flight : m_network.inFlight(m_loop.now())) {
+        visit({flight.serial, flight.kind, flight.from, flight.to, flight.sent, flight.arrival,
+               flight.size, flight.bytes});
     }
 }
 
-void LiveCluster::onEvent(sim::HostId id, base::Instant now, dialect::DialectNode::AnyEvent event) {
-    if (const auto* said = std::get_if<swim::Event>(&event)) {
-        const auto* outcome = std::get_if<swim::Outcome>(said);
-        if (outcome != nullptr && outcome->id >= sim::kOwnIds) {
-            return ownOutcome(id, *outcome);
+void LiveCluster::onEvent(sim::HostId id, base::Instant now, dialect::AppNode::AnyEvent event) {
+    if (const auto* swimEvent = std::get_if<swim::Event>(&event)) {
+        const auto* result = std::get_if<swim::CommandResult>(swimEvent);
+        if (result != nullptr && result->id >= sim::kInternalCommandId) {
+            return onInternalResult(id, *result);
         }
-        onSwim(id, now, *said);
+        onSwimEvent(id, now, *swimEvent);
     }
-    m_heard(id, now, std::move(event));
+    m_onEvent(id, now, std::move(event));
 }
 
-void LiveCluster::onSwim(sim::HostId id, base::Instant now, const swim::Event& event) {
+void LiveCluster::onSwimEvent(sim::HostId id, base::Instant now, const swim::Event& event) {
     ++m_events;
-    if (const swim::Member* member = memberIn(event)) {
-        meet(*member);
+    if (const swim::Member* member = eventMember(event)) {
+        trackMember(*member);
     }
     const auto* died = std::get_if<swim::Died>(&event);
     const sim::HostId dead = died == nullptr ? sim::kNoHost : m_truth.find(died->member.name());
     // Whether a program from outside really died, nobody here knows.
-    if (dead == sim::kNoHost || ours(dead) != nullptr) {
-        m_statistics.report(m_truth, id, now, event);
+    if (dead == sim::kNoHost || ownHost(dead) != nullptr) {
+        m_statistics.handleEvent(m_truth, id, now, event);
     }
-    m_notes.heard(id, event);
+    m_notes.handleEvent(id, event);
 }
 
 /// Whoever is in a table and is not ours is a program from outside.
-void LiveCluster::meet(const swim::Member& member) {
+void LiveCluster::trackMember(const swim::Member& member) {
     sim::HostId id = m_truth.find(member.name());
     if (id == sim::kNoHost) {
-        if (m_peers.size() >= kMaxLiveNodes + kMaxOutside) {
+        if (m_peers.size() >= kMaxLiveNodes + kMaxExternalNodes) {
             return;
         }
         id = m_truth.add(std::string(member.name()));
-        m_truth.host(id).begin();
-        m_truth.host(id).outside = true;
+        m_truth.host(id).markStarted();
+        m_truth.host(id).external = true;
         m_peers.push_back({nullptr, {}});
-        m_notes.met(id);
+        m_notes.handleHostStarted(id);
     }
     Peer& peer = m_peers[sim::indexOf(id)];
     if (peer.host == nullptr && peer.address != member.identity->address()) {
         peer.address = member.identity->address();
-        m_wires.place(id, peer.address, /*outside=*/true);
+        m_network.attach(id, peer.address, /*external=*/true);
     }
 }
 
-void LiveCluster::ownOutcome(sim::HostId id, const swim::Outcome& outcome) {
-    const std::uint32_t life = ours(id)->life();
-    if (outcome.id == sim::kOwnLeave && outcome.final) {
-        const base::Instant ceiling = m_loop.now() + kExitDrain;
-        later(kExitPoll, [this, id, life, ceiling] { endAfterLeave(id, life, ceiling); });
+void LiveCluster::onInternalResult(sim::HostId id, const swim::CommandResult& result) {
+    const std::uint32_t generation = ownHost(id)->generation();
+    if (result.id == sim::kInternalLeaveId && result.final) {
+        const base::Instant deadline = m_loop.now() + kExitDrain;
+        schedule(kExitPoll,
+                 [this, id, generation, deadline] { stopAfterLeave(id, generation, deadline); });
     }
-    if (outcome.id != sim::kOwnJoin || !outcome.final) {
+    if (result.id != sim::kInternalJoinId || !result.final) {
         return;
     }
-    if (outcome.ok) {
-        return joined();
+    if (result.ok) {
+        return onInitialJoin();
     }
-    later(sim::kJoinRetry, [this, id, life] {
-        const LiveHost& asking = *ours(id);
-        if (asking.running() && asking.life() == life && !asking.leaving() && !asking.paused()) {
-            joinSomebody(id);
+    schedule(sim::kJoinRetry, [this, id, generation] {
+        const LiveHost& joiner = *ownHost(id);
+        if (joiner.isRunning() && joiner.generation() == generation && !joiner.isLeaving() &&
+            !joiner.isPaused()) {
+            joinAnyPeer(id);
         }
     });
 }
 
 /// When the first knows everybody, it tells everybody: who joins in the same instant as others may
 /// else have to wait for the next push/pull to hear of them.
-void LiveCluster::joined() {
+void LiveCluster::onInitialJoin() {
     if (m_joining == 0 || --m_joining > 0) {
         return;
     }
     for (std::size_t i = 1; i < m_peers.size(); ++i) {
         const auto id = static_cast<sim::HostId>(i + 1);
-        if (const LiveHost* host = ours(id); host != nullptr && host->running()) {
-            command(id, swim::Join{{addressOf(1).toString()}}, sim::kOwnIds);
+        if (const LiveHost* host = ownHost(id); host != nullptr && host->isRunning()) {
+            command(id, swim::Join{{addressOf(1).toString()}}, sim::kInternalCommandId);
         }
     }
 }
 
 /// Its last words are let out before its process ends.
-void LiveCluster::endAfterLeave(sim::HostId id, std::uint32_t life, base::Instant ceiling) {
-    const LiveHost& host = *ours(id);
-    if (!host.running() || host.life() != life) {
+void LiveCluster::stopAfterLeave(sim::HostId id, std::uint32_t generation, base::Instant deadline) {
+    const LiveHost& host = *ownHost(id);
+    if (!host.isRunning() || host.generation() != generation) {
         return;
     }
-    if (host.idle() || m_loop.now() >= ceiling) {
-        return end(id);
+    if (host.isIdle() || m_loop.now() >= deadline) {
+        return terminate(id);
     }
-    later(kExitPoll, [this, id, life, ceiling] { endAfterLeave(id, life, ceiling); });
+    schedule(kExitPoll,
+             [this, id, generation, deadline] { stopAfterLeave(id, generation, deadline); });
 }
 
 }  // namespace swimscope::session

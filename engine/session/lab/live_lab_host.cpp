@@ -7,63 +7,63 @@
 namespace swimscope::session {
 
 struct LiveHost::Process {
-    Process(LiveHost& host, swim::Options options, dialect::DialectOptions words,
+    Process(LiveHost& host, swim::Options options, dialect::AppOptions appOptions,
             std::unique_ptr<net::Sockets> sockets)
-        : dialectNode(std::move(options), host.m_plan.secrets.security(),
-                      dialect::makeDialect(host.m_plan.dialect, std::move(words)), drawSeed()),
-          gate(host.m_wires.gateOf(host.m_id, host.m_late)),
-          gated(dialectNode, *gate),
+        : appNode(std::move(options), host.m_config.secrets.security(),
+                  dialect::makeAppProtocol(host.m_config.app, std::move(appOptions)), randomSeed()),
+          gate(host.m_network.makeGate(host.m_id, host.m_processingDelay)),
+          gated(appNode, *gate),
           driver(host.m_loop, std::move(sockets), gated,
                  [&host](base::Instant now) { host.drain(now); }) {}
 
-    dialect::DialectNode dialectNode;
+    dialect::AppNode appNode;
     std::unique_ptr<net::TrafficGate> gate;
     net::GatedMachine gated;
     net::Driver driver;
 };
 
-LiveHost::LiveHost(net::Loop& loop, LiveWires& wires, sim::HostId id, LivePlan plan,
+LiveHost::LiveHost(net::Loop& loop, LiveNetwork& network, sim::HostId id, LiveHostConfig config,
                    OnEvent onEvent)
     : m_loop(loop),
-      m_wires(wires),
+      m_network(network),
       m_id(id),
-      m_plan(std::move(plan)),
+      m_config(std::move(config)),
       m_onEvent(std::move(onEvent)) {}
 
 LiveHost::~LiveHost() = default;
 
-base::Status LiveHost::bind(const base::Endpoint& at) {
-    if (at == m_address) {
-        m_kept.reset();
+base::Status LiveHost::bind(const base::Endpoint& endpoint) {
+    if (endpoint == m_address) {
+        m_portHolder.reset();
     }
-    auto sockets = net::Sockets::bind(m_loop, at);
+    auto sockets = net::Sockets::bind(m_loop, endpoint);
     if (!sockets) {
         return base::Error{sockets.error()};
     }
     m_sockets = *std::move(sockets);
     m_address = m_sockets->local();
-    m_kept.reset();
+    m_portHolder.reset();
     return {};
 }
 
 void LiveHost::start() {
-    ++m_life;
+    ++m_generation;
     m_leaving = false;
-    swim::Options options = m_plan.options;
-    options.name = m_plan.name;
+    swim::Options options = m_config.options;
+    options.name = m_config.name;
     options.advertise = m_address;
     options.bindPort = m_address.port;
-    dialect::DialectOptions words;
-    words.nodeName = m_plan.name;
-    if (!m_plan.meta.empty()) {
-        words.meta = m_plan.meta;
+    dialect::AppOptions appOptions;
+    appOptions.nodeName = m_config.name;
+    if (!m_config.meta.empty()) {
+        appOptions.meta = m_config.meta;
     }
-    words.tags = m_plan.tags;
-    words.retransmitMult = options.retransmitMult;
-    words.seed = drawSeed();
-    m_process = std::make_unique<Process>(*this, std::move(options), std::move(words),
+    appOptions.tags = m_config.tags;
+    appOptions.retransmitMult = options.retransmitMult;
+    appOptions.seed = randomSeed();
+    m_process = std::make_unique<Process>(*this, std::move(options), std::move(appOptions),
                                           std::move(m_sockets));
-    m_process->dialectNode.start(m_loop.now());
+    m_process->appNode.start(m_loop.now());
     m_process->gated.setNow(m_loop.now());
     m_process->driver.start();
 }
@@ -71,24 +71,24 @@ void LiveHost::start() {
 void LiveHost::kill() {
     m_sockets.reset();
     m_process.reset();
-    m_kept = std::make_unique<net::PortHolder>(m_loop, m_address);
+    m_portHolder = std::make_unique<net::PortHolder>(m_loop, m_address);
 }
 
 const swim::Node& LiveHost::node() const {
-    return std::as_const(m_process->dialectNode).node();
+    return std::as_const(m_process->appNode).node();
 }
 
-dialect::DialectNode& LiveHost::dialectNode() {
-    return m_process->dialectNode;
+dialect::AppNode& LiveHost::appNode() {
+    return m_process->appNode;
 }
 
 void LiveHost::command(swim::CommandId id, swim::Command command) {
     m_process->gated.setNow(m_loop.now());
-    m_process->dialectNode.command(m_loop.now(), id, std::move(command));
+    m_process->appNode.command(m_loop.now(), id, std::move(command));
     flush();
 }
 
-void LiveHost::nudge() {
+void LiveHost::wake() {
     m_process->gated.expire(m_loop.now());
     flush();
 }
@@ -98,7 +98,7 @@ void LiveHost::setPaused(bool paused) {
     flush();
 }
 
-bool LiveHost::paused() const {
+bool LiveHost::isPaused() const {
     return m_process != nullptr && m_process->gated.paused();
 }
 
@@ -107,45 +107,46 @@ void LiveHost::setBlocked(bool blocked) {
     flush();
 }
 
-bool LiveHost::blocked() const {
+bool LiveHost::isBlocked() const {
     return m_process != nullptr && m_process->gated.blocked();
 }
 
-void LiveHost::setLate(const sim::Latency& late) {
-    m_late = late;
-    if (m_process != nullptr && !slow()) {
-        m_process->gated.hurry(m_loop.now());
+void LiveHost::setProcessingDelay(const sim::Latency& delay) {
+    m_processingDelay = delay;
+    if (m_process != nullptr && !isSlow()) {
+        m_process->gated.clearInputDelay(m_loop.now());
         flush();
     }
 }
 
 bool LiveHost::dropMessage(std::uint64_t serial) {
-    const bool held = m_process != nullptr && m_process->gated.drop(serial);
-    if (held) {
+    const bool found = m_process != nullptr && m_process->gated.drop(serial);
+    if (found) {
         flush();
     }
-    return held;
+    return found;
 }
 
 bool LiveHost::delayMessage(std::uint64_t serial, base::Duration by) {
-    const bool held = m_process != nullptr && m_process->gated.delay(serial, by);
-    if (held) {
+    const bool found = m_process != nullptr && m_process->gated.delay(serial, by);
+    if (found) {
         flush();
     }
-    return held;
+    return found;
 }
 
-bool LiveHost::dials(const base::Endpoint& from) const {
-    return m_process != nullptr && m_process->driver.dials(from);
+bool LiveHost::hasDialedFrom(const base::Endpoint& from) const {
+    return m_process != nullptr && m_process->driver.hasOutboundFrom(from);
 }
 
-bool LiveHost::idle() const {
-    return m_process == nullptr || m_process->driver.idle();
+bool LiveHost::isIdle() const {
+    return m_process == nullptr || m_process->driver.isIdle();
 }
 
 std::uint64_t LiveHost::datagramsLost() const {
-    return m_process == nullptr ? 0
-                                : m_process->driver.datagramsLost() + m_process->gated.overflowed();
+    return m_process == nullptr
+               ? 0
+               : m_process->driver.droppedPackets() + m_process->gated.overflowCount();
 }
 
 void LiveHost::flush() {
@@ -154,8 +155,8 @@ void LiveHost::flush() {
 }
 
 void LiveHost::drain(base::Instant now) {
-    m_process->dialectNode.takeEvents(m_events);
-    for (dialect::DialectNode::AnyEvent& event : m_events) {
+    m_process->appNode.takeEvents(m_events);
+    for (dialect::AppNode::AnyEvent& event : m_events) {
         m_onEvent(now, std::move(event));
     }
     m_events.clear();

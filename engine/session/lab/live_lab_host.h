@@ -19,13 +19,13 @@
 namespace swimscope::session {
 
 /// What is decided before a node of a live lab exists.
-struct LivePlan {
+struct LiveHostConfig {
     std::string name;
     /// Its addresses are filled in.
     swim::Options options;
     sim::Secrets secrets;
     /// "plain" or "serf".
-    std::string dialect = "plain";
+    std::string app = "plain";
     base::Bytes meta;
     dialect::Tags tags;
 };
@@ -35,51 +35,52 @@ struct LivePlan {
 /// It is one class because whatever happens to a process happens to one node and its sockets.
 class LiveHost {
 public:
-    using OnEvent = std::function<void(base::Instant now, dialect::DialectNode::AnyEvent event)>;
+    using OnEvent = std::function<void(base::Instant now, dialect::AppNode::AnyEvent event)>;
 
-    LiveHost(net::Loop& loop, LiveWires& wires, sim::HostId id, LivePlan plan, OnEvent onEvent);
+    LiveHost(net::Loop& loop, LiveNetwork& network, sim::HostId id, LiveHostConfig config,
+             OnEvent onEvent);
     ~LiveHost();
 
     sim::HostId id() const { return m_id; }
-    const LivePlan& plan() const { return m_plan; }
-    const std::string& name() const { return m_plan.name; }
+    const LiveHostConfig& config() const { return m_config; }
+    const std::string& name() const { return m_config.name; }
     /// Where it listens, or did last.
     const base::Endpoint& address() const { return m_address; }
 
     /// Its sockets; an error is one sentence.
-    base::Status bind(const base::Endpoint& at);
+    base::Status bind(const base::Endpoint& endpoint);
     /// A new life on the bound sockets.
     void start();
     /// As kill -9: the sockets are closed at once and nothing is said. Nobody else gets the port as
     /// long as the host may come back to it.
     void kill();
 
-    bool running() const { return m_process != nullptr; }
+    bool isRunning() const { return m_process != nullptr; }
     /// 0 before the first.
-    std::uint32_t life() const { return m_life; }
+    std::uint32_t generation() const { return m_generation; }
     /// Only while it runs.
     const swim::Node& node() const;
-    dialect::DialectNode& dialectNode();
+    dialect::AppNode& appNode();
     void command(swim::CommandId id, swim::Command command);
     /// The dialect was given something to say: lets the node notice.
-    void nudge();
-    void setMeta(base::Bytes meta) { m_plan.meta = std::move(meta); }
+    void wake();
+    void setMeta(base::Bytes meta) { m_config.meta = std::move(meta); }
 
     void setPaused(bool paused);
-    bool paused() const;
+    bool isPaused() const;
     void setBlocked(bool blocked);
-    bool blocked() const;
+    bool isBlocked() const;
     /// No latency ends it.
-    void setLate(const sim::Latency& late);
-    bool slow() const { return m_late != sim::Latency{}; }
+    void setProcessingDelay(const sim::Latency& delay);
+    bool isSlow() const { return m_processingDelay != sim::Latency{}; }
     void setLeaving() { m_leaving = true; }
-    bool leaving() const { return m_leaving; }
+    bool isLeaving() const { return m_leaving; }
 
     bool dropMessage(std::uint64_t serial);
     bool delayMessage(std::uint64_t serial, base::Duration by);
-    bool dials(const base::Endpoint& from) const;
+    bool hasDialedFrom(const base::Endpoint& from) const;
     /// Everything that it said on streams has left.
-    bool idle() const;
+    bool isIdle() const;
     /// That the kernel or we had no room for.
     std::uint64_t datagramsLost() const;
 
@@ -90,18 +91,18 @@ private:
     void flush();
 
     net::Loop& m_loop;
-    LiveWires& m_wires;
+    LiveNetwork& m_network;
     sim::HostId m_id;
-    LivePlan m_plan;
+    LiveHostConfig m_config;
     OnEvent m_onEvent;
     base::Endpoint m_address;
     std::unique_ptr<net::Sockets> m_sockets;
-    std::unique_ptr<net::PortHolder> m_kept;
+    std::unique_ptr<net::PortHolder> m_portHolder;
     std::unique_ptr<Process> m_process;
-    sim::Latency m_late;
-    std::uint32_t m_life = 0;
+    sim::Latency m_processingDelay;
+    std::uint32_t m_generation = 0;
     bool m_leaving = false;
-    std::vector<dialect::DialectNode::AnyEvent> m_events;
+    std::vector<dialect::AppNode::AnyEvent> m_events;
 };
 
 }  // namespace swimscope::session

@@ -13,12 +13,12 @@ namespace {
 
 /// Parties that are no hosts: a node of ours that dialled and judges for both ends; somebody from
 /// outside; and, with the number of one of them, somebody who shares the address of that one.
-constexpr net::StreamParty kOneOfOurs = UINT32_MAX;
-constexpr net::StreamParty kSomebodyOutside = UINT32_MAX - 1;
-constexpr net::StreamParty kAtTheAddressOf = 1u << 31;
+constexpr net::StreamPeerId kLabNodeParty = UINT32_MAX;
+constexpr net::StreamPeerId kAnyExternalParty = UINT32_MAX - 1;
+constexpr net::StreamPeerId kSharedAddressFlag = 1u << 31;
 
-bool isHost(net::StreamParty party) {
-    return party != sim::kNoHost && party < kAtTheAddressOf;
+bool isHost(net::StreamPeerId party) {
+    return party != sim::kNoHost && party < kSharedAddressFlag;
 }
 
 }  // namespace
@@ -26,71 +26,72 @@ bool isHost(net::StreamParty party) {
 /// The gate of one node: says for whom, and leaves the rest to the wires.
 class LiveGate final : public net::TrafficGate {
 public:
-    LiveGate(LiveWires& wires, sim::HostId self, const sim::Latency& late)
-        : m_wires(wires), m_self(self), m_late(late) {}
+    LiveGate(LiveNetwork& network, sim::HostId self, const sim::Latency& processingDelay)
+        : m_network(network), m_self(self), m_processingDelay(processingDelay) {}
 
-    net::Passage leaving(base::Instant now, const base::Endpoint& to,
-                         base::BytesView bytes) override {
-        const sim::HostId receiver = m_wires.at(to);
-        return receiver == sim::kNoHost ? m_wires.judgeStranger(m_self, to.ip, bytes)
-                                        : m_wires.judge(now, m_self, receiver, bytes);
+    net::PacketDecision filterOutgoing(base::Instant now, const base::Endpoint& to,
+                                       base::BytesView bytes) override {
+        const sim::HostId receiver = m_network.hostAt(to);
+        return receiver == sim::kNoHost ? m_network.routeUnknownPacket(m_self, to.ip, bytes)
+                                        : m_network.routePacket(now, m_self, receiver, bytes);
     }
-    net::Passage arriving(base::Instant now, const base::Endpoint& from,
-                          base::BytesView bytes) override {
-        const sim::HostId sender = m_wires.at(from);
+    net::PacketDecision filterIncoming(base::Instant now, const base::Endpoint& from,
+                                       base::BytesView bytes) override {
+        const sim::HostId sender = m_network.hostAt(from);
         if (sender == sim::kNoHost) {
-            return m_wires.judgeStranger(m_self, from.ip, bytes);
+            return m_network.routeUnknownPacket(m_self, from.ip, bytes);
         }
-        if (!m_wires.isOutside(sender)) {
+        if (!m_network.isExternal(sender)) {
             return {};
         }
-        return m_wires.judge(now, sender, m_self, bytes);
+        return m_network.routePacket(now, sender, m_self, bytes);
     }
-    net::StreamParty party(const base::Endpoint& peer, bool dialled) override {
-        return m_wires.party(peer, dialled);
+    net::StreamPeerId identifyPeer(const base::Endpoint& peer, bool dialed) override {
+        return m_network.identifyPeer(peer, dialed);
     }
-    std::optional<base::Duration> piece(base::Instant now, net::StreamParty party, bool leaving,
-                                        std::size_t bytes) override {
-        if (!m_wires.passes(m_self, party)) {
+    std::optional<base::Duration> segmentDelay(base::Instant now, net::StreamPeerId party,
+                                               bool leaving, std::size_t bytes) override {
+        if (!m_network.isReachable(m_self, party)) {
             return std::nullopt;
         }
-        return m_wires.piece(now, m_self, isHost(party) ? party : sim::kNoHost, leaving, bytes);
+        return m_network.routeSegment(now, m_self, isHost(party) ? party : sim::kNoHost, leaving,
+                                      bytes);
     }
-    base::Duration lateness() override { return m_late.draw(m_wires.m_random); }
+    base::Duration inputDelay() override { return m_processingDelay.draw(m_network.m_random); }
 
 private:
-    LiveWires& m_wires;
+    LiveNetwork& m_network;
     sim::HostId m_self;
-    const sim::Latency& m_late;
+    const sim::Latency& m_processingDelay;
 };
 
-LiveWires::LiveWires(sim::Link everywhere, std::uint64_t seed, Listener listener)
-    : m_network(everywhere), m_random(seed), m_listener(std::move(listener)) {}
+LiveNetwork::LiveNetwork(sim::Link defaultLink, std::uint64_t seed, Listener listener)
+    : m_network(defaultLink), m_random(seed), m_listener(std::move(listener)) {}
 
-void LiveWires::place(sim::HostId host, const base::Endpoint& address, bool outside) {
-    const auto former = m_places.find(host);
-    if (former != m_places.end() && m_network.at(former->second) == host) {
+void LiveNetwork::attach(sim::HostId host, const base::Endpoint& address, bool external) {
+    const auto former = m_addresses.find(host);
+    if (former != m_addresses.end() && m_network.at(former->second) == host) {
         m_network.detach(former->second);
     }
-    m_places[host] = address;
+    m_addresses[host] = address;
     m_network.attach(host, address);
-    if (outside) {
-        m_outside.insert(host);
+    if (external) {
+        m_external.insert(host);
     } else {
-        m_inNetwork = !address.ip.isLoopback();
+        m_openToNetwork = !address.ip.isLoopback();
     }
 }
 
-sim::HostId LiveWires::at(const base::Endpoint& address) const {
+sim::HostId LiveNetwork::hostAt(const base::Endpoint& address) const {
     if (const sim::HostId host = m_network.at(address); host != sim::kNoHost) {
         return host;
     }
     sim::HostId found = sim::kNoHost;
-    if (m_inNetwork) {
+    if (m_openToNetwork) {
         return found;
     }
-    for (const sim::HostId host : m_outside) {
-        if (m_places.at(host).port == address.port) {
+    for (const sim::HostId host : m_external) {
+        if (m_addresses.at(host).port == address.port) {
             if (found != sim::kNoHost) {
                 return sim::kNoHost;
             }
@@ -100,99 +101,101 @@ sim::HostId LiveWires::at(const base::Endpoint& address) const {
     return found;
 }
 
-net::Passage LiveWires::judge(base::Instant now, sim::HostId from, sim::HostId to,
-                              base::BytesView bytes) {
+net::PacketDecision LiveNetwork::routePacket(base::Instant now, sim::HostId from, sim::HostId to,
+                                             base::BytesView bytes) {
     ++m_traffic.datagrams;
     m_traffic.datagramBytes += bytes.size();
-    const sim::MessageKind kind = sim::kindOfDatagram(bytes);
-    sim::DatagramFate passage;
-    passage.lost = !m_network.passes(from, to);
+    const sim::MessageKind kind = sim::classifyPacket(bytes);
+    sim::PacketDelivery passage;
+    passage.lost = !m_network.canReach(from, to);
     if (!passage.lost) {
-        passage = sim::passDatagram(m_network.link(from, to), m_random);
+        passage = sim::drawDelivery(m_network.link(from, to), m_random);
     }
     m_listener.sent(kind, passage.lost);
     if (passage.lost) {
         ++m_traffic.datagramsLost;
         return {/*lost=*/true, {}, {}, 0};
     }
-    LiveFlight flight{++m_serial,   kind,
-                      from,         to,
-                      now,          now + std::max(passage.delay, kDrawnFlight),
-                      bytes.size(), base::Bytes(bytes.begin(), bytes.end())};
-    net::Passage passes{false, passage.delay, {}, m_serial};
-    if (passage.twice) {
-        ++m_traffic.datagramsDoubled;
-        passes.copy = passage.secondDelay;
+    LiveMessage message{++m_serial,   kind,
+                        from,         to,
+                        now,          now + std::max(passage.delay, kMinDisplayTime),
+                        bytes.size(), base::Bytes(bytes.begin(), bytes.end())};
+    net::PacketDecision result{false, passage.delay, {}, m_serial};
+    if (passage.duplicated) {
+        ++m_traffic.datagramsDuplicated;
+        result.duplicateDelay = passage.secondDelay;
     }
-    draw(std::move(flight));
-    return passes;
+    recordMessage(std::move(message));
+    return result;
 }
 
 /// No link leads to a stranger; but it may be a program that has been cut off, on another socket.
-net::Passage LiveWires::judgeStranger(sim::HostId self, const base::IpAddress& stranger,
-                                      base::BytesView bytes) {
+net::PacketDecision LiveNetwork::routeUnknownPacket(sim::HostId self, const base::IpAddress& peerIp,
+                                                    base::BytesView bytes) {
     ++m_traffic.datagrams;
     m_traffic.datagramBytes += bytes.size();
-    const bool lost = !passes(self, callerAt(stranger));
+    const bool lost = !isReachable(self, identifyCaller(peerIp));
     m_traffic.datagramsLost += lost ? 1 : 0;
-    m_listener.sent(sim::kindOfDatagram(bytes), lost);
+    m_listener.sent(sim::classifyPacket(bytes), lost);
     return {lost, {}, {}, 0};
 }
 
-net::StreamParty LiveWires::party(const base::Endpoint& peer, bool dialled) {
-    if (dialled) {
+net::StreamPeerId LiveNetwork::identifyPeer(const base::Endpoint& peer, bool dialed) {
+    if (dialed) {
         ++m_traffic.streams;
-        return at(peer);
+        return hostAt(peer);
     }
-    if (m_listener.isDialledByUs(peer)) {
-        return kOneOfOurs;
+    if (m_listener.isDialedByLabNode(peer)) {
+        return kLabNodeParty;
     }
     ++m_traffic.streams;
-    return callerAt(peer.ip);
+    return identifyCaller(peer.ip);
 }
 
 /// Whoever dials does so from a port that says nothing, so the address has to do. Where all are on
 /// this computer, a program that listens on one loopback address may well speak from another.
-net::StreamParty LiveWires::callerAt(const base::IpAddress& ip) const {
-    const std::vector<sim::HostId> there = outsideAt(ip);
-    if (!there.empty()) {
-        return there.size() == 1 ? there.front() : kAtTheAddressOf | there.front();
+net::StreamPeerId LiveNetwork::identifyCaller(const base::IpAddress& ip) const {
+    const std::vector<sim::HostId> hosts = externalHostsAt(ip);
+    if (!hosts.empty()) {
+        return hosts.size() == 1 ? hosts.front() : kSharedAddressFlag | hosts.front();
     }
-    if (m_inNetwork || m_outside.empty()) {
+    if (m_openToNetwork || m_external.empty()) {
         return sim::kNoHost;
     }
-    return m_outside.size() == 1 ? *m_outside.begin() : kSomebodyOutside;
+    return m_external.size() == 1 ? *m_external.begin() : kAnyExternalParty;
 }
 
-std::vector<sim::HostId> LiveWires::outsideAt(const base::IpAddress& ip) const {
-    std::vector<sim::HostId> there;
+std::vector<sim::HostId> LiveNetwork::externalHostsAt(const base::IpAddress& ip) const {
+    std::vector<sim::HostId> hosts;
     std::copy_if(
-        m_outside.begin(), m_outside.end(), std::back_inserter(there),
-        [&](sim::HostId host) { return m_places.at(host).ip.unmapped() == ip.unmapped(); });
-    return there;
+        m_external.begin(), m_external.end(), std::back_inserter(hosts),
+        [&](sim::HostId host) { return m_addresses.at(host).ip.unmapped() == ip.unmapped(); });
+    return hosts;
 }
 
-std::vector<sim::HostId> LiveWires::behind(net::StreamParty party) const {
-    if (party == kOneOfOurs || party == sim::kNoHost) {
+std::vector<sim::HostId> LiveNetwork::resolveParty(net::StreamPeerId party) const {
+    if (party == kLabNodeParty || party == sim::kNoHost) {
         return {};
     }
-    if (party == kSomebodyOutside) {
-        return {m_outside.begin(), m_outside.end()};
+    if (party == kAnyExternalParty) {
+        return {m_external.begin(), m_external.end()};
     }
-    return isHost(party) ? std::vector{party} : outsideAt(m_places.at(party & ~kAtTheAddressOf).ip);
+    return isHost(party) ? std::vector{party}
+                         : externalHostsAt(m_addresses.at(party & ~kSharedAddressFlag).ip);
 }
 
 /// From programs that cannot be told apart it passes only when all of them may: a cut has to be a
 /// cut, and who suffers from it besides is still heard on the socket that it announces.
-bool LiveWires::passes(sim::HostId self, net::StreamParty party) const {
-    const std::vector<sim::HostId> others = behind(party);
-    return std::all_of(others.begin(), others.end(), [this, self](sim::HostId other) {
-        return m_network.passes(self, other) && m_network.passes(other, self);
+bool LiveNetwork::isReachable(sim::HostId self, net::StreamPeerId party) const {
+    const std::vector<sim::HostId> hosts = resolveParty(party);
+    return std::all_of(hosts.begin(), hosts.end(), [this, self](sim::HostId other) {
+        return m_network.canReach(self, other) && m_network.canReach(other, self);
     });
 }
 
-std::optional<base::Duration> LiveWires::piece(base::Instant now, sim::HostId self,
-                                               sim::HostId other, bool leaving, std::size_t bytes) {
+std::optional<base::Duration> LiveNetwork::routeSegment(base::Instant now, sim::HostId self,
+                                                        sim::HostId other, bool leaving,
+                                                        std::size_t bytes) {
     if (other == sim::kNoHost) {
         return base::Duration{};
     }
@@ -200,50 +203,51 @@ std::optional<base::Duration> LiveWires::piece(base::Instant now, sim::HostId se
     const sim::HostId to = leaving ? other : self;
     const sim::Link& link = m_network.link(from, to);
     base::Duration delay = link.latency.draw(m_random);
-    if (sim::happens(link.loss, m_random)) {
+    if (sim::drawChance(link.loss, m_random)) {
         delay += sim::kFirstRetry;
     }
     if (bytes > 0) {
         ++m_traffic.streamMessages;
         m_traffic.streamBytes += bytes;
-        draw({0,
-              sim::MessageKind::Stream,
-              from,
-              to,
-              now,
-              now + std::max(delay, kDrawnFlight),
-              bytes,
-              {}});
+        recordMessage({0,
+                       sim::MessageKind::Stream,
+                       from,
+                       to,
+                       now,
+                       now + std::max(delay, kMinDisplayTime),
+                       bytes,
+                       {}});
     }
     return delay;
 }
 
-void LiveWires::draw(LiveFlight flight) {
-    if (m_flights.size() >= kMaxLiveFlights) {
-        m_flights.pop_front();
+void LiveNetwork::recordMessage(LiveMessage message) {
+    if (m_inFlight.size() >= kMaxLiveMessages) {
+        m_inFlight.pop_front();
     }
-    m_flights.push_back(std::move(flight));
+    m_inFlight.push_back(std::move(message));
 }
 
-const std::deque<LiveFlight>& LiveWires::flights(base::Instant now) const {
-    std::erase_if(m_flights, [now](const LiveFlight& flight) { return flight.arrival <= now; });
-    return m_flights;
+const std::deque<LiveMessage>& LiveNetwork::inFlight(base::Instant now) const {
+    std::erase_if(m_inFlight, [now](const LiveMessage& message) { return message.arrival <= now; });
+    return m_inFlight;
 }
 
-LiveFlight* LiveWires::flight(std::uint64_t serial) {
+LiveMessage* LiveNetwork::findMessage(std::uint64_t serial) {
     const auto found =
-        std::find_if(m_flights.begin(), m_flights.end(),
-                     [serial](const LiveFlight& flight) { return flight.serial == serial; });
-    return serial == 0 || found == m_flights.end() ? nullptr : &*found;
+        std::find_if(m_inFlight.begin(), m_inFlight.end(),
+                     [serial](const LiveMessage& message) { return message.serial == serial; });
+    return serial == 0 || found == m_inFlight.end() ? nullptr : &*found;
 }
 
-void LiveWires::forget(std::uint64_t serial) {
-    std::erase_if(m_flights,
-                  [serial](const LiveFlight& flight) { return flight.serial == serial; });
+void LiveNetwork::removeMessage(std::uint64_t serial) {
+    std::erase_if(m_inFlight,
+                  [serial](const LiveMessage& message) { return message.serial == serial; });
 }
 
-std::unique_ptr<net::TrafficGate> LiveWires::gateOf(sim::HostId host, const sim::Latency& late) {
-    return std::make_unique<LiveGate>(*this, host, late);
+std::unique_ptr<net::TrafficGate> LiveNetwork::makeGate(sim::HostId host,
+                                                        const sim::Latency& processingDelay) {
+    return std::make_unique<LiveGate>(*this, host, processingDelay);
 }
 
 }  // namespace swimscope::session

@@ -17,7 +17,7 @@
 namespace swimscope::session {
 
 /// A datagram or a piece of a stream, as it is drawn.
-struct LiveFlight {
+struct LiveMessage {
     /// 0 for a piece of a stream.
     std::uint64_t serial = 0;
     sim::MessageKind kind = sim::MessageKind::Opaque;
@@ -41,61 +41,63 @@ struct LiveFlight {
 /// its address and is nobody's that we know is cut off with it. Its streams are still accepted by
 /// this computer and then nothing passes, so that to a program that is cut off our nodes seem to
 /// hang.
-class LiveWires {
+class LiveNetwork {
 public:
     struct Listener {
         std::function<void(sim::MessageKind kind, bool lost)> sent;
         /// Whether a stream that one of our nodes dialled comes from that address.
-        std::function<bool(const base::Endpoint& from)> isDialledByUs;
+        std::function<bool(const base::Endpoint& from)> isDialedByLabNode;
     };
 
-    LiveWires(sim::Link everywhere, std::uint64_t seed, Listener listener);
+    LiveNetwork(sim::Link defaultLink, std::uint64_t seed, Listener listener);
 
     sim::Network& network() { return m_network; }
     const sim::Network& network() const { return m_network; }
     base::Random& random() { return m_random; }
     /// The host is found at that address, and no longer at its former one.
-    void place(sim::HostId host, const base::Endpoint& address, bool outside);
+    void attach(sim::HostId host, const base::Endpoint& address, bool external);
     /// kNoHost for a stranger. Where all are on this computer, a program from outside that sends
     /// from another address of it than it announces is known by its port.
-    sim::HostId at(const base::Endpoint& address) const;
-    bool isOutside(sim::HostId host) const { return m_outside.contains(host); }
+    sim::HostId hostAt(const base::Endpoint& address) const;
+    bool isExternal(sim::HostId host) const { return m_external.contains(host); }
 
     /// What is drawn at that time, oldest first.
-    const std::deque<LiveFlight>& flights(base::Instant now) const;
+    const std::deque<LiveMessage>& inFlight(base::Instant now) const;
     /// Null when it is not drawn any more.
-    LiveFlight* flight(std::uint64_t serial);
+    LiveMessage* findMessage(std::uint64_t serial);
     /// Somebody took it out of the air.
-    void forget(std::uint64_t serial);
+    void removeMessage(std::uint64_t serial);
     const sim::Traffic& traffic() const { return m_traffic; }
 
-    std::unique_ptr<net::TrafficGate> gateOf(sim::HostId host, const sim::Latency& late);
+    std::unique_ptr<net::TrafficGate> makeGate(sim::HostId host,
+                                               const sim::Latency& processingDelay);
 
 private:
     friend class LiveGate;
 
-    net::Passage judge(base::Instant now, sim::HostId from, sim::HostId to, base::BytesView bytes);
-    net::Passage judgeStranger(sim::HostId self, const base::IpAddress& stranger,
-                               base::BytesView bytes);
-    net::StreamParty party(const base::Endpoint& peer, bool dialled);
-    std::optional<base::Duration> piece(base::Instant now, sim::HostId self, sim::HostId other,
-                                        bool leaving, std::size_t bytes);
+    net::PacketDecision routePacket(base::Instant now, sim::HostId from, sim::HostId to,
+                                    base::BytesView bytes);
+    net::PacketDecision routeUnknownPacket(sim::HostId self, const base::IpAddress& peerIp,
+                                           base::BytesView bytes);
+    net::StreamPeerId identifyPeer(const base::Endpoint& peer, bool dialed);
+    std::optional<base::Duration> routeSegment(base::Instant now, sim::HostId self,
+                                               sim::HostId other, bool leaving, std::size_t bytes);
     /// Both ways.
-    bool passes(sim::HostId self, net::StreamParty party) const;
-    net::StreamParty callerAt(const base::IpAddress& ip) const;
-    std::vector<sim::HostId> outsideAt(const base::IpAddress& ip) const;
-    std::vector<sim::HostId> behind(net::StreamParty party) const;
-    void draw(LiveFlight flight);
+    bool isReachable(sim::HostId self, net::StreamPeerId party) const;
+    net::StreamPeerId identifyCaller(const base::IpAddress& ip) const;
+    std::vector<sim::HostId> externalHostsAt(const base::IpAddress& ip) const;
+    std::vector<sim::HostId> resolveParty(net::StreamPeerId party) const;
+    void recordMessage(LiveMessage message);
 
     sim::Network m_network;
     base::Random m_random;
     Listener m_listener;
-    std::map<sim::HostId, base::Endpoint> m_places;
-    std::set<sim::HostId> m_outside;
+    std::map<sim::HostId, base::Endpoint> m_addresses;
+    std::set<sim::HostId> m_external;
     /// Our nodes can be reached from other computers.
-    bool m_inNetwork = false;
+    bool m_openToNetwork = false;
     /// Those that are no longer drawn are forgotten when somebody looks.
-    mutable std::deque<LiveFlight> m_flights;
+    mutable std::deque<LiveMessage> m_inFlight;
     std::uint64_t m_serial = 0;
     sim::Traffic m_traffic;
 };

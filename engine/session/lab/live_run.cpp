@@ -10,30 +10,30 @@ namespace swimscope::session {
 
 namespace {
 
-LiveOptions optionsOf(const CheckedLab& settings) {
-    LiveOptions options;
+LiveClusterOptions makeClusterOptions(const LabConfig& settings) {
+    LiveClusterOptions options;
     options.cluster = settings.script->cluster;
-    options.dialect = settings.given.dialect;
-    options.address = *base::IpAddress::parse(settings.given.bind);
+    options.app = settings.settings.app;
+    options.address = *base::IpAddress::parse(settings.settings.bind);
     return options;
 }
 
 /// How somebody joins, in words that can be copied.
-base::Sentence wordsOf(const LabInvitation& invitation, const std::string& dialect) {
+base::Phrase formatInvitation(const LabJoinInfo& invitation, const std::string& app) {
     const std::string address = invitation.address.toString();
-    const std::string bind = invitation.toNetwork ? "" : "--bind 127.0.0.1:7950 ";
+    const std::string bind = invitation.openToNetwork ? "" : "--bind 127.0.0.1:7950 ";
     const std::string label =
         invitation.label.empty() ? "" : " --label \"" + invitation.label + "\"";
-    const std::string example = dialect == "serf" && !invitation.programs.empty()
+    const std::string example = app == "serf" && !invitation.programs.empty()
                                     ? invitation.programs.front().text
                                     : "swimscope-node " + bind + "--join " + address + label;
-    if (invitation.toNetwork) {
-        return base::sentence(
+    if (invitation.openToNetwork) {
+        return base::phrase(
             "Real nodes on real sockets, in real time. Whoever is in this network can join at {0}, "
             "send messages, and is seen by all, for example: {1}",
             address, example);
     }
-    return base::sentence(
+    return base::phrase(
         "Real nodes on real sockets, in real time. Other programs join at {0}, "
         "for example: {1}",
         address, example);
@@ -41,17 +41,17 @@ base::Sentence wordsOf(const LabInvitation& invitation, const std::string& diale
 
 }  // namespace
 
-LiveRun::LiveRun(net::Loop& loop, const CheckedLab& settings, LabAudience& audience)
-    : m_settings(settings),
-      m_audience(audience),
-      m_cluster(loop, optionsOf(settings),
-                [this](sim::HostId host, base::Instant, dialect::DialectNode::AnyEvent event) {
-                    heard(host, std::move(event));
+LiveRun::LiveRun(net::Loop& loop, const LabConfig& settings, LabRunListener& listener)
+    : m_config(settings),
+      m_listener(listener),
+      m_cluster(loop, makeClusterOptions(settings),
+                [this](sim::HostId host, base::Instant, dialect::AppNode::AnyEvent event) {
+                    onNodeEvent(host, std::move(event));
                 }),
-      m_guests(loop, m_cluster, [this](bool separated, base::Sentence sentence) {
-          using Severity = observe::Notice::Severity;
-          m_audience.report(
-              observe::Notice{separated ? Severity::Warning : Severity::Info, std::move(sentence)});
+      m_externalMonitor(loop, m_cluster, [this](bool isolated, base::Phrase text) {
+          using Severity = observe::SessionNotice::Severity;
+          m_listener.report(observe::SessionNotice{isolated ? Severity::Warning : Severity::Info,
+                                                   std::move(text)});
       }) {}
 
 LiveRun::~LiveRun() = default;
@@ -60,104 +60,108 @@ base::Status LiveRun::bind() {
     if (base::Status bound = m_cluster.bind(); !bound) {
         return bound;
     }
-    LabInvitation invitation;
+    LabJoinInfo invitation;
     invitation.address = m_cluster.addressOf(1);
-    invitation.label = m_settings.given.label;
-    invitation.toNetwork = !invitation.address.ip.isLoopback();
-    invitation.programs = guestPrograms(m_settings.given, invitation.address);
-    m_invitation = std::make_shared<const LabInvitation>(std::move(invitation));
-    return m_guests.bind(m_invitation->address.ip);
+    invitation.label = m_config.settings.label;
+    invitation.openToNetwork = !invitation.address.ip.isLoopback();
+    invitation.programs = examplePrograms(m_config.settings, invitation.address);
+    m_invitation = std::make_shared<const LabJoinInfo>(std::move(invitation));
+    return m_externalMonitor.bind(m_invitation->address.ip);
 }
 
 void LiveRun::begin() {
-    m_audience.report(observe::Notice{observe::Notice::Severity::Info,
-                                      wordsOf(*m_invitation, m_settings.given.dialect)});
+    m_listener.report(
+        observe::SessionNotice{observe::SessionNotice::Severity::Info,
+                               formatInvitation(*m_invitation, m_config.settings.app)});
     m_cluster.start();
-    m_guests.start();
+    m_externalMonitor.start();
 }
 
 void LiveRun::close() {
-    m_guests.close();
+    m_externalMonitor.close();
     m_cluster.close();
 }
 
-void LiveRun::heard(sim::HostId host, dialect::DialectNode::AnyEvent event) {
-    const auto* said = std::get_if<swim::Event>(&event);
-    if (said != nullptr && std::holds_alternative<swim::Outcome>(*said)) {
+void LiveRun::onNodeEvent(sim::HostId host, dialect::AppNode::AnyEvent event) {
+    const auto* swimEvent = std::get_if<swim::Event>(&event);
+    if (swimEvent != nullptr && std::holds_alternative<swim::CommandResult>(*swimEvent)) {
         // Only what a person asked for has an id that is not the cluster's own.
-        return m_audience.report(*said);
+        return m_listener.report(*swimEvent);
     }
     // What a message means is the dialect's to say; its bare bytes would say it twice.
-    if (said == nullptr || !std::holds_alternative<swim::MessageReceived>(*said)) {
-        m_audience.heard(
-            host, std::visit([](auto& one) { return observe::Event(std::move(one)); }, event));
+    if (swimEvent == nullptr || !std::holds_alternative<swim::MessageReceived>(*swimEvent)) {
+        m_listener.onNodeEvent(
+            host,
+            std::visit([](auto& item) { return observe::SessionEvent(std::move(item)); }, event));
     }
 }
 
 void LiveRun::control(swim::CommandId id, const LabCommand& command) {
-    if (std::holds_alternative<GoOn>(command)) {
-        return m_audience.answer(id, true, base::sentence("the lab runs, in real time"));
+    if (std::holds_alternative<ResumePlayback>(command)) {
+        return m_listener.reply(id, true, base::phrase("the lab runs, in real time"));
     }
-    m_audience.answer(
+    m_listener.reply(
         id, false,
-        std::holds_alternative<Halt>(command)
-            ? base::sentence("this lab runs in real time, which cannot be stopped; single nodes "
-                             "can be paused")
-            : base::sentence("this lab runs on real sockets in real time: it cannot be stepped, "
-                             "rewound, sped up, branched, compared or saved; a simulation can"));
+        std::holds_alternative<PausePlayback>(command)
+            ? base::phrase("this lab runs in real time, which cannot be stopped; single nodes "
+                           "can be paused")
+            : base::phrase("this lab runs on real sockets in real time: it cannot be stepped, "
+                           "rewound, sped up, branched, compared or saved; a simulation can"));
 }
 
-bool LiveRun::takes(const Command& command) const {
-    return std::holds_alternative<Join>(command) || std::holds_alternative<UserEvent>(command) ||
-           std::holds_alternative<Ping>(command);
+bool LiveRun::supports(const SessionCommand& command) const {
+    return std::holds_alternative<JoinCommand>(command) ||
+           std::holds_alternative<UserEventCommand>(command) ||
+           std::holds_alternative<PingCommand>(command);
 }
 
-void LiveRun::ask(swim::CommandId id, sim::HostId host, const Command& command) {
+void LiveRun::sendToNode(swim::CommandId id, sim::HostId host, const SessionCommand& command) {
     const sim::HostTruth& truth = m_cluster.truth().host(host);
     if (!truth.running || truth.paused) {
-        return m_audience.answer(id, false, base::sentence("{0} does not run", truth.name));
+        return m_listener.reply(id, false, base::phrase("{0} does not run", truth.name));
     }
-    auto asked = forNode(host, command);
-    if (!asked) {
-        return m_audience.answer(id, false, asked.error());
+    auto request = toNodeCommand(host, command);
+    if (!request) {
+        return m_listener.reply(id, false, request.error());
     }
-    m_cluster.command(host, *std::move(asked), id);
+    m_cluster.command(host, *std::move(request), id);
 }
 
-base::Result<swim::Command> LiveRun::forNode(sim::HostId host, const Command& command) {
-    if (const auto* event = std::get_if<UserEvent>(&command)) {
-        auto broadcast = m_cluster.ours(host)->dialectNode().dialect().wrapEvent(
+base::Result<swim::Command> LiveRun::toNodeCommand(sim::HostId host,
+                                                   const SessionCommand& command) {
+    if (const auto* event = std::get_if<UserEventCommand>(&command)) {
+        auto broadcast = m_cluster.ownHost(host)->appNode().protocol().wrapEvent(
             event->name, event->payload, event->coalesce);
         return broadcast ? base::Result<swim::Command>(*std::move(broadcast))
                          : base::Error{broadcast.error()};
     }
-    if (const auto* ping = std::get_if<Ping>(&command)) {
-        swim::Ping asked{ping->node};
+    if (const auto* ping = std::get_if<PingCommand>(&command)) {
+        swim::SendPing request{ping->node};
         if (!ping->address.empty()) {
             const auto to = base::parseIpPort(ping->address, {{}, kDefaultPort});
             if (!to) {
                 return base::Error{to.error()};
             }
-            asked.to = *to;
+            request.to = *to;
         }
-        return swim::Command(std::move(asked));
+        return swim::Command(std::move(request));
     }
     swim::Join join;
-    for (const std::string& seed : std::get<Join>(command).seeds) {
+    for (const std::string& seed : std::get<JoinCommand>(command).seeds) {
         const sim::HostId known = m_cluster.truth().find(seed);
         join.seeds.push_back(known == sim::kNoHost ? seed : m_cluster.addressOf(known).toString());
     }
     return swim::Command(std::move(join));
 }
 
-void LiveRun::show(LabFrame& frame) {
+void LiveRun::fillFrame(LabFrame& frame) {
     const std::vector<sim::Mark>& marks = notes().marks();
     if (m_marks == nullptr || m_marks->size() != marks.size()) {
         m_marks = std::make_shared<const std::vector<sim::Mark>>(marks);
     }
     frame.running = true;
-    frame.invitation = m_invitation;
-    frame.guests = m_guests.guests();
+    frame.joinInfo = m_invitation;
+    frame.externalNodes = m_externalMonitor.externalNodes();
     frame.marks = m_marks;
     frame.branches = m_noBranches;
 }

@@ -15,44 +15,44 @@ namespace swimscope::session {
 class LiveRun final : public LabRun {
 public:
     /// All of them outlive it.
-    LiveRun(net::Loop& loop, const CheckedLab& settings, LabAudience& audience);
+    LiveRun(net::Loop& loop, const LabConfig& settings, LabRunListener& listener);
     ~LiveRun() override;
 
     bool isLive() const override { return true; }
     base::Status bind() override;
-    void make() override {}
+    void create() override {}
     void begin() override;
     void close() override;
 
     const sim::LabWorld& world() const override { return m_cluster; }
-    const sim::Notes& notes() const override { return m_cluster.notes(); }
+    const sim::LabJournal& notes() const override { return m_cluster.notes(); }
     std::chrono::system_clock::time_point date() const override {
         return std::chrono::system_clock::now();
     }
 
-    base::Status intervene(const sim::Intervention& intervention) override {
-        return m_cluster.intervene(intervention);
+    base::Status applyAction(const sim::LabAction& action) override {
+        return m_cluster.applyAction(action);
     }
     void control(swim::CommandId id, const LabCommand& command) override;
-    bool takes(const Command& command) const override;
-    void ask(swim::CommandId id, sim::HostId host, const Command& command) override;
+    bool supports(const SessionCommand& command) const override;
+    void sendToNode(swim::CommandId id, sim::HostId host, const SessionCommand& command) override;
 
     void work() override {}
     bool isRunning() const override { return true; }
     bool isChanging() const override { return true; }
     bool isBusy() const override { return false; }
-    void show(LabFrame& frame) override;
+    void fillFrame(LabFrame& frame) override;
 
 private:
-    void heard(sim::HostId host, dialect::DialectNode::AnyEvent event);
+    void onNodeEvent(sim::HostId host, dialect::AppNode::AnyEvent event);
     /// What a command is to a node; an error is one sentence.
-    base::Result<swim::Command> forNode(sim::HostId host, const Command& command);
+    base::Result<swim::Command> toNodeCommand(sim::HostId host, const SessionCommand& command);
 
-    const CheckedLab& m_settings;
-    LabAudience& m_audience;
+    const LabConfig& m_config;
+    LabRunListener& m_listener;
     LiveCluster m_cluster;
-    GuestWatch m_guests;
-    std::shared_ptr<const LabInvitation> m_invitation;
+    ExternalNodeMonitor m_externalMonitor;
+    std::shared_ptr<const LabJoinInfo> m_invitation;
     /// Shared by frames while nothing changes.
     std::shared_ptr<const std::vector<sim::Mark>> m_marks;
     std::shared_ptr<const std::vector<LabBranch>> m_noBranches =

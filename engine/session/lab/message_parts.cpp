@@ -12,7 +12,7 @@ namespace swimscope::session {
 
 namespace {
 
-using base::sentence;
+using base::phrase;
 using base::verbatim;
 
 std::string addressText(base::BytesView ip, std::uint16_t port) {
@@ -21,62 +21,62 @@ std::string addressText(base::BytesView ip, std::uint16_t port) {
 }
 
 std::string payloadText(base::BytesView bytes) {
-    constexpr std::size_t kShown = 64;
+    constexpr std::size_t kMaxBytes = 64;
     bool plain = true;
-    for (const auto byte : bytes.first(std::min(bytes.size(), kShown))) {
+    for (const auto byte : bytes.first(std::min(bytes.size(), kMaxBytes))) {
         plain = plain && static_cast<unsigned char>(byte) >= 0x20 &&
                 static_cast<unsigned char>(byte) < 0x7f;
     }
-    const base::BytesView shown = bytes.first(std::min(bytes.size(), kShown));
-    std::string text = plain ? std::string(base::asText(shown)) : base::toHex(shown);
-    return bytes.size() > kShown ? text + " (" + std::to_string(bytes.size()) + " bytes)" : text;
+    const base::BytesView prefix = bytes.first(std::min(bytes.size(), kMaxBytes));
+    std::string text = plain ? std::string(base::asText(prefix)) : base::toHex(prefix);
+    return bytes.size() > kMaxBytes ? text + " (" + std::to_string(bytes.size()) + " bytes)" : text;
 }
 
-using Fields = std::vector<std::pair<base::Sentence, base::Sentence>>;
+using Fields = std::vector<std::pair<base::Phrase, base::Phrase>>;
 
-Fields fieldsOf(const wire::Ping& ping) {
-    return {{sentence("sequence number"), verbatim(std::to_string(ping.seqNo))},
-            {sentence("node"), verbatim(std::string(ping.node))},
-            {sentence("from"), verbatim(std::string(ping.sourceNode))}};
+Fields describeFields(const wire::Ping& ping) {
+    return {{phrase("sequence number"), verbatim(std::to_string(ping.seqNo))},
+            {phrase("node"), verbatim(std::string(ping.node))},
+            {phrase("from"), verbatim(std::string(ping.sourceNode))}};
 }
-Fields fieldsOf(const wire::IndirectPing& ping) {
-    return {{sentence("sequence number"), verbatim(std::to_string(ping.seqNo))},
-            {sentence("node"), verbatim(std::string(ping.node))},
-            {sentence("at"), verbatim(addressText(ping.target, ping.port))},
-            {sentence("wants a nack"), ping.nack ? sentence("yes") : sentence("no")},
-            {sentence("from"), verbatim(std::string(ping.sourceNode))}};
+Fields describeFields(const wire::IndirectPing& ping) {
+    return {{phrase("sequence number"), verbatim(std::to_string(ping.seqNo))},
+            {phrase("node"), verbatim(std::string(ping.node))},
+            {phrase("at"), verbatim(addressText(ping.target, ping.port))},
+            {phrase("wants a nack"), ping.nack ? phrase("yes") : phrase("no")},
+            {phrase("from"), verbatim(std::string(ping.sourceNode))}};
 }
-Fields fieldsOf(const wire::Ack& ack) {
-    Fields fields{{sentence("sequence number"), verbatim(std::to_string(ack.seqNo))}};
+Fields describeFields(const wire::Ack& ack) {
+    Fields fields{{phrase("sequence number"), verbatim(std::to_string(ack.seqNo))}};
     if (ack.payload && !ack.payload->empty()) {
-        fields.emplace_back(sentence("payload"), verbatim(payloadText(*ack.payload)));
+        fields.emplace_back(phrase("payload"), verbatim(payloadText(*ack.payload)));
     }
     return fields;
 }
-Fields fieldsOf(const wire::Nack& nack) {
-    return {{sentence("sequence number"), verbatim(std::to_string(nack.seqNo))}};
+Fields describeFields(const wire::Nack& nack) {
+    return {{phrase("sequence number"), verbatim(std::to_string(nack.seqNo))}};
 }
-Fields fieldsOf(const wire::Suspect& suspect) {
-    return {{sentence("node"), verbatim(std::string(suspect.node))},
-            {sentence("incarnation"), verbatim(std::to_string(suspect.incarnation))},
-            {sentence("from"), verbatim(std::string(suspect.from))}};
+Fields describeFields(const wire::Suspect& suspect) {
+    return {{phrase("node"), verbatim(std::string(suspect.node))},
+            {phrase("incarnation"), verbatim(std::to_string(suspect.incarnation))},
+            {phrase("from"), verbatim(std::string(suspect.from))}};
 }
-Fields fieldsOf(const wire::Dead& dead) {
-    return {{sentence("node"), verbatim(std::string(dead.node))},
-            {sentence("incarnation"), verbatim(std::to_string(dead.incarnation))},
-            {sentence("from"), verbatim(std::string(dead.from))}};
+Fields describeFields(const wire::Dead& dead) {
+    return {{phrase("node"), verbatim(std::string(dead.node))},
+            {phrase("incarnation"), verbatim(std::to_string(dead.incarnation))},
+            {phrase("from"), verbatim(std::string(dead.from))}};
 }
-Fields fieldsOf(const wire::Alive& alive) {
-    Fields fields{{sentence("node"), verbatim(std::string(alive.node))},
-                  {sentence("incarnation"), verbatim(std::to_string(alive.incarnation))},
-                  {sentence("at"), verbatim(addressText(alive.addr, alive.port))}};
+Fields describeFields(const wire::Alive& alive) {
+    Fields fields{{phrase("node"), verbatim(std::string(alive.node))},
+                  {phrase("incarnation"), verbatim(std::to_string(alive.incarnation))},
+                  {phrase("at"), verbatim(addressText(alive.addr, alive.port))}};
     if (!alive.meta.empty()) {
-        fields.emplace_back(sentence("metadata"), verbatim(payloadText(alive.meta)));
+        fields.emplace_back(phrase("metadata"), verbatim(payloadText(alive.meta)));
     }
     return fields;
 }
 
-class Parts final : public wire::PacketSink {
+class PartCollector final : public wire::PacketSink {
 public:
     void message(wire::MessageType type, base::BytesView body) override {
         switch (type) {
@@ -95,28 +95,29 @@ public:
             case wire::MessageType::Alive:
                 return add(type, wire::decodeAlive(body, m_scratch));
             default:
-                keep({verbatim(wire::messageTypeName(static_cast<std::uint8_t>(type))),
-                      {{sentence("payload"), verbatim(payloadText(body))}}});
+                append({verbatim(wire::messageTypeName(static_cast<std::uint8_t>(type))),
+                        {{phrase("payload"), verbatim(payloadText(body))}}});
         }
     }
-    void fault(wire::PacketFault fault, const base::Words& why, base::BytesView) override {
-        keep({sentence("unreadable"), {{verbatim(wire::packetFaultName(fault)), why.sentence()}}});
+    void fault(wire::PacketFault fault, const base::LocalizedText& reason,
+               base::BytesView) override {
+        append({phrase("unreadable"), {{verbatim(wire::packetFaultName(fault)), reason.phrase()}}});
     }
 
-    std::vector<LabPart> parts;
+    std::vector<DecodedMessage> parts;
 
 private:
     template <typename T>
     void add(wire::MessageType type, const base::Result<T>& read) {
         if (read) {
-            keep({verbatim(wire::messageTypeName(static_cast<std::uint8_t>(type))),
-                  fieldsOf(*read)});
+            append({verbatim(wire::messageTypeName(static_cast<std::uint8_t>(type))),
+                    describeFields(*read)});
         } else {
-            keep({sentence("unreadable"), {{sentence("why"), read.error().sentence()}}});
+            append({phrase("unreadable"), {{phrase("why"), read.error().phrase()}}});
         }
     }
-    void keep(LabPart part) {
-        if (parts.size() < kMaxShownParts) {
+    void append(DecodedMessage part) {
+        if (parts.size() < kMaxMessageParts) {
             parts.push_back(std::move(part));
         }
     }
@@ -126,10 +127,11 @@ private:
 
 }  // namespace
 
-std::vector<LabPart> messageParts(base::BytesView datagram, const wire::Security& security) {
-    Parts parts;
+std::vector<DecodedMessage> decodeMessageParts(base::BytesView packet,
+                                               const wire::Security& security) {
+    PartCollector parts;
     wire::PacketDecoder decoder;
-    decoder.decode(datagram, security, parts);
+    decoder.decode(packet, security, parts);
     return std::move(parts.parts);
 }
 

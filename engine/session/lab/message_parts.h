@@ -10,6 +10,7 @@ namespace swimscope::session {
 
 /// The messages of a datagram, one after the other, with their fields as people read them. What
 /// cannot be read is a part of the kind "unreadable" that says why.
-std::vector<LabPart> messageParts(base::BytesView datagram, const wire::Security& security);
+std::vector<DecodedMessage> decodeMessageParts(base::BytesView packet,
+                                               const wire::Security& security);
 
 }  // namespace swimscope::session

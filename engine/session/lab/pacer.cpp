@@ -23,16 +23,16 @@ void Pacer::anchor(base::Instant wall, base::Instant virtualNow) {
     m_virtual = virtualNow;
 }
 
-base::Instant Pacer::due(base::Instant wall) const {
+base::Instant Pacer::targetTime(base::Instant wall) const {
     return m_virtual + scaled(std::max(wall - m_wall, base::Duration{}), m_speed);
 }
 
-base::Instant Pacer::wallOf(base::Instant virtualAt) const {
+base::Instant Pacer::toWallTime(base::Instant virtualAt) const {
     return m_wall + scaled(std::max(virtualAt - m_virtual, base::Duration{}), 1 / m_speed);
 }
 
-void Pacer::reached(base::Instant wall, base::Instant virtualNow) {
-    if (due(wall) - virtualNow > scaled(kMaxLag, m_speed)) {
+void Pacer::limitLag(base::Instant wall, base::Instant virtualNow) {
+    if (targetTime(wall) - virtualNow > scaled(kMaxLag, m_speed)) {
         anchor(wall, virtualNow);
     }
 }

@@ -19,11 +19,11 @@ public:
     /// From here on `wall` is `virtualNow`.
     void anchor(base::Instant wall, base::Instant virtualNow);
     /// Where the virtual clock should be.
-    base::Instant due(base::Instant wall) const;
+    base::Instant targetTime(base::Instant wall) const;
     /// When the wall clock gets to a virtual instant; never before the anchor.
-    base::Instant wallOf(base::Instant virtualAt) const;
+    base::Instant toWallTime(base::Instant virtualAt) const;
     /// The run has got to `virtualNow`: gives up what is beyond the lag.
-    void reached(base::Instant wall, base::Instant virtualNow);
+    void limitLag(base::Instant wall, base::Instant virtualNow);
 
 private:
     double m_speed = 1;

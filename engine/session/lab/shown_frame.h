@@ -10,12 +10,13 @@ namespace swimscope::session {
 
 /// The newest picture of a lab, which any thread may look at, and when its maker may make the next
 /// one: at most 60 times a second, and so that most of its time is left for other work.
-class ShownFrame {
+class FrameSlot {
 public:
     /// Any thread.
     std::shared_ptr<const sim::LabFrame> get() const;
     /// `frame` was made from `begun` to `now`.
-    void put(std::shared_ptr<const sim::LabFrame> frame, base::Instant begun, base::Instant now);
+    void put(std::shared_ptr<const sim::LabFrame> frame, base::Instant buildStart,
+             base::Instant now);
     base::Instant nextDue() const { return m_nextDue; }
 
 private:

@@ -8,8 +8,8 @@
 
 namespace swimscope::session {
 
-SimulatedRun::SimulatedRun(net::Loop& loop, const CheckedLab& settings, LabAudience& audience)
-    : m_loop(loop), m_settings(settings), m_audience(audience) {}
+SimulatedRun::SimulatedRun(net::Loop& loop, const LabConfig& settings, LabRunListener& listener)
+    : m_loop(loop), m_config(settings), m_listener(listener) {}
 
 SimulatedRun::~SimulatedRun() = default;
 
@@ -18,26 +18,26 @@ base::Status SimulatedRun::bind() {
     return {};
 }
 
-void SimulatedRun::make() {
-    m_timeline = std::make_unique<sim::Timeline>(m_settings.script, m_settings.run.interventions);
+void SimulatedRun::create() {
+    m_timeline = std::make_unique<sim::Timeline>(m_config.script, m_config.run.actions);
     // One without a name of its own stays what it is called.
-    static_cast<void>(m_timeline->rename(1, m_settings.run.name));
-    m_timeline->setHeard([this](const observe::Report& report) {
+    static_cast<void>(m_timeline->rename(1, m_config.run.name));
+    m_timeline->setEventHandler([this](const observe::EventRecord& report) {
         const auto* event = std::get_if<swim::Event>(&report.event);
         // What nodes were told by interventions is nobody's command.
-        if (event != nullptr && !std::holds_alternative<swim::Outcome>(*event)) {
-            m_audience.heard(report.observer, report.event);
+        if (event != nullptr && !std::holds_alternative<swim::CommandResult>(*event)) {
+            m_listener.onNodeEvent(report.observer, report.event);
         }
     });
 }
 
 void SimulatedRun::begin() {
-    if (m_settings.given.savedRun.empty()) {
-        return setRunning(m_settings.given.running);
+    if (m_config.settings.savedRun.empty()) {
+        return setRunning(m_config.settings.running);
     }
-    seekTo(0, 1, sim::Goal::at(m_settings.run.end), {});
+    seekTo(0, 1, sim::RunGoal::at(m_config.run.end), {});
     if (m_task) {
-        m_task->hash = m_settings.run.hash;
+        m_task->hash = m_config.run.hash;
     }
 }
 
@@ -46,191 +46,193 @@ std::chrono::system_clock::time_point SimulatedRun::date() const {
                          now().time_since_epoch());
 }
 
-base::Status SimulatedRun::intervene(const sim::Intervention& intervention) {
-    abandon();
-    base::Status status = m_timeline->intervene(intervention);
-    branchesChanged();
+base::Status SimulatedRun::applyAction(const sim::LabAction& action) {
+    cancelTask();
+    base::Status status = m_timeline->applyAction(action);
+    invalidateBranches();
     return status;
 }
 
 void SimulatedRun::control(swim::CommandId id, const LabCommand& command) {
-    std::visit(TimeCommandHandler(*this, id), command);
+    std::visit(PlaybackCommandHandler(*this, id), command);
 }
 
-bool SimulatedRun::takes(const Command& command) const {
-    return std::holds_alternative<Join>(command);
+bool SimulatedRun::supports(const SessionCommand& command) const {
+    return std::holds_alternative<JoinCommand>(command);
 }
 
-void SimulatedRun::ask(swim::CommandId id, sim::HostId host, const Command& command) {
+void SimulatedRun::sendToNode(swim::CommandId id, sim::HostId host, const SessionCommand& command) {
     sim::JoinHosts join{host, {}};
-    for (const std::string& seed : std::get<Join>(command).seeds) {
-        join.through.push_back(world().truth().find(seed));
-        if (join.through.back() == sim::kNoHost) {
-            return m_audience.answer(id, false, base::sentence("there is no node named {0}", seed));
+    for (const std::string& seed : std::get<JoinCommand>(command).seeds) {
+        join.seeds.push_back(world().truth().find(seed));
+        if (join.seeds.back() == sim::kNoHost) {
+            return m_listener.reply(id, false, base::phrase("there is no node named {0}", seed));
         }
     }
     const sim::Fault fault(std::move(join));
-    m_audience.answer(id, intervene(fault), base::verbatim(sim::interventionText(fault)));
+    m_listener.reply(id, applyAction(fault), base::verbatim(sim::formatAction(fault)));
 }
 
 bool SimulatedRun::isChanging() const {
-    return m_task || m_running || m_background.busy() || m_background.stale();
+    return m_task || m_running || m_background.isBusy() || m_background.isStale();
 }
 
 bool SimulatedRun::isBusy() const {
-    const base::Instant due = m_pacer.due(m_loop.now());
+    const base::Instant due = m_pacer.targetTime(m_loop.now());
     const auto next = m_timeline->run().next();
-    return m_task || m_background.busy() || (m_running && due > now() && next && *next <= due);
+    return m_task || m_background.isBusy() || (m_running && due > now() && next && *next <= due);
 }
 
 void SimulatedRun::work() {
     if (m_task || m_running) {
-        goOn();
+        advance();
     }
     m_background.work(*m_timeline, m_loop);
-    measure();
+    measureSpeed();
 }
 
 /// Along the branch, or after what is sought, for a slice.
-void SimulatedRun::goOn() {
+void SimulatedRun::advance() {
     const base::Instant begin = m_loop.now();
-    const sim::Goal goal = m_task ? m_task->goal : sim::Goal{m_pacer.due(begin)};
+    const sim::RunGoal goal = m_task ? m_task->goal : sim::RunGoal{m_pacer.targetTime(begin)};
     bool done = false;
     do {
-        done = m_task && m_task->seeks ? m_timeline->work(kLabBudget)
-                                       : m_timeline->advance(goal, kLabBudget);
+        done = m_task && m_task->isSeek ? m_timeline->advanceSeek(kLabBudget)
+                                        : m_timeline->advance(goal, kLabBudget);
     } while (!done && m_loop.now() - begin < kLabSlice);
     if (!m_task) {
-        m_pacer.reached(m_loop.now(), now());
+        m_pacer.limitLag(m_loop.now(), now());
     } else if (done) {
-        taskDone();
+        finishTask();
     }
 }
 
-void SimulatedRun::taskDone() {
+void SimulatedRun::finishTask() {
     const Task task = *std::exchange(m_task, std::nullopt);
-    if (task.seeks) {
-        arrived(task);
+    if (task.isSeek) {
+        finishSeek(task);
     } else {
-        m_audience.catchUp();
+        m_listener.refresh();
     }
     const std::uint64_t hash = m_timeline->run().cluster().traceHash();
     if (task.hash && *task.hash != hash) {
-        m_audience.report(
-            observe::Notice{observe::Notice::Severity::Error,
-                            base::sentence("the saved run does not come out as it did: its "
-                                           "trace hash was {0} and is {1}",
-                                           sim::hashText(*task.hash), sim::hashText(hash))});
+        m_listener.report(observe::SessionNotice{
+            observe::SessionNotice::Severity::Error,
+            base::phrase("the saved run does not come out as it did: its "
+                         "trace hash was {0} and is {1}",
+                         sim::formatHash(*task.hash), sim::formatHash(hash))});
     } else if (task.hash) {
-        m_audience.report(
-            observe::Notice{observe::Notice::Severity::Info,
-                            base::sentence("the saved run came out as it did, trace hash {0}",
-                                           sim::hashText(hash))});
+        m_listener.report(
+            observe::SessionNotice{observe::SessionNotice::Severity::Info,
+                                   base::phrase("the saved run came out as it did, trace hash {0}",
+                                                sim::formatHash(hash))});
     }
     if (task.id != 0) {
-        m_audience.answer(task.id, true, task.done);
+        m_listener.reply(task.id, true, task.resultText);
     }
 }
 
-void SimulatedRun::abandon() {
+void SimulatedRun::cancelTask() {
     if (!m_task) {
         return;
     }
     const Task task = *std::exchange(m_task, std::nullopt);
-    m_timeline->cancel();
-    if (task.seeks) {
-        arrived(task);
+    m_timeline->cancelSeek();
+    if (task.isSeek) {
+        finishSeek(task);
     }
     if (task.id != 0) {
-        m_audience.answer(task.id, false, base::sentence("given up on the way"));
+        m_listener.reply(task.id, false, base::phrase("given up on the way"));
     }
 }
 
 /// At the end of a search, or where it was given up.
-void SimulatedRun::arrived(const Task& task) {
-    branchesChanged();
-    const auto& came = m_timeline->branches()[task.from - 1].interventions;
-    const base::Instant parting = sim::partingOf(came, m_timeline->branch().interventions);
-    m_audience.jumped(std::min(parting, now() + std::chrono::nanoseconds(1)));
+void SimulatedRun::finishSeek(const Task& task) {
+    invalidateBranches();
+    const auto& previousActions = m_timeline->branches()[task.from - 1].actions;
+    const base::Instant divergence =
+        sim::divergenceTime(previousActions, m_timeline->branch().actions);
+    m_listener.onSeek(std::min(divergence, now() + std::chrono::nanoseconds(1)));
 }
 
-void SimulatedRun::seekTo(swim::CommandId id, sim::BranchId branch, const sim::Goal& goal,
-                          base::Words done) {
-    abandon();
+void SimulatedRun::seekTo(swim::CommandId id, sim::BranchId branch, const sim::RunGoal& goal,
+                          base::LocalizedText resultText) {
+    cancelTask();
     setRunning(false);
-    const sim::BranchId wanted = branch == sim::kNoBranch ? m_timeline->branch().id : branch;
-    sought(id, m_timeline->seek(wanted, goal), goal, std::move(done));
+    const sim::BranchId target = branch == sim::kNoBranch ? m_timeline->branch().id : branch;
+    startSeekTask(id, m_timeline->seek(target, goal), goal, std::move(resultText));
 }
 
-void SimulatedRun::sought(swim::CommandId id, const base::Status& status, const sim::Goal& goal,
-                          base::Words done) {
+void SimulatedRun::startSeekTask(swim::CommandId id, const base::Status& status,
+                                 const sim::RunGoal& goal, base::LocalizedText resultText) {
     if (!status) {
-        return m_audience.answer(id, false, status.error());
+        return m_listener.reply(id, false, status.error());
     }
-    m_task = Task{id, goal, /*seeks=*/true, std::move(done), m_timeline->branch().id, std::nullopt};
-    branchesChanged();
+    m_task = Task{
+        id, goal, /*isSeek=*/true, std::move(resultText), m_timeline->branch().id, std::nullopt};
+    invalidateBranches();
 }
 
 void SimulatedRun::setRunning(bool running) {
     m_running = running;
-    m_measured = {m_loop.now(), now(), std::nullopt};
-    m_pacer.anchor(m_measured.wall, m_measured.at);
+    m_speedSample = {m_loop.now(), now(), std::nullopt};
+    m_pacer.anchor(m_speedSample.wall, m_speedSample.at);
 }
 
-void SimulatedRun::measure() {
+void SimulatedRun::measureSpeed() {
     constexpr base::Duration kWindow = std::chrono::milliseconds(500);
     const base::Instant wall = m_loop.now();
-    if (!m_running || wall - m_measured.wall < kWindow) {
+    if (!m_running || wall - m_speedSample.wall < kWindow) {
         return;
     }
-    const double made =
-        base::toSeconds(now() - m_measured.at) / base::toSeconds(wall - m_measured.wall);
-    constexpr double kNearEnough = 0.9;
-    m_measured = {wall, now(),
-                  made < m_pacer.speed() * kNearEnough ? std::optional(made) : std::nullopt};
+    const double speed =
+        base::toSeconds(now() - m_speedSample.at) / base::toSeconds(wall - m_speedSample.wall);
+    constexpr double kTolerance = 0.9;
+    m_speedSample = {wall, now(),
+                     speed < m_pacer.speed() * kTolerance ? std::optional(speed) : std::nullopt};
 }
 
-void SimulatedRun::branchesChanged() {
+void SimulatedRun::invalidateBranches() {
     m_marks = nullptr;
     m_branches = nullptr;
 }
 
-void SimulatedRun::show(LabFrame& frame) {
+void SimulatedRun::fillFrame(LabFrame& frame) {
     const sim::Execution& run = m_timeline->run();
     const sim::Branch& branch = m_timeline->branch();
     frame.running = m_running;
     frame.speed = m_pacer.speed();
-    frame.reached = m_measured.reached;
-    if (m_task && m_task->seeks) {
-        frame.seeking = m_timeline->progress();
+    frame.achievedSpeed = m_speedSample.actualSpeed;
+    if (m_task && m_task->isSeek) {
+        frame.seekProgress = m_timeline->seekProgress();
     }
     frame.hash = run.cluster().traceHash();
     frame.branch = branch.id;
     frame.canUndo = m_timeline->canUndo();
     frame.canRedo = m_timeline->canRedo();
     frame.end = std::max(branch.end.at, now());
-    frame.recent = run.notes().recent().all();
-    frame.lost = run.notes().recentlyLost().all();
-    frame.taskDone = run.player().taskDone();
+    frame.recent = run.log().recent().all();
+    frame.lost = run.log().recentlyLost().all();
+    frame.taskDone = run.player().isTaskDone();
     frame.problems = run.player().failures();
     frame.problems.insert(frame.problems.end(), run.problems().begin(), run.problems().end());
-    if (frame.problems.size() > kMaxShownProblems) {
-        frame.problems.resize(kMaxShownProblems);
+    if (frame.problems.size() > kMaxFrameProblems) {
+        frame.problems.resize(kMaxFrameProblems);
     }
     if (m_marks == nullptr || m_marks->size() != branch.marks.size()) {
         m_marks = std::make_shared<const std::vector<sim::Mark>>(branch.marks);
     }
     if (m_branches == nullptr) {
         auto branches = std::make_shared<std::vector<LabBranch>>();
-        for (const sim::Branch& one : m_timeline->branches()) {
+        for (const sim::Branch& item : m_timeline->branches()) {
             branches->push_back(
-                {one.id, one.parent, one.fork.at, one.end.at, one.name, one.interventions});
+                {item.id, item.parent, item.fork.at, item.end.at, item.name, item.actions});
         }
         m_branches = std::move(branches);
     }
     frame.marks = m_marks;
     frame.branches = m_branches;
-    m_background.show(*m_timeline, m_loop.now(), frame);
+    m_background.fillFrame(*m_timeline, m_loop.now(), frame);
 }
 
 }  // namespace swimscope::session

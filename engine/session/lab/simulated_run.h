@@ -17,75 +17,76 @@ namespace swimscope::session {
 class SimulatedRun final : public LabRun {
 public:
     /// All of them outlive it.
-    SimulatedRun(net::Loop& loop, const CheckedLab& settings, LabAudience& audience);
+    SimulatedRun(net::Loop& loop, const LabConfig& settings, LabRunListener& listener);
     ~SimulatedRun() override;
 
     bool isLive() const override { return false; }
     base::Status bind() override;
-    void make() override;
+    void create() override;
     void begin() override;
     void close() override {}
 
     const sim::LabWorld& world() const override { return m_timeline->run().cluster(); }
-    const sim::Notes& notes() const override { return m_timeline->run().notes().kept(); }
+    const sim::LabJournal& notes() const override { return m_timeline->run().log().journal(); }
     std::chrono::system_clock::time_point date() const override;
 
-    base::Status intervene(const sim::Intervention& intervention) override;
+    base::Status applyAction(const sim::LabAction& action) override;
     void control(swim::CommandId id, const LabCommand& command) override;
-    bool takes(const Command& command) const override;
-    void ask(swim::CommandId id, sim::HostId host, const Command& command) override;
+    bool supports(const SessionCommand& command) const override;
+    void sendToNode(swim::CommandId id, sim::HostId host, const SessionCommand& command) override;
 
     void work() override;
     bool isRunning() const override { return m_running; }
     bool isChanging() const override;
     bool isBusy() const override;
-    void show(LabFrame& frame) override;
+    void fillFrame(LabFrame& frame) override;
 
 private:
-    friend class TimeCommandHandler;
+    friend class PlaybackCommandHandler;
     /// A step or a search that goes on.
     struct Task {
         swim::CommandId id = 0;
-        sim::Goal goal;
-        bool seeks = false;
-        base::Words done;
+        sim::RunGoal goal;
+        bool isSeek = false;
+        base::LocalizedText resultText;
         /// Where the search began.
         sim::BranchId from = sim::kNoBranch;
         /// The trace hash that is expected there.
         std::optional<std::uint64_t> hash;
     };
     /// How fast virtual time really goes.
-    struct Measured {
+    struct SpeedSample {
         base::Instant wall{};
         base::Instant at{};
         /// Only where that is slower than wanted.
-        std::optional<double> reached;
+        std::optional<double> actualSpeed;
     };
 
     base::Instant now() const { return m_timeline->run().cluster().now(); }
     void setRunning(bool running);
-    void seekTo(swim::CommandId id, sim::BranchId branch, const sim::Goal& goal, base::Words done);
-    void sought(swim::CommandId id, const base::Status& status, const sim::Goal& goal,
-                base::Words done);
+    void seekTo(swim::CommandId id, sim::BranchId branch, const sim::RunGoal& goal,
+                base::LocalizedText resultText);
+    void startSeekTask(swim::CommandId id, const base::Status& status, const sim::RunGoal& goal,
+                       base::LocalizedText resultText);
     /// Gives up what goes on.
-    void abandon();
-    void goOn();
-    void taskDone();
-    void arrived(const Task& task);
-    void measure();
+    void cancelTask();
+    void advance();
+    void finishTask();
+    void finishSeek(const Task& task);
+    void measureSpeed();
     /// The timeline stands elsewhere, or its branches have other names or interventions.
-    void branchesChanged();
+    void invalidateBranches();
 
     net::Loop& m_loop;
-    const CheckedLab& m_settings;
-    LabAudience& m_audience;
+    const LabConfig& m_config;
+    LabRunListener& m_listener;
     std::unique_ptr<sim::Timeline> m_timeline;
     std::chrono::system_clock::time_point m_start;
     Pacer m_pacer;
     BackgroundRuns m_background;
     std::optional<Task> m_task;
     bool m_running = false;
-    Measured m_measured;
+    SpeedSample m_speedSample;
     /// Shared by frames while nothing changes.
     std::shared_ptr<const std::vector<sim::Mark>> m_marks;
     std::shared_ptr<const std::vector<LabBranch>> m_branches;

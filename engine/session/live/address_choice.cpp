@@ -15,68 +15,69 @@ namespace {
 
 /// What the kernel tells whenever an interface or an address of this computer comes, goes or
 /// changes.
-class AddressNews {
+class AddressChangeMonitor {
 public:
-    AddressNews() {
-        sockaddr_nl wanted{};
-        wanted.nl_family = AF_NETLINK;
-        wanted.nl_groups = RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR;
-        m_told = ::bind(m_socket, reinterpret_cast<const sockaddr*>(&wanted), sizeof wanted) == 0;
+    AddressChangeMonitor() {
+        sockaddr_nl subscription{};
+        subscription.nl_family = AF_NETLINK;
+        subscription.nl_groups = RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR;
+        m_subscribed = ::bind(m_socket, reinterpret_cast<const sockaddr*>(&subscription),
+                              sizeof subscription) == 0;
     }
-    AddressNews(const AddressNews&) = delete;
-    AddressNews& operator=(const AddressNews&) = delete;
-    ~AddressNews() { ::close(m_socket); }
+    AddressChangeMonitor(const AddressChangeMonitor&) = delete;
+    AddressChangeMonitor& operator=(const AddressChangeMonitor&) = delete;
+    ~AddressChangeMonitor() { ::close(m_socket); }
 
     /// Since the last call, as far as that is known; the first time too.
-    bool any() {
-        bool heard = std::exchange(m_first, false) || !m_told;
+    bool hasChanged() {
+        bool changed = std::exchange(m_first, false) || !m_subscribed;
         std::array<char, 4096> message;
         while (::recv(m_socket, message.data(), message.size(), 0) > 0 || errno == ENOBUFS) {
-            heard = true;
+            changed = true;
         }
-        return heard;
+        return changed;
     }
 
 private:
     const int m_socket =
         ::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE);
-    bool m_told = false;
+    bool m_subscribed = false;
     bool m_first = true;
 };
 
-std::optional<base::Sentence> noteFor(const base::Endpoint& chosen,
-                                      const std::vector<base::IpAddress>& interfaces, bool onlyV4) {
-    std::string others;
+std::optional<base::Phrase> makeNote(const base::Endpoint& chosen,
+                                     const std::vector<base::IpAddress>& interfaces, bool onlyV4) {
+    std::string alternatives;
     for (const base::IpAddress& ip : interfaces) {
-        const bool could = !ip.isLoopback() && !ip.isLinkLocal() && (!onlyV4 || ip.isV4());
-        if (could && ip.unmapped() != chosen.ip) {
-            others += (others.empty() ? "" : ", ") + ip.toString();
+        const bool usable = !ip.isLoopback() && !ip.isLinkLocal() && (!onlyV4 || ip.isV4());
+        if (usable && ip.unmapped() != chosen.ip) {
+            alternatives += (alternatives.empty() ? "" : ", ") + ip.toString();
         }
     }
-    if (others.empty()) {
+    if (alternatives.empty()) {
         return std::nullopt;
     }
-    return base::sentence(
+    return base::phrase(
         "We listen on every address, and tell peers to dial {0}; an advertise address would choose "
         "another one ({1}).",
-        chosen.toString(), others);
+        chosen.toString(), alternatives);
 }
 
-std::optional<base::Sentence> warningFor(const base::IpAddress& ip, bool chosen, bool mayBeDialled,
-                                         bool encrypted) {
-    if (!chosen && ip.isLoopback() && mayBeDialled) {
-        return base::sentence(
+std::optional<base::Phrase> makeWarning(const base::IpAddress& ip, bool autoSelected,
+                                        bool listensExternally, bool encrypted) {
+    if (!autoSelected && ip.isLoopback() && listensExternally) {
+        return base::phrase(
             "Peers are told to dial {0}, which only programs on this computer can, although we "
             "listen for others too.",
             ip.toString());
     }
-    if (chosen && ip.isLoopback()) {
-        return base::sentence(
+    if (autoSelected && ip.isLoopback()) {
+        return base::phrase(
             "This computer has no network address, so only programs on it can reach us at {0}.",
             ip.toString());
     }
     if (!ip.isLoopback() && !net::isPrivate(ip) && !encrypted) {
-        return base::sentence(
+        return base::phrase(
             "{0} is a public address and no gossip key is set: anybody can read along and join.",
             ip.toString());
     }
@@ -88,37 +89,38 @@ std::optional<base::Sentence> warningFor(const base::IpAddress& ip, bool chosen,
 AddressChoice chooseAddress(const base::Endpoint& bound,
                             const std::optional<base::Endpoint>& configured,
                             const std::vector<base::IpAddress>& interfaces, bool encrypted,
-                            const std::optional<base::IpAddress>& towards) {
+                            const std::optional<base::IpAddress>& peer) {
     AddressChoice choice;
     choice.address = bound;
-    bool chosen = false;
+    bool autoSelected = false;
     if (configured) {
         choice.address.ip = configured->ip;
         choice.address.port = configured->port == 0 ? bound.port : configured->port;
     } else if (bound.ip.isUnspecified()) {
-        const auto source = towards ? net::sourceTowards(*towards) : std::nullopt;
+        const auto source = peer ? net::sourceAddressFor(*peer) : std::nullopt;
         // A way on this link alone is none to who is beyond it: the address for that comes later.
-        const bool reaches =
-            source && !source->isLoopback() && (!source->isLinkLocal() || towards->isLinkLocal());
+        const bool usable =
+            source && !source->isLoopback() && (!source->isLinkLocal() || peer->isLinkLocal());
         choice.address.ip =
-            reaches ? *source : net::pickInterface(interfaces, bound.ip.isV4(), towards);
-        chosen = true;
+            usable ? *source : net::pickInterface(interfaces, bound.ip.isV4(), peer);
+        autoSelected = true;
     }
     choice.address.ip = choice.address.ip.unmapped();
-    choice.warning = warningFor(choice.address.ip, chosen, !bound.ip.isLoopback(), encrypted);
-    if (chosen && !choice.warning) {
-        choice.note = noteFor(choice.address, interfaces, bound.ip.isV4());
+    choice.warning =
+        makeWarning(choice.address.ip, autoSelected, !bound.ip.isLoopback(), encrypted);
+    if (autoSelected && !choice.warning) {
+        choice.note = makeNote(choice.address, interfaces, bound.ip.isV4());
     }
     return choice;
 }
 
 std::vector<base::IpAddress> interfaceAddresses() {
-    thread_local AddressNews news;
+    thread_local AddressChangeMonitor monitor;
     thread_local std::vector<base::IpAddress> ips;
     thread_local bool stale = false;
-    if (news.any() || stale) {
+    if (monitor.hasChanged() || stale) {
         errno = 0;
-        const std::vector<InterfaceAddress> found = namedAddresses();
+        const std::vector<InterfaceAddress> found = listInterfaceAddresses();
         // getifaddrs() needs a file descriptor. Its failure does not mean that the addresses are
         // gone.
         stale = found.empty() && (errno == EMFILE || errno == ENFILE || errno == ENOMEM);

@@ -13,9 +13,9 @@ namespace swimscope::session {
 struct AddressChoice {
     base::Endpoint address;
     /// A sentence worth showing: peers cannot reach it, or strangers can.
-    std::optional<base::Sentence> warning;
+    std::optional<base::Phrase> warning;
     /// A sentence about a choice that could have been another one.
-    std::optional<base::Sentence> note;
+    std::optional<base::Phrase> note;
 };
 
 /// The configured address if there is one; else the bound one; for an unspecified bound address the
@@ -26,10 +26,10 @@ struct AddressChoice {
 AddressChoice chooseAddress(const base::Endpoint& bound,
                             const std::optional<base::Endpoint>& configured,
                             const std::vector<base::IpAddress>& interfaces, bool encrypted,
-                            const std::optional<base::IpAddress>& towards = std::nullopt);
+                            const std::optional<base::IpAddress>& peer = std::nullopt);
 
 using net::InterfaceAddress;
-using net::namedAddresses;
+using net::listInterfaceAddresses;
 /// The same without the names. Several follow the addresses of this computer, each of them every
 /// second, so they are only read again when the kernel has told of a change.
 std::vector<base::IpAddress> interfaceAddresses();

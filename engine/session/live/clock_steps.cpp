@@ -8,13 +8,13 @@ namespace swimscope::session {
 namespace {
 
 /// Clocks are read one after the other, and slowly adjusted: less than this means nothing.
-constexpr base::Duration kStep = std::chrono::seconds(1);
+constexpr base::Duration kMinJump = std::chrono::seconds(1);
 /// Clocks are read every second: after such a gap this process was stopped, or its virtual machine.
-constexpr base::Duration kStopped = std::chrono::seconds(10);
+constexpr base::Duration kMaxGap = std::chrono::seconds(10);
 
 }  // namespace
 
-base::Duration threadTime() {
+base::Duration threadCpuTime() {
     timespec time{};
     ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
     return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
@@ -36,20 +36,20 @@ ClockReading readClocks(base::Instant steady) {
     return reading;
 }
 
-bool ClockSteps::slept(const ClockReading& now) {
-    const ClockReading before = std::exchange(m_slept, now);
-    return now.sinceBoot - before.sinceBoot > kStopped ||
-           (now.sinceBoot - before.sinceBoot) - (now.steady - before.steady) > kStep;
+bool ClockJumpDetector::detectSuspend(const ClockReading& now) {
+    const ClockReading before = std::exchange(m_suspendReference, now);
+    return now.sinceBoot - before.sinceBoot > kMaxGap ||
+           (now.sinceBoot - before.sinceBoot) - (now.steady - before.steady) > kMinJump;
 }
 
-bool ClockSteps::wallMoved(const ClockReading& now) {
-    const auto moved =
-        std::chrono::abs(std::chrono::duration_cast<base::Duration>(now.wall - m_wall.wall) -
-                         (now.steady - m_wall.steady));
-    if (moved <= kStep) {
+bool ClockJumpDetector::detectWallClockJump(const ClockReading& now) {
+    const auto moved = std::chrono::abs(
+        std::chrono::duration_cast<base::Duration>(now.wall - m_wallReference.wall) -
+        (now.steady - m_wallReference.steady));
+    if (moved <= kMinJump) {
         return false;
     }
-    m_wall = now;
+    m_wallReference = now;
     return true;
 }
 

@@ -17,23 +17,24 @@ struct ClockReading {
 /// `steady` is the loop's clock.
 ClockReading readClocks(base::Instant steady);
 /// What the calling thread has computed so far; waiting does not count.
-base::Duration threadTime();
+base::Duration threadCpuTime();
 
 /// Notices what a steady clock alone can not tell: that the computer has slept, and that somebody
 /// set its clock. Knows no clock itself.
-class ClockSteps {
+class ClockJumpDetector {
 public:
-    explicit ClockSteps(const ClockReading& first) : m_slept(first), m_wall(first) {}
+    explicit ClockJumpDetector(const ClockReading& first)
+        : m_suspendReference(first), m_wallReference(first) {}
 
     /// Suspended since the last call, the computer or this process alone. Called every second.
-    bool slept(const ClockReading& now);
+    bool detectSuspend(const ClockReading& now);
     /// The wall shows something else than the steady clock lets expect since the last time that
     /// this was so.
-    bool wallMoved(const ClockReading& now);
+    bool detectWallClockJump(const ClockReading& now);
 
 private:
-    ClockReading m_slept;
-    ClockReading m_wall;
+    ClockReading m_suspendReference;
+    ClockReading m_wallReference;
 };
 
 }  // namespace swimscope::session

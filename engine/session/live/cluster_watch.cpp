@@ -16,9 +16,9 @@ namespace {
 
 /// Where our node is reached from this computer: what others are told may be an address of the
 /// network's that leads nowhere from within.
-std::string seedOfOurs(const base::Endpoint& bound, const base::Endpoint& advertised) {
-    const std::vector<base::IpAddress> ours = interfaceAddresses();
-    if (std::find(ours.begin(), ours.end(), advertised.ip) != ours.end()) {
+std::string localPollAddress(const base::Endpoint& bound, const base::Endpoint& advertised) {
+    const std::vector<base::IpAddress> interfaces = interfaceAddresses();
+    if (std::find(interfaces.begin(), interfaces.end(), advertised.ip) != interfaces.end()) {
         return advertised.toString();
     }
     return base::Endpoint{bound.ip.isUnspecified() ? base::IpAddress::v4(127, 0, 0, 1) : bound.ip,
@@ -32,15 +32,15 @@ std::string withoutName(const std::string& seed) {
 }
 
 /// Measured links show what it is, or that it is over.
-bool linksTell(diagnosis::CauseCode cause) {
+bool isLinkRelated(diagnosis::CauseCode cause) {
     using diagnosis::CauseCode;
     switch (cause) {
-        case CauseCode::Doubted:
-        case CauseCode::FalseAccuser:
+        case CauseCode::Suspected:
+        case CauseCode::FalseSuspicions:
         case CauseCode::Flapping:
-        case CauseCode::Split:
-        case CauseCode::CutOff:
-        case CauseCode::Lossy:
+        case CauseCode::Partition:
+        case CauseCode::Isolated:
+        case CauseCode::PacketLoss:
         case CauseCode::LinkBroken:
         case CauseCode::LinkOneWay:
             return true;
@@ -50,51 +50,53 @@ bool linksTell(diagnosis::CauseCode cause) {
 }
 
 /// Something is wrong or undecided, and it may be that only tables tell how it goes on.
-bool isTroubled(const diagnosis::ClusterStatus& status) {
+bool needsAttention(const diagnosis::ClusterStatus& status) {
     return status.headline.severity != diagnosis::Severity::Info || status.undecidedUntil;
 }
 
 }  // namespace
 
-ClusterWatch::ClusterWatch(net::Loop& loop, CheckedSettings settings, Tell tell)
+ClusterMonitor::ClusterMonitor(net::Loop& loop, SessionConfig settings, EventHandler onEvent)
     : m_loop(loop),
       m_settings(std::move(settings)),
-      m_tell(std::move(tell)),
-      m_record(loop, m_settings.given.recordFile, m_tell),
-      m_lost(drawSeed()),
-      m_findsLost(m_settings.given.findsLost || m_settings.given.contact != ContactLevel::Peek),
-      m_levelSince(loop.now()) {}
+      m_report(std::move(onEvent)),
+      m_analyzer(loop, m_settings.settings.stateFile, m_report),
+      m_addressLookup(randomSeed()),
+      m_lookupEnabled(m_settings.settings.lookUpFailed ||
+                      m_settings.settings.mode != AccessMode::ObserveTcp),
+      m_modeSince(loop.now()) {}
 
-ClusterWatch::~ClusterWatch() = default;
+ClusterMonitor::~ClusterMonitor() = default;
 
-base::Status ClusterWatch::bind() {
+base::Status ClusterMonitor::bind() {
     auto sockets = bindSockets();
     if (!sockets) {
         return base::Error{sockets.error()};
     }
-    auto security = makeSecurity(m_settings.given);
+    auto security = makeSecurity(m_settings.settings);
     if (!security) {
         return base::Error{security.error()};
     }
     m_bound = (*sockets)->local();
-    m_self = ownAddress(m_bound);
-    watch::Options options;
+    m_self = selectSelfAddress(m_bound);
+    watch::PollerOptions options;
     options.self = m_self;
-    options.otherSelf = otherSelf();
-    options.strangers = m_settings.given.everywhere ? options.strangers : kMaxStrangers;
-    if (m_settings.given.tuneWatch) {
-        m_settings.given.tuneWatch(options);
+    options.otherSelf = secondarySelfAddress();
+    options.maxOutsideHosts =
+        m_settings.settings.allowAnySubnet ? options.maxOutsideHosts : kMaxOutOfSubnetHosts;
+    if (m_settings.settings.tunePoller) {
+        m_settings.settings.tunePoller(options);
     }
-    m_watcher = std::make_unique<watch::Watcher>(options, *std::move(security), drawSeed());
-    const std::string& dns = m_settings.given.dnsConfig;
+    m_poller = std::make_unique<watch::Poller>(options, *std::move(security), randomSeed());
+    const std::string& dns = m_settings.settings.dnsConfig;
     m_driver = std::make_unique<net::Driver>(
-        m_loop, *std::move(sockets), *m_watcher, [this](base::Instant now) { drain(now); },
+        m_loop, *std::move(sockets), *m_poller, [this](base::Instant now) { drain(now); },
         dns.empty() ? net::kResolvConf : dns);
     return {};
 }
 
 /// Unless we are told better, one socket for both families, where this computer has both.
-base::Result<std::unique_ptr<net::Sockets>> ClusterWatch::bindSockets() {
+base::Result<std::unique_ptr<net::Sockets>> ClusterMonitor::bindSockets() {
     if (m_settings.bind.ip.isUnspecified() && m_settings.bind.port == 0) {
         auto both = net::Sockets::bind(m_loop, {base::IpAddress::parse("::").value(), 0});
         if (both) {
@@ -106,72 +108,72 @@ base::Result<std::unique_ptr<net::Sockets>> ClusterWatch::bindSockets() {
 
 /// Where members can ping us: what the settings say, the bound address, or the one by which packets
 /// leave for the cluster.
-base::Endpoint ClusterWatch::ownAddress(base::Endpoint bound) const {
-    if (bound.ip.isUnspecified() && !m_settings.advertise && m_settings.towards) {
-        if (const auto source = net::sourceTowards(*m_settings.towards)) {
+base::Endpoint ClusterMonitor::selectSelfAddress(base::Endpoint bound) const {
+    if (bound.ip.isUnspecified() && !m_settings.advertise && m_settings.clusterIp) {
+        if (const auto source = net::sourceAddressFor(*m_settings.clusterIp)) {
             return {*source, bound.port};
         }
     }
     if (bound.ip.isUnspecified()) {
         bound.ip = m_settings.bind.ip;
     }
-    std::optional<base::Endpoint> told = m_settings.advertise;
-    if (told && m_settings.given.contact == ContactLevel::Join) {
+    std::optional<base::Endpoint> advertise = m_settings.advertise;
+    if (advertise && m_settings.settings.mode == AccessMode::Join) {
         // The port is our node's.
-        told->port = 0;
+        advertise->port = 0;
     }
-    const bool chooses = bound.ip.isUnspecified() && !told;
-    return chooseAddress(bound, told,
-                         chooses ? interfaceAddresses() : std::vector<base::IpAddress>(),
-                         !m_settings.given.keys.empty())
+    const bool autoSelect = bound.ip.isUnspecified() && !advertise;
+    return chooseAddress(bound, advertise,
+                         autoSelect ? interfaceAddresses() : std::vector<base::IpAddress>(),
+                         !m_settings.settings.keys.empty())
         .address;
 }
 
 /// Members of a name with addresses of both families are asked from each of them.
-std::optional<base::Endpoint> ClusterWatch::otherSelf() const {
+std::optional<base::Endpoint> ClusterMonitor::secondarySelfAddress() const {
     if (m_settings.advertise || !m_bound.ip.isV6() || !m_bound.ip.isUnspecified()) {
         return std::nullopt;
     }
     // Addresses of documentation (RFC 5737, RFC 3849): no route but the default one leads there.
-    const auto world = base::IpAddress::parse(m_self.ip.isV4() ? "2001:db8::1" : "192.0.2.1");
+    const auto probeTarget = base::IpAddress::parse(m_self.ip.isV4() ? "2001:db8::1" : "192.0.2.1");
     const base::Endpoint other =
-        chooseAddress(m_bound, std::nullopt, interfaceAddresses(), false, world).address;
+        chooseAddress(m_bound, std::nullopt, interfaceAddresses(), false, probeTarget).address;
     const bool isOther = other.ip.isV4() != m_self.ip.isV4() && !other.ip.isLoopback();
     return isOther ? std::optional(other) : std::nullopt;
 }
 
-void ClusterWatch::start() {
-    m_record.start();
-    m_record.liveAt(interfaceAddresses());
-    seekTheKnown();
+void ClusterMonitor::start() {
+    m_analyzer.start();
+    m_analyzer.setLocalAddresses(interfaceAddresses());
+    addRestoredSeeds();
     m_driver->start();
     m_started = true;
-    if (m_settings.given.begins) {
-        sweepOn();
+    if (m_settings.settings.autoStart) {
+        startPolling();
     }
 }
 
-void ClusterWatch::sweepOn() {
-    m_rests = false;
-    askMyself(watch::Sweep{{}, m_settings.given.every});
+void ClusterMonitor::startPolling() {
+    m_idle = false;
+    submitInternal(watch::PollCluster{{}, m_settings.settings.pollInterval});
 }
 
-void ClusterWatch::setContact(ContactLevel level) {
-    const bool onlyRead = m_settings.given.contact == ContactLevel::Peek;
-    m_levelSince = m_loop.now();
-    m_settings.given.contact = level;
-    m_findsLost = m_settings.given.findsLost || level != ContactLevel::Peek;
-    if (level == ContactLevel::Tap && m_answered) {
-        tap();
-    } else if (!onlyRead && level != ContactLevel::Tap) {
+void ClusterMonitor::setMode(AccessMode mode) {
+    const bool wasTcpOnly = m_settings.settings.mode == AccessMode::ObserveTcp;
+    m_modeSince = m_loop.now();
+    m_settings.settings.mode = mode;
+    m_lookupEnabled = m_settings.settings.lookUpFailed || mode != AccessMode::ObserveTcp;
+    if (mode == AccessMode::Observe && m_hasResponse) {
+        startSampling();
+    } else if (!wasTcpOnly && mode != AccessMode::Observe) {
         // Sweeps go on; everything that sends more ends with this.
-        askMyself(watch::Stop{});
-        sweepOn();
+        submitInternal(watch::StopPolling{});
+        startPolling();
     }
 }
 
-std::size_t ClusterWatch::living() const {
-    const auto& members = m_record.status().members;
+std::size_t ClusterMonitor::liveCount() const {
+    const auto& members = m_analyzer.status().members;
     return static_cast<std::size_t>(
         std::count_if(members.begin(), members.end(), [](const auto& member) {
             return member.verdict() == diagnosis::Verdict::Alive ||
@@ -179,317 +181,323 @@ std::size_t ClusterWatch::living() const {
         }));
 }
 
-void ClusterWatch::tellContact() {
-    if (m_settings.given.contact == ContactLevel::Join) {
+void ClusterMonitor::reportConnectionState() {
+    if (m_settings.settings.mode == AccessMode::Join) {
         return;
     }
-    observe::ContactState state;
-    state.level = m_settings.given.contact;
-    state.since = m_levelSince;
-    state.measured = m_measuring ? static_cast<std::uint32_t>(living()) : 0;
+    observe::ConnectionState state;
+    state.mode = m_settings.settings.mode;
+    state.since = m_modeSince;
+    state.measuredNodes = m_measuring ? static_cast<std::uint32_t>(liveCount()) : 0;
     if (m_measuring) {
-        state.text = base::sentence(
+        state.text = base::phrase(
             "We ping {0} members and have them ping each other. Nothing is announced to the "
             "cluster.",
-            state.measured);
-    } else if (state.level == ContactLevel::Tap) {
-        state.text = base::sentence("We read and ping. Nothing is announced to the cluster.");
+            state.measuredNodes);
+    } else if (state.mode == AccessMode::Observe) {
+        state.text = base::phrase("We read and ping. Nothing is announced to the cluster.");
     } else {
-        state.text = base::sentence("We only read. Nothing is announced to the cluster.");
+        state.text = base::phrase("We only read. Nothing is announced to the cluster.");
     }
-    m_tell(std::move(state));
+    m_report(std::move(state));
 }
 
-void ClusterWatch::tap() {
-    askMyself(watch::Tap{});
-    askMyself(watch::TakePulses{});
+void ClusterMonitor::startSampling() {
+    submitInternal(watch::SampleGossip{});
+    submitInternal(watch::RunReverseProbes{});
 }
 
-void ClusterWatch::joinedAs(const std::string& name, const base::Endpoint& bound,
-                            const base::Endpoint& advertised, PassGossip pass, ReadNode read) {
-    m_apart.clear();
-    m_record.joinedAs(name);
-    m_passGossip = std::move(pass);
-    m_readNode = std::move(read);
-    m_watcher->keepGossip(true);
-    setOwnNode(seedOfOurs(bound, advertised));
-    readAnew();
+void ClusterMonitor::attachLocalNode(const std::string& name, const base::Endpoint& bound,
+                                     const base::Endpoint& advertised, GossipHandler onGossip,
+                                     LocalViewProvider localView) {
+    m_excludedName.clear();
+    m_analyzer.setLocalNode(name);
+    m_onGossip = std::move(onGossip);
+    m_localView = std::move(localView);
+    m_poller->setGossipCapture(true);
+    setLocalNodeAddress(localPollAddress(bound, advertised));
+    restartPolling();
 }
 
-void ClusterWatch::nodeMoved(const std::string& name, const base::Endpoint& bound,
-                             const base::Endpoint& advertised) {
-    std::string now = seedOfOurs(bound, advertised);
-    if (m_ownNode.empty() || now == m_ownNode) {
+void ClusterMonitor::onLocalNodeMoved(const std::string& name, const base::Endpoint& bound,
+                                      const base::Endpoint& advertised) {
+    std::string address = localPollAddress(bound, advertised);
+    if (m_localNodeAddress.empty() || address == m_localNodeAddress) {
         return;
     }
-    m_record.left(m_ownNode);
-    setOwnNode(std::move(now));
-    m_record.joinedAs(name);
-    readAnew();
+    m_analyzer.removeLocalNode(m_localNodeAddress);
+    setLocalNodeAddress(std::move(address));
+    m_analyzer.setLocalNode(name);
+    restartPolling();
 }
 
-void ClusterWatch::setOwnNode(std::string place) {
-    m_ownNode = std::move(place);
-    const auto at = base::Endpoint::parse(m_ownNode);
-    m_watcher->setOwnNode(
+void ClusterMonitor::setLocalNodeAddress(std::string address) {
+    m_localNodeAddress = std::move(address);
+    const auto at = base::Endpoint::parse(m_localNodeAddress);
+    m_poller->setLocalNode(
         at.value_or(base::Endpoint{}),
-        at ? [this, asked = *at](base::Instant now) { return m_readNode(now, asked); }
-           : std::function<watch::ViewRef(base::Instant)>());
+        at ? [this, target = *at](base::Instant now) { return m_localView(now, target); }
+           : std::function<watch::MemberViewRef(base::Instant)>());
 }
 
-void ClusterWatch::readAgain() {
-    if (!m_manyWait) {
-        readAnew();
+void ClusterMonitor::requestPoll() {
+    if (!m_hasBacklog) {
+        restartPolling();
     }
 }
 
-void ClusterWatch::wake() {
-    if (m_rests) {
+void ClusterMonitor::wake() {
+    if (m_idle) {
         // The node is in the middle of telling it.
-        m_rests = false;
-        later({}, [](ClusterWatch& self) { self.readAnew(); });
+        m_idle = false;
+        schedule({}, [](ClusterMonitor& self) { self.restartPolling(); });
     }
 }
 
-void ClusterWatch::readAnew() {
-    if (m_started && m_settings.given.begins) {
-        m_manyWait = false;
-        sweepOn();
+void ClusterMonitor::restartPolling() {
+    if (m_started && m_settings.settings.autoStart) {
+        m_hasBacklog = false;
+        startPolling();
     }
 }
 
-void ClusterWatch::standsApart(const std::string& name) {
-    left();
-    m_apart = name;
+void ClusterMonitor::excludeLocalNode(const std::string& name) {
+    detachLocalNode();
+    m_excludedName = name;
 }
 
-void ClusterWatch::left() {
-    m_apart.clear();
-    m_watcher->keepGossip(false);
-    m_record.left(m_ownNode);
-    setOwnNode({});
+void ClusterMonitor::detachLocalNode() {
+    m_excludedName.clear();
+    m_poller->setGossipCapture(false);
+    m_analyzer.removeLocalNode(m_localNodeAddress);
+    setLocalNodeAddress({});
     // Whoever holds our name was lost with our node, until it is read again.
-    m_record.judge();
-    readAnew();
+    m_analyzer.evaluate();
+    restartPolling();
 }
 
 /// Whoever the seeds do not know any more may live on the other side of a split.
-void ClusterWatch::seekTheKnown() {
-    std::size_t left = kMaxKnownSought;
-    for (const diagnosis::MemberStatus& member : m_record.status().members) {
-        if (left > 0 && member.verdict() != diagnosis::Verdict::Left &&
+void ClusterMonitor::addRestoredSeeds() {
+    std::size_t remaining = kMaxRestoredSeeds;
+    for (const diagnosis::MemberStatus& member : m_analyzer.status().members) {
+        if (remaining > 0 && member.verdict() != diagnosis::Verdict::Left &&
             !member.address().ip.empty()) {
-            --left;
-            m_known.push_back(member.address().toString());
+            --remaining;
+            m_restoredSeeds.push_back(member.address().toString());
         }
     }
 }
 
-void ClusterWatch::close() {
-    askMyself(watch::Stop{});
-    m_record.close();
+void ClusterMonitor::close() {
+    submitInternal(watch::StopPolling{});
+    m_analyzer.close();
 }
 
-void ClusterWatch::ask(watch::CommandId id, watch::Command command) {
-    if (auto* sweep = std::get_if<watch::Sweep>(&command)) {
-        if (sweep->seeds.empty()) {
-            sweep->every = m_settings.given.every;
-            sweep->restsWhenQuiet = m_settings.given.restsWhenQuiet && !m_keptAwake;
-            std::transform(m_settings.given.seeds.begin(), m_settings.given.seeds.end(),
-                           std::back_inserter(sweep->seeds), withoutName);
-            if (!m_ownNode.empty()) {
-                sweep->seeds.push_back(m_ownNode);
+void ClusterMonitor::submit(watch::PollerCommandId id, watch::PollerCommand command) {
+    if (auto* poll = std::get_if<watch::PollCluster>(&command)) {
+        if (poll->seeds.empty()) {
+            poll->interval = m_settings.settings.pollInterval;
+            poll->idleBackoff = m_settings.settings.idleBackoff && !m_idleSuppressed;
+            std::transform(m_settings.settings.seeds.begin(), m_settings.settings.seeds.end(),
+                           std::back_inserter(poll->seeds), withoutName);
+            if (!m_localNodeAddress.empty()) {
+                poll->seeds.push_back(m_localNodeAddress);
             }
         }
-        sweep->seeds.insert(sweep->seeds.end(), m_known.begin(), m_known.end());
+        poll->seeds.insert(poll->seeds.end(), m_restoredSeeds.begin(), m_restoredSeeds.end());
     }
-    if (std::holds_alternative<watch::MeasureLinks>(command)) {
-        m_links = id;
-        m_unlinked.clear();
-    } else if (std::holds_alternative<watch::Stop>(command)) {
+    if (std::holds_alternative<watch::MeasureConnectivity>(command)) {
+        m_measurementId = id;
+        m_failedLinkNodes.clear();
+    } else if (std::holds_alternative<watch::StopPolling>(command)) {
         // What was stopped is not begun again.
-        m_unlinked.clear();
-        m_rests = false;
-        m_keptAwake = false;
-    } else if (auto* examination = std::get_if<watch::Diagnose>(&command)) {
-        m_examinations.insert(id);
-        if (examination->back || m_settings.given.contact == ContactLevel::Join) {
-            examination->versions = announcedVersions(m_settings.given);
+        m_failedLinkNodes.clear();
+        m_idle = false;
+        m_idleSuppressed = false;
+    } else if (auto* check = std::get_if<watch::CheckEndpoint>(&command)) {
+        m_pendingChecks.insert(id);
+        if (check->reverseProbe || m_settings.settings.mode == AccessMode::Join) {
+            check->versions = announcedVersions(m_settings.settings);
         }
-    } else if (std::holds_alternative<watch::Peek>(command) && id < kOwnIds) {
-        m_peek = id;
+    } else if (std::holds_alternative<watch::FetchMembers>(command) && id < kInternalIds) {
+        m_fetchId = id;
     }
-    m_watcher->command(m_loop.now(), id, std::move(command));
+    m_poller->command(m_loop.now(), id, std::move(command));
     m_driver->flush();
 }
 
-void ClusterWatch::askMyself(watch::Command command) {
-    ask(++m_lastOwn, std::move(command));
+void ClusterMonitor::submitInternal(watch::PollerCommand command) {
+    submit(++m_lastInternalId, std::move(command));
 }
 
-void ClusterWatch::drain(base::Instant now) {
-    m_watcher->takeGossip(m_gossip);
+void ClusterMonitor::drain(base::Instant now) {
+    m_poller->takeGossip(m_gossip);
     for (const watch::GossipMessage& message : std::exchange(m_gossip, {})) {
-        m_passGossip(message);
+        m_onGossip(message);
     }
-    m_watcher->takeEvents(m_events);
-    for (watch::Event& event : std::exchange(m_events, {})) {
+    m_poller->takeEvents(m_events);
+    for (watch::PollerEvent& event : std::exchange(m_events, {})) {
         onEvent(now, std::move(event));
     }
 }
 
-void ClusterWatch::onEvent(base::Instant now, watch::Event event) {
-    if (const auto* outcome = std::get_if<watch::Outcome>(&event)) {
-        return onOutcome(*outcome);
+void ClusterMonitor::onEvent(base::Instant now, watch::PollerEvent event) {
+    if (const auto* result = std::get_if<watch::PollerResult>(&event)) {
+        return onResult(*result);
     }
-    if (const auto* examined = std::get_if<watch::Examined>(&event)) {
-        return onExamined(*examined);
+    if (const auto* checked = std::get_if<watch::EndpointChecked>(&event)) {
+        return onEndpointChecked(*checked);
     }
-    if (const auto* heard = std::get_if<watch::Heard>(&event)) {
-        if (auto found = m_lost.heard(*heard)) {
-            later({}, [seek = *std::move(found)](ClusterWatch& self) { self.askMyself(seek); });
-            return m_tell(std::move(event));
+    if (const auto* received = std::get_if<watch::GossipReceived>(&event)) {
+        if (auto found = m_addressLookup.handleResponse(*received)) {
+            schedule({}, [seek = *std::move(found)](ClusterMonitor& self) {
+                self.submitInternal(seek);
+            });
+            return m_report(std::move(event));
         }
     }
-    const auto* seen = std::get_if<watch::Answered>(&event);
-    const auto* pinged = std::get_if<watch::Pinged>(&event);
-    if (!m_apart.empty() && ((seen != nullptr && seen->view->observer == m_apart) ||
-                             (pinged != nullptr && pinged->node == m_apart))) {
+    const auto* seen = std::get_if<watch::FetchSucceeded>(&event);
+    const auto* pinged = std::get_if<watch::PingCompleted>(&event);
+    if (!m_excludedName.empty() && ((seen != nullptr && seen->view->observer == m_excludedName) ||
+                                    (pinged != nullptr && pinged->node == m_excludedName))) {
         return;
     }
     if (seen == nullptr || !isForeign(*seen->view)) {
-        m_record.hear(now, event);
+        m_analyzer.handle(now, event);
     }
-    if (const auto* answered = std::get_if<watch::Answered>(&event)) {
-        if (!m_settings.towards && answered->view->observer != m_settings.given.name) {
+    if (const auto* answered = std::get_if<watch::FetchSucceeded>(&event)) {
+        if (!m_settings.clusterIp && answered->view->observer != m_settings.settings.name) {
             // The seed's name may have led to either family.
-            m_settings.towards = answered->view->asked.ip;
-            followAddress();
+            m_settings.clusterIp = answered->view->address.ip;
+            updateSelfAddress();
         }
-        m_read = answered->view;
-        m_lost.answered(answered->view);
-        onAnswer(*answered->view);
-    } else if (const auto* silent = std::get_if<watch::Unanswered>(&event)) {
-        onSilence(silent->asked);
-    } else if (const auto* progress = std::get_if<watch::SweepProgress>(&event)) {
+        m_lastView = answered->view;
+        m_addressLookup.setResponder(answered->view);
+        onResponse(*answered->view);
+    } else if (const auto* silent = std::get_if<watch::FetchFailed>(&event)) {
+        onNoResponse(silent->address);
+    } else if (const auto* progress = std::get_if<watch::PollProgress>(&event)) {
         onProgress(*progress);
     } else if (const auto* link = std::get_if<watch::LinkProbed>(&event);
-               link != nullptr && link->verdict == watch::LinkProbed::Verdict::DoesNot) {
-        m_unlinked.insert({link->from, link->to});
+               link != nullptr && link->verdict == watch::LinkProbed::Verdict::Unreachable) {
+        m_failedLinkNodes.insert({link->from, link->to});
     }
-    m_tell(std::move(event));
+    m_report(std::move(event));
 }
 
 /// What a contact did becomes what is wrong with it before anybody hears of it.
-void ClusterWatch::onExamined(const watch::Examined& examined) {
-    m_examined = {examined.id, diagnosis::examine(*examined.chart)};
-    const diagnosis::ContactFinding& finding = *m_examined.finding;
+void ClusterMonitor::onEndpointChecked(const watch::EndpointChecked& checked) {
+    m_lastDiagnosis = {checked.id, diagnosis::diagnoseEndpoint(*checked.result)};
+    const diagnosis::EndpointDiagnosis& finding = *m_lastDiagnosis.finding;
     // Who asked for an examination alone wants to hear of it, and no more. Each key gets its turn,
     // so that members who read different ones do not have us go to and fro.
-    const bool reads = m_settings.given.begins ? examined.id >= kOwnIds && m_ownNode.empty()
-                                               : m_watcher->counters().failed > 0;
-    if (finding.key && reads && m_keyChanges + 1 < m_settings.given.keys.size()) {
-        m_examined.mended = true;
-        m_otherKey = m_otherKey ? m_otherKey : finding;
+    const bool canSwitchKey = m_settings.settings.autoStart
+                                  ? checked.id >= kInternalIds && m_localNodeAddress.empty()
+                                  : m_poller->counters().failed > 0;
+    if (finding.key && canSwitchKey && m_keyChanges + 1 < m_settings.settings.keys.size()) {
+        m_lastDiagnosis.autoFixed = true;
+        m_keyMismatch = m_keyMismatch ? m_keyMismatch : finding;
     }
-    m_tell(m_examined);
+    m_report(m_lastDiagnosis);
 }
 
-void ClusterWatch::setSecurity(wire::Security security) {
-    m_settings.given.keys = security.keyring.keys();
-    m_watcher->setSecurity(std::move(security));
+void ClusterMonitor::setSecurity(wire::Security security) {
+    m_settings.settings.keys = security.keyring.keys();
+    m_poller->setSecurity(std::move(security));
 }
 
-void ClusterWatch::useOtherKey() {
-    const diagnosis::ContactFinding finding = *std::exchange(m_otherKey, std::nullopt);
-    auto security = makeSecurity(m_settings.given);
+void ClusterMonitor::switchKey() {
+    const diagnosis::EndpointDiagnosis finding = *std::exchange(m_keyMismatch, std::nullopt);
+    auto security = makeSecurity(m_settings.settings);
     if (!security || !security->keyring.use(security->keyring.keys().at(*finding.key))) {
         return;
     }
     ++m_keyChanges;
     setSecurity(*std::move(security));
-    m_tell(observe::Notice{observe::Notice::Severity::Warning,
-                           base::sentence("{0} We go on with that key.", finding.text)});
-    if (m_settings.given.begins) {
-        later({}, [](ClusterWatch& self) { self.sweepOn(); });
+    m_report(observe::SessionNotice{observe::SessionNotice::Severity::Warning,
+                                    base::phrase("{0} We go on with that key.", finding.text)});
+    if (m_settings.settings.autoStart) {
+        schedule({}, [](ClusterMonitor& self) { self.startPolling(); });
     }
 }
 
-void ClusterWatch::onOutcome(const watch::Outcome& outcome) {
-    if (m_examinations.erase(outcome.id) > 0 && m_examinations.empty() && m_otherKey) {
-        useOtherKey();
+void ClusterMonitor::onResult(const watch::PollerResult& result) {
+    if (m_pendingChecks.erase(result.id) > 0 && m_pendingChecks.empty() && m_keyMismatch) {
+        switchKey();
     }
-    if (outcome.id == m_links) {
-        if (std::exchange(m_measuring, !outcome.final) == outcome.final) {
-            tellContact();
+    if (result.id == m_measurementId) {
+        if (std::exchange(m_measuring, !result.final) == result.final) {
+            reportConnectionState();
         }
         // One lost answer proves nothing: who asked once wants to know whether it was one.
-        if (outcome.final && outcome.id < kOwnIds && !m_unlinked.empty()) {
-            later({}, [among = std::exchange(m_unlinked, {})](ClusterWatch& self) {
-                self.askMyself(watch::MeasureLinks{{}, among});
+        if (result.final && result.id < kInternalIds && !m_failedLinkNodes.empty()) {
+            schedule({}, [among = std::exchange(m_failedLinkNodes, {})](ClusterMonitor& self) {
+                self.submitInternal(watch::MeasureConnectivity{{}, among});
             });
         }
     }
-    if (outcome.id >= kOwnIds) {
+    if (result.id >= kInternalIds) {
         return;
     }
     // Whoever waits for the end of a command has then heard what it showed and cost.
-    m_record.judge();
-    tellCost();
-    if (outcome.ok && outcome.id == m_peek && m_read) {
+    m_analyzer.evaluate();
+    reportTraffic();
+    if (result.ok && result.id == m_fetchId && m_lastView) {
         // Whoever typed it reads the table itself, and not only how long it is.
-        observe::Roster table;
-        table.id = outcome.id;
-        for (const watch::Row& row : m_read->rows) {
-            table.members.push_back(diagnosis::memberOf(row, row.belief));
+        observe::MemberListing table;
+        table.id = result.id;
+        for (const watch::ViewRow& row : m_lastView->rows) {
+            table.members.push_back(diagnosis::toMember(row, row.state));
         }
-        m_tell(std::move(table));
+        m_report(std::move(table));
     }
-    const bool examined = outcome.id == m_examined.id;
-    const diagnosis::ContactFinding& finding = *m_examined.finding;
-    m_tell(swim::Event(swim::Outcome{outcome.id,
-                                     outcome.final,
-                                     examined ? finding.healthy() : outcome.ok,
-                                     examined ? base::Words(finding.text) : outcome.text,
-                                     {}}));
+    const bool checked = result.id == m_lastDiagnosis.id;
+    const diagnosis::EndpointDiagnosis& finding = *m_lastDiagnosis.finding;
+    m_report(
+        swim::Event(swim::CommandResult{result.id,
+                                        result.final,
+                                        checked ? finding.healthy() : result.ok,
+                                        checked ? base::LocalizedText(finding.text) : result.text,
+                                        {}}));
 }
 
 /// Somebody looked at another cluster by hand: it is shown, and is no part of ours.
-bool ClusterWatch::isForeign(const watch::View& view) const {
-    const diagnosis::ClusterStatus& status = m_record.status();
-    const auto isSeed = [&view](const auto& seed) { return seed.first == view.asked; };
-    return m_settings.given.begins && !status.members.empty() && m_settings.named.empty() &&
-           std::none_of(m_settings.places.begin(), m_settings.places.end(), isSeed) &&
-           std::none_of(view.rows.begin(), view.rows.end(), [&status](const watch::Row& row) {
+bool ClusterMonitor::isForeign(const watch::MemberView& view) const {
+    const diagnosis::ClusterStatus& status = m_analyzer.status();
+    const auto isSeed = [&view](const auto& seed) { return seed.first == view.address; };
+    return m_settings.settings.autoStart && !status.members.empty() &&
+           m_settings.seedNames.empty() &&
+           std::none_of(m_settings.seedAddresses.begin(), m_settings.seedAddresses.end(), isSeed) &&
+           std::none_of(view.rows.begin(), view.rows.end(), [&status](const watch::ViewRow& row) {
                return status.find(row.name()) != nullptr;
            });
 }
 
-void ClusterWatch::onAnswer(const watch::View& view) {
-    m_diagnosed.erase(view.asked);
+void ClusterMonitor::onResponse(const watch::MemberView& view) {
+    m_diagnosed.erase(view.address);
     m_diagnosed.erase(base::Endpoint{});
     if (view.tcpOnly && !std::exchange(m_tcpOnly, true)) {
-        m_tell(observe::Notice{
-            observe::Notice::Severity::Info,
-            base::sentence("This cluster speaks over TCP only, as Loki, Mimir, Tempo and Cortex "
-                           "do: pings and links are not measured.")});
+        m_report(observe::SessionNotice{
+            observe::SessionNotice::Severity::Info,
+            base::phrase("This cluster speaks over TCP only, as Loki, Mimir, Tempo and Cortex "
+                         "do: pings and links are not measured.")});
     }
-    const bool first = !std::exchange(m_answered, true);
-    if (first && m_settings.given.contact == ContactLevel::Tap && m_settings.given.begins) {
-        later({}, [](ClusterWatch& self) { self.tap(); });
+    const bool first = !std::exchange(m_hasResponse, true);
+    if (first && m_settings.settings.mode == AccessMode::Observe && m_settings.settings.autoStart) {
+        schedule({}, [](ClusterMonitor& self) { self.startSampling(); });
     }
 }
 
 /// A seed that does not answer is examined once, until it does, whoever else may answer.
-void ClusterWatch::onSilence(const base::Endpoint& at) {
+void ClusterMonitor::onNoResponse(const base::Endpoint& at) {
     // Why a seed is silent is our node's to tell, which joins by it.
-    if (!m_ownNode.empty()) {
+    if (!m_localNodeAddress.empty()) {
         return;
     }
-    for (const auto& [place, seed] : m_settings.places) {
-        if (m_settings.given.begins && place == at && m_diagnosed.insert(place).second) {
-            later({}, [text = seed](ClusterWatch& self) {
-                self.askMyself(watch::Diagnose{text, {}});
+    for (const auto& [address, seed] : m_settings.seedAddresses) {
+        if (m_settings.settings.autoStart && address == at && m_diagnosed.insert(address).second) {
+            schedule({}, [text = seed](ClusterMonitor& self) {
+                self.submitInternal(watch::CheckEndpoint{text, {}});
             });
         }
     }
@@ -497,110 +505,113 @@ void ClusterWatch::onSilence(const base::Endpoint& at) {
 
 /// Whoever hears that a round is over has heard what it showed. Where a seed by name lives only the
 /// watcher knows: it is examined when nobody at all answers.
-void ClusterWatch::onProgress(const watch::SweepProgress& progress) {
-    m_manyWait = !progress.done && progress.asked < progress.known;
+void ClusterMonitor::onProgress(const watch::PollProgress& progress) {
+    m_hasBacklog = !progress.done && progress.requested < progress.known;
     if (!progress.done) {
         return;
     }
-    m_rests = progress.every > m_settings.given.every;
-    m_record.judgeNews();
-    if (std::exchange(m_leftAlone, progress.leftAlone) != progress.leftAlone &&
-        progress.leftAlone > 0) {
+    m_idle = progress.interval > m_settings.settings.pollInterval;
+    m_analyzer.evaluateIfChanged();
+    if (std::exchange(m_skippedCount, progress.skipped) != progress.skipped &&
+        progress.skipped > 0) {
         // A watcher counts no further than it could ask.
-        const std::string count = std::to_string(progress.leftAlone) +
-                                  (m_record.status().members.size() > watch::kMaxHosts ? "+" : "");
-        m_tell(observe::Notice{
-            observe::Notice::Severity::Warning,
-            base::sentence(
+        const std::string count =
+            std::to_string(progress.skipped) +
+            (m_analyzer.status().members.size() > watch::kMaxHosts ? "+" : "");
+        m_report(observe::SessionNotice{
+            observe::SessionNotice::Severity::Warning,
+            base::phrase(
                 "{0} members outside of the seeds' networks were not asked, because "
                 "tables can send us to anybody. \"sweep everywhere\" in the console asks them, "
                 "and so does swimscope-node sweep --everywhere.",
                 count)});
     }
-    if (progress.answered > 0 || !m_settings.given.begins || !m_ownNode.empty()) {
+    if (progress.answered > 0 || !m_settings.settings.autoStart || !m_localNodeAddress.empty()) {
         return;
     }
-    if (!m_settings.named.empty() && m_diagnosed.insert(base::Endpoint{}).second) {
-        later({}, [](ClusterWatch& self) {
-            for (const std::string& seed : self.m_settings.named) {
-                self.askMyself(watch::Diagnose{seed, {}});
+    if (!m_settings.seedNames.empty() && m_diagnosed.insert(base::Endpoint{}).second) {
+        schedule({}, [](ClusterMonitor& self) {
+            for (const std::string& seed : self.m_settings.seedNames) {
+                self.submitInternal(watch::CheckEndpoint{seed, {}});
             }
         });
     }
 }
 
-void ClusterWatch::measureInDoubt() {
-    const diagnosis::ClusterStatus& status = m_record.status();
-    const bool doubt =
+void ClusterMonitor::autoMeasureConnectivity() {
+    const diagnosis::ClusterStatus& status = m_analyzer.status();
+    const bool linkRelated =
         std::any_of(status.findings.begin(), status.findings.end(),
-                    [](const diagnosis::Finding& finding) { return linksTell(finding.cause); });
-    if (doubt && status.members.size() <= kMaxMeasuredInDoubt && status.islands.empty() &&
-        (!m_measured || m_loop.now() > *m_measured + kMeasureInDoubt)) {
-        m_measured = m_loop.now();
-        askMyself(watch::MeasureLinks{});
+                    [](const diagnosis::Finding& finding) { return isLinkRelated(finding.cause); });
+    if (linkRelated && status.members.size() <= kMaxAutoMeasureNodes && status.partitions.empty() &&
+        (!m_lastMeasurement || m_loop.now() > *m_lastMeasurement + kAutoMeasureInterval)) {
+        m_lastMeasurement = m_loop.now();
+        submitInternal(watch::MeasureConnectivity{});
     }
 }
 
-base::Sentence ClusterWatch::findLost() {
-    m_findsLost = true;
-    askForTheLost();
-    return m_lost.count() == 0
-               ? base::sentence("nobody is gone whose address is not known")
-               : base::counted(m_lost.count(), "agents are asked where {0} member is",
+base::Phrase ClusterMonitor::enableAddressLookup() {
+    m_lookupEnabled = true;
+    lookUpAddresses();
+    return m_addressLookup.count() == 0
+               ? base::phrase("nobody is gone whose address is not known")
+               : base::counted(m_addressLookup.count(), "agents are asked where {0} member is",
                                "agents are asked where {0} members are");
 }
 
-void ClusterWatch::askForTheLost() {
-    if (m_lost.look(m_record.status())) {
-        for (watch::Enquire& question : m_lost.ask(m_loop.now(), m_self)) {
-            askMyself(std::move(question));
+void ClusterMonitor::lookUpAddresses() {
+    if (m_addressLookup.update(m_analyzer.status())) {
+        for (watch::SendAppQuery& query : m_addressLookup.takeDueQueries(m_loop.now(), m_self)) {
+            submitInternal(std::move(query));
         }
     }
 }
 
 /// This computer may have moved to another network.
-void ClusterWatch::followAddress() {
-    m_record.liveAt(interfaceAddresses());
-    if (const base::Endpoint self = ownAddress(m_bound); self != m_self) {
+void ClusterMonitor::updateSelfAddress() {
+    m_analyzer.setLocalAddresses(interfaceAddresses());
+    if (const base::Endpoint self = selectSelfAddress(m_bound); self != m_self) {
         m_self = self;
-        m_watcher->setSelf(self, otherSelf());
+        m_poller->setSelf(self, secondarySelfAddress());
     }
 }
 
-bool ClusterWatch::rests() const {
-    return m_rests && !isTroubled(m_record.status());
+bool ClusterMonitor::isIdle() const {
+    return m_idle && !needsAttention(m_analyzer.status());
 }
 
-void ClusterWatch::look() {
-    m_record.look();
-    if (m_settings.given.tellsFigures) {
-        tellCost();
+void ClusterMonitor::tick() {
+    m_analyzer.tick();
+    if (m_settings.settings.emitMetrics) {
+        reportTraffic();
     }
-    if (const bool troubled = isTroubled(m_record.status()); troubled ? m_rests : m_keptAwake) {
-        m_keptAwake = troubled;
-        readAnew();
+    if (const bool attention = needsAttention(m_analyzer.status());
+        attention ? m_idle : m_idleSuppressed) {
+        m_idleSuppressed = attention;
+        restartPolling();
     }
-    followAddress();
-    if (m_findsLost) {
-        askForTheLost();
+    updateSelfAddress();
+    if (m_lookupEnabled) {
+        lookUpAddresses();
     }
-    if (m_settings.given.measuresInDoubt || m_settings.given.contact == ContactLevel::Join) {
-        measureInDoubt();
-    }
-}
-
-void ClusterWatch::tellCost() {
-    const watch::Watcher::Counters now = m_watcher->counters();
-    if (now != m_counted) {
-        m_counted = now;
-        m_tell(observe::WatchCost{now.peeks, now.failed, now.pings, now.borrowed, now.gossip,
-                                  now.datagramsSent, now.bytesSent, now.bytesReceived,
-                                  now.rejected});
+    if (m_settings.settings.autoMeasure || m_settings.settings.mode == AccessMode::Join) {
+        autoMeasureConnectivity();
     }
 }
 
-void ClusterWatch::later(base::Duration delay, std::function<void(ClusterWatch&)> work) {
-    m_loop.after(delay, [weak = std::weak_ptr<ClusterWatch*>(m_alive), work = std::move(work)] {
+void ClusterMonitor::reportTraffic() {
+    const watch::Poller::Counters counters = m_poller->counters();
+    if (counters != m_lastCounters) {
+        m_lastCounters = counters;
+        m_report(observe::PollerMetrics{counters.fetches, counters.failed, counters.pings,
+                                        counters.indirectProbes, counters.gossip,
+                                        counters.datagramsSent, counters.bytesSent,
+                                        counters.bytesReceived, counters.rejected});
+    }
+}
+
+void ClusterMonitor::schedule(base::Duration delay, std::function<void(ClusterMonitor&)> work) {
+    m_loop.after(delay, [weak = std::weak_ptr<ClusterMonitor*>(m_alive), work = std::move(work)] {
         if (const auto alive = weak.lock()) {
             work(**alive);
         }

@@ -21,17 +21,18 @@ namespace swimscope::session {
 /// the record of what it hears. A watching session is this and little else; a member has one beside
 /// its node, so that it knows what a watcher knows. One class because what is asked next depends on
 /// what was answered and on what the record concluded.
-class ClusterWatch {
+class ClusterMonitor {
 public:
-    using Tell = LiveRecord::Tell;
-    using PassGossip = std::function<void(const watch::GossipMessage&)>;
+    using EventHandler = LiveAnalyzer::EventHandler;
+    using GossipHandler = std::function<void(const watch::GossipMessage&)>;
     /// Our node's table as an answer from `asked`; nothing when it has none.
-    using ReadNode = std::function<watch::ViewRef(base::Instant, const base::Endpoint& asked)>;
+    using LocalViewProvider =
+        std::function<watch::MemberViewRef(base::Instant, const base::Endpoint& target)>;
     /// Ids from here on are our own requests; their outcomes are not shown.
-    static constexpr watch::CommandId kOwnIds = watch::CommandId{1} << 63;
+    static constexpr watch::PollerCommandId kInternalIds = watch::PollerCommandId{1} << 63;
 
-    ClusterWatch(net::Loop& loop, CheckedSettings settings, Tell tell);
-    ~ClusterWatch();
+    ClusterMonitor(net::Loop& loop, SessionConfig settings, EventHandler onEvent);
+    ~ClusterMonitor();
 
     /// Sockets; before the engine thread runs. An error is one sentence.
     base::Status bind();
@@ -39,128 +40,129 @@ public:
     const base::Endpoint& address() const { return m_self; }
     void start();
     /// About once a second from the start on, and less often while it rests.
-    void look();
+    void tick();
     /// The next round comes late, because nothing happens and nothing is wrong.
-    bool rests() const;
+    bool isIdle() const;
     /// What may be sent from now on.
-    void setContact(ContactLevel level);
+    void setMode(AccessMode mode);
     /// What is sent at this moment, while there is no node of ours.
-    void tellContact();
+    void reportConnectionState();
     /// Members that are alive or suspect.
-    std::size_t living() const;
+    std::size_t liveCount() const;
     /// A node of ours runs beside the watcher: it is one more observer, and its cluster is looked
     /// at from its table on, and it gets the gossip that members tell the watcher.
-    void joinedAs(const std::string& name, const base::Endpoint& bound,
-                  const base::Endpoint& advertised, PassGossip pass, ReadNode read);
+    void attachLocalNode(const std::string& name, const base::Endpoint& bound,
+                         const base::Endpoint& advertised, GossipHandler onGossip,
+                         LocalViewProvider localView);
     /// The node runs at another address by now: nobody is missed at the old one.
-    void nodeMoved(const std::string& name, const base::Endpoint& bound,
-                   const base::Endpoint& advertised);
-    void left();
+    void onLocalNodeMoved(const std::string& name, const base::Endpoint& bound,
+                          const base::Endpoint& advertised);
+    void detachLocalNode();
     /// The same while it runs on, because nobody takes it in: what it answers is no member's word.
-    void standsApart(const std::string& name);
-    bool hasNode() const { return !m_ownNode.empty(); }
+    void excludeLocalNode(const std::string& name);
+    bool hasLocalNode() const { return !m_localNodeAddress.empty(); }
     /// Everybody's table now, and then in the usual rhythm. Where many wait for their turn it comes
     /// anyway.
-    void readAgain();
+    void requestPoll();
     /// Our node has heard something about a member, and may be the first.
     void wake();
     /// The outcome is told as one of swim's, like that of any command.
-    void ask(watch::CommandId id, watch::Command command);
+    void submit(watch::PollerCommandId id, watch::PollerCommand command);
     /// What nobody waits for.
-    void askMyself(watch::Command command);
+    void submitInternal(watch::PollerCommand command);
     /// The cluster's keys have changed while we read it.
     void setSecurity(wire::Security security);
     /// Whether a stream that somebody here accepted is the watcher's own.
-    bool dials(const base::Endpoint& from) const { return m_driver->dials(from); }
-    LiveRecord& record() { return m_record; }
-    const LiveRecord& record() const { return m_record; }
+    bool hasDialedFrom(const base::Endpoint& from) const { return m_driver->hasOutboundFrom(from); }
+    LiveAnalyzer& analyzer() { return m_analyzer; }
+    const LiveAnalyzer& analyzer() const { return m_analyzer; }
     /// Somebody who is gone is neither shown nor looked for, until somebody lists it again.
-    /// As FindLost; the answer is one sentence.
-    base::Sentence findLost();
+    /// As LocateFailedCommand; the answer is one sentence.
+    base::Phrase enableAddressLookup();
     /// Asks nobody any more.
     void close();
 
 private:
     base::Result<std::unique_ptr<net::Sockets>> bindSockets();
-    base::Endpoint ownAddress(base::Endpoint bound) const;
-    std::optional<base::Endpoint> otherSelf() const;
-    void followAddress();
+    base::Endpoint selectSelfAddress(base::Endpoint bound) const;
+    std::optional<base::Endpoint> secondarySelfAddress() const;
+    void updateSelfAddress();
     /// Rounds read our node where `place` says, and without a stream; "" is no node.
-    void setOwnNode(std::string place);
-    void seekTheKnown();
-    void readAnew();
-    void sweepOn();
-    void tap();
+    void setLocalNodeAddress(std::string address);
+    void addRestoredSeeds();
+    void restartPolling();
+    void startPolling();
+    void startSampling();
     void drain(base::Instant now);
-    void onEvent(base::Instant now, watch::Event event);
-    void onExamined(const watch::Examined& examined);
-    void useOtherKey();
-    void onOutcome(const watch::Outcome& outcome);
-    void onAnswer(const watch::View& view);
-    bool isForeign(const watch::View& view) const;
-    void onSilence(const base::Endpoint& at);
-    void onProgress(const watch::SweepProgress& progress);
-    void tellCost();
+    void onEvent(base::Instant now, watch::PollerEvent event);
+    void onEndpointChecked(const watch::EndpointChecked& checked);
+    void switchKey();
+    void onResult(const watch::PollerResult& result);
+    void onResponse(const watch::MemberView& view);
+    bool isForeign(const watch::MemberView& view) const;
+    void onNoResponse(const base::Endpoint& at);
+    void onProgress(const watch::PollProgress& progress);
+    void reportTraffic();
     /// Where members doubt each other, their links tell whom to believe.
-    void measureInDoubt();
-    void askForTheLost();
-    void later(base::Duration delay, std::function<void(ClusterWatch&)> work);
+    void autoMeasureConnectivity();
+    void lookUpAddresses();
+    void schedule(base::Duration delay, std::function<void(ClusterMonitor&)> work);
 
     net::Loop& m_loop;
-    CheckedSettings m_settings;
-    Tell m_tell;
-    LiveRecord m_record;
-    std::unique_ptr<watch::Watcher> m_watcher;
+    SessionConfig m_settings;
+    EventHandler m_report;
+    LiveAnalyzer m_analyzer;
+    std::unique_ptr<watch::Poller> m_poller;
     std::unique_ptr<net::Driver> m_driver;
-    watch::Watcher::Counters m_counted;
+    watch::Poller::Counters m_lastCounters;
     base::Endpoint m_bound;
     base::Endpoint m_self;
     /// Where those were who are known from an earlier start.
-    std::vector<std::string> m_known;
-    LostMembers m_lost;
-    bool m_findsLost = false;
+    std::vector<std::string> m_restoredSeeds;
+    AddressLookup m_addressLookup;
+    bool m_lookupEnabled = false;
     /// Where our own node is read; "" while there is none.
-    std::string m_ownNode;
+    std::string m_localNodeAddress;
     /// Our node's name while nobody takes it in.
-    std::string m_apart;
-    PassGossip m_passGossip;
-    ReadNode m_readNode;
+    std::string m_excludedName;
+    GossipHandler m_onGossip;
+    LocalViewProvider m_localView;
     std::vector<watch::GossipMessage> m_gossip;
     bool m_started = false;
     /// Since when the contact level is this.
-    base::Instant m_levelSince{};
+    base::Instant m_modeSince{};
     /// The next round comes late, because nothing happens.
-    bool m_rests = false;
+    bool m_idle = false;
     /// It would, but something is wrong or undecided.
-    bool m_keptAwake = false;
+    bool m_idleSuppressed = false;
     /// The round of now has not come to everybody yet.
-    bool m_manyWait = false;
-    bool m_answered = false;
+    bool m_hasBacklog = false;
+    bool m_hasResponse = false;
     /// Told last.
-    std::size_t m_leftAlone = 0;
+    std::size_t m_skippedCount = 0;
     bool m_tcpOnly = false;
-    std::optional<base::Instant> m_measured;
+    std::optional<base::Instant> m_lastMeasurement;
     /// The last command to measure links, and whether that goes on.
-    watch::CommandId m_links = 0;
+    watch::PollerCommandId m_measurementId = 0;
     bool m_measuring = false;
     /// Members of the pairs of which it found no way.
-    std::set<std::string> m_unlinked;
+    std::set<std::string> m_failedLinkNodes;
     /// Open ones; keys stay as they are meanwhile, because findings name them by their places.
-    std::set<watch::CommandId> m_examinations;
+    std::set<watch::PollerCommandId> m_pendingChecks;
     /// Who reads another one of our keys than the first, until that one is the first.
-    std::optional<diagnosis::ContactFinding> m_otherKey;
+    std::optional<diagnosis::EndpointDiagnosis> m_keyMismatch;
     std::size_t m_keyChanges = 0;
     /// Seeds whose present silence has been examined; the empty one stands for those by name.
     std::set<base::Endpoint> m_diagnosed;
     /// What the last examination led to, and whose: its outcome follows at once.
-    observe::Diagnosed m_examined;
+    observe::EndpointDiagnosed m_lastDiagnosis;
     /// The last table that came, and the last peek that a person asked for.
-    watch::ViewRef m_read;
-    watch::CommandId m_peek = 0;
-    watch::CommandId m_lastOwn = kOwnIds;
-    std::vector<watch::Event> m_events;
+    watch::MemberViewRef m_lastView;
+    watch::PollerCommandId m_fetchId = 0;
+    watch::PollerCommandId m_lastInternalId = kInternalIds;
+    std::vector<watch::PollerEvent> m_events;
     /// Expires with the watch, for what is still planned then.
-    std::shared_ptr<ClusterWatch*> m_alive = std::make_shared<ClusterWatch*>(this);
+    std::shared_ptr<ClusterMonitor*> m_alive = std::make_shared<ClusterMonitor*>(this);
 };
 
 }  // namespace swimscope::session

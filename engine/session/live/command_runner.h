@@ -17,49 +17,49 @@ class CommandRunner {
 public:
     CommandRunner(LiveEngine& engine, swim::CommandId id) : m_engine(engine), m_id(id) {}
 
-    void run(Command command);
+    void run(SessionCommand command);
 
-    void operator()(const Join& join);
-    void operator()(const Leave& leave);
-    void operator()(const Members& members);
-    void operator()(const Send& send);
-    void operator()(const Broadcast& broadcast);
-    void operator()(const UserEvent& event);
-    void operator()(const Ping& ping);
-    void operator()(const SetMeta& set);
-    void operator()(const SetTags& set);
-    void operator()(const Health& health);
-    void operator()(const Keys& keys);
-    void operator()(const Verify& verify);
-    void operator()(const SetContact& set);
-    void operator()(const DemoKill& kill);
-    void operator()(const DemoRestart& restart);
-    void operator()(const Acknowledge& command);
-    void operator()(const FindLost&);
-    void operator()(const MeasureLinks& measure);
-    void operator()(const watch::Command& command);
+    void operator()(const JoinCommand& join);
+    void operator()(const LeaveCommand& leave);
+    void operator()(const MembersCommand& members);
+    void operator()(const SendCommand& send);
+    void operator()(const BroadcastCommand& broadcast);
+    void operator()(const UserEventCommand& event);
+    void operator()(const PingCommand& ping);
+    void operator()(const SetMetaCommand& set);
+    void operator()(const SetTagsCommand& set);
+    void operator()(const HealthCommand& health);
+    void operator()(const KeysCommand& keys);
+    void operator()(const VerifyCommand& verify);
+    void operator()(const SetModeCommand& set);
+    void operator()(const KillNodeCommand& kill);
+    void operator()(const RestartNodeCommand& restart);
+    void operator()(const AcknowledgeCommand& command);
+    void operator()(const LocateFailedCommand&);
+    void operator()(const ConnectivityCommand& measure);
+    void operator()(const watch::PollerCommand& command);
 
 private:
-    Membership& member() { return *m_engine.m_member; }
-    void node(swim::Command command);
-    void spread(base::Result<swim::Broadcast> broadcast);
+    JoinController& controller() { return *m_engine.m_controller; }
+    void sendToNode(swim::Command command);
+    void sendBroadcast(base::Result<swim::Broadcast> broadcast);
     /// Where no datagram arrives: one of the members hears it over TCP, if they all pass it on.
-    void spreadByStream(swim::Broadcast broadcast, const std::vector<swim::Member>& members);
+    void sendBroadcastOverTcp(swim::Broadcast broadcast, const std::vector<swim::Member>& members);
     /// What is new about us.
-    void announce();
+    void announceMetadata();
     /// Returns the application of `recipient`, or by default of every peer that has not left.
     std::set<dialect::Application> findApplications(
         const std::optional<std::string>& recipient = std::nullopt);
     /// Returns the cluster's state format, for dialect::detectApplication().
     std::string_view stateName();
     /// Returns why the local node must not announce `tags`, if there is a reason.
-    std::optional<base::Sentence> findTagRefusal(const dialect::Tags& tags);
-    void reportProgress(base::Sentence text);
-    void answer(bool ok, base::Words text);
-    void answer(const base::Status& status, base::Words done);
-    dialect::Dialect& dialect();
+    std::optional<base::Phrase> findTagRefusal(const dialect::Tags& tags);
+    void reportProgress(base::Phrase text);
+    void reply(bool ok, base::LocalizedText text);
+    void reply(const base::Status& status, base::LocalizedText successText);
+    dialect::AppProtocol& app();
     /// What was announced by hand is announced again by every later node of this session.
-    void keepMetadata(dialect::Tags tags, base::Bytes meta);
+    void storeMetadata(dialect::Tags tags, base::Bytes meta);
     void listKeys();
 
     LiveEngine& m_engine;

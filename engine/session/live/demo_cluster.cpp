@@ -11,20 +11,20 @@ constexpr base::Duration kFormTimeout = std::chrono::seconds(5);
 constexpr std::array kRoles{"web", "db", "cache", "queue"};
 constexpr std::array kZones{"north", "south", "west"};
 
-dialect::Tags tagsOf(sim::HostId id) {
+dialect::Tags makeTags(sim::HostId id) {
     const std::size_t index = sim::indexOf(id);
     return {{"role", kRoles[index % kRoles.size()]}, {"zone", kZones[index % kZones.size()]}};
 }
 
-LiveOptions optionsOf(const LiveSettings& settings) {
-    LiveOptions options;
+LiveClusterOptions makeClusterOptions(const LiveSettings& settings) {
+    LiveClusterOptions options;
     options.cluster.nodes = settings.demoNodes;
-    options.cluster.node = swim::Options::of(settings.timing);
+    options.cluster.node = swim::Options::preset(settings.timing);
     options.cluster.secrets = {settings.keys, settings.label};
-    options.dialect = spokenDialect(settings);
+    options.app = effectiveApp(settings);
     options.name = [](sim::HostId id) { return "demo-" + std::to_string(id); };
-    options.tags = tagsOf;
-    options.mostNodes = kMaxDemoNodes;
+    options.tags = makeTags;
+    options.maxNodes = kMaxDemoNodes;
     return options;
 }
 
@@ -32,18 +32,17 @@ LiveOptions optionsOf(const LiveSettings& settings) {
 
 DemoCluster::DemoCluster(net::Loop& loop, const LiveSettings& settings, OnChange onChange)
     : m_loop(loop),
-      m_cluster(loop, optionsOf(settings),
-                [](sim::HostId, base::Instant, const dialect::DialectNode::AnyEvent&) {}),
+      m_cluster(loop, makeClusterOptions(settings),
+                [](sim::HostId, base::Instant, const dialect::AppNode::AnyEvent&) {}),
       m_onChange(std::move(onChange)) {}
 
-base::Status DemoCluster::form() {
+base::Status DemoCluster::startNodes() {
     if (const base::Status status = m_cluster.bind(); !status) {
-        return base::Error{
-            base::sentence("the demo could not start: {0}", status.error().sentence())};
+        return base::Error{base::phrase("the demo could not start: {0}", status.error().phrase())};
     }
     m_cluster.start();
     // Nodes that join after the first poll would be reported as a merge of two clusters.
-    m_loop.runUntil([this] { return m_cluster.node(1)->livingCount() >= m_cluster.truth().size(); },
+    m_loop.runUntil([this] { return m_cluster.node(1)->liveCount() >= m_cluster.truth().size(); },
                     kFormTimeout);
     return {};
 }
@@ -61,8 +60,8 @@ void DemoCluster::report(sim::HostId id) {
 
 base::Result<sim::HostId> DemoCluster::find(const std::string& name) const {
     const sim::HostId id = m_cluster.truth().find(name);
-    if (id == sim::kNoHost || m_cluster.ours(id) == nullptr) {
-        return base::Error{base::sentence("the demo has no node {0}", name)};
+    if (id == sim::kNoHost || m_cluster.ownHost(id) == nullptr) {
+        return base::Error{base::phrase("the demo has no node {0}", name)};
     }
     return id;
 }
@@ -73,9 +72,9 @@ base::Status DemoCluster::kill(const std::string& name) {
         return base::Error{id.error()};
     }
     if (!m_cluster.truth().host(*id).running) {
-        return base::Error{base::sentence("{0} is already down", name)};
+        return base::Error{base::phrase("{0} is already down", name)};
     }
-    base::Status status = m_cluster.intervene(sim::Fault(sim::Kill{*id}));
+    base::Status status = m_cluster.applyAction(sim::Fault(sim::Kill{*id}));
     report(*id);
     return status;
 }
@@ -86,9 +85,9 @@ base::Status DemoCluster::restart(const std::string& name) {
         return base::Error{id.error()};
     }
     if (m_cluster.truth().host(*id).running) {
-        return base::Error{base::sentence("{0} is running", name)};
+        return base::Error{base::phrase("{0} is running", name)};
     }
-    base::Status status = m_cluster.intervene(sim::Fault(sim::Restart{*id}));
+    base::Status status = m_cluster.applyAction(sim::Fault(sim::Restart{*id}));
     report(*id);
     return status;
 }

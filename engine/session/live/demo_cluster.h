@@ -21,7 +21,7 @@ public:
 
     /// Starts the nodes and runs the loop until the seed lists all of them. Call it before the
     /// engine thread starts. Fails if a port cannot be bound.
-    base::Status form();
+    base::Status startNodes();
     /// Reports every node to the `onChange` callback.
     void reportNodes();
     /// Where another node joins them.

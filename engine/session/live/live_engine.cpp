@@ -12,22 +12,22 @@
 
 namespace swimscope::session {
 
-using observe::ContactLevel;
+using observe::AccessMode;
 
 namespace {
 
 /// Where somebody answers under this name; a node of ours that was there before is nobody.
-std::optional<base::Endpoint> holderOf(const std::string& name,
-                                       const diagnosis::ClusterStatus& status) {
+std::optional<base::Endpoint> findNameOwner(const std::string& name,
+                                            const diagnosis::ClusterStatus& status) {
     const diagnosis::MemberStatus* member = status.find(name);
     const bool answers = member && member->verdict() == diagnosis::Verdict::Alive &&
-                         !member->judgement().unread && member->recorded() &&
+                         !member->nodeVerdict().indirect && member->hasRecord() &&
                          !dialect::isSwimscope(member->identity()->meta());
     return answers ? std::optional(member->address()) : std::nullopt;
 }
 
 /// An exchange of tables is none: it tells each change that it brings.
-bool isAboutMembers(const swim::Event& event) {
+bool isMembershipEvent(const swim::Event& event) {
     return !std::holds_alternative<swim::ProbeAnswered>(event) &&
            !std::holds_alternative<swim::ProbeFailed>(event) &&
            !std::holds_alternative<swim::MessageReceived>(event) &&
@@ -35,7 +35,7 @@ bool isAboutMembers(const swim::Event& event) {
            !std::holds_alternative<swim::HealthChanged>(event) &&
            !std::holds_alternative<swim::UdpBlocked>(event) &&
            !std::holds_alternative<swim::PushPullDone>(event) &&
-           !std::holds_alternative<swim::Outcome>(event);
+           !std::holds_alternative<swim::CommandResult>(event);
 }
 
 /// What a member does day and night when all is well.
@@ -47,82 +47,86 @@ bool isRoutine(const swim::Event* event) {
 
 }  // namespace
 
-LiveEngine::LiveEngine(net::Loop& loop, CheckedSettings settings, Sink sink)
+LiveEngine::LiveEngine(net::Loop& loop, SessionConfig settings, Sink sink)
     : m_loop(loop),
       m_settings(std::move(settings)),
-      m_unheardNodes(m_settings.given.unheardFolder),
+      m_unackedLeaves(m_settings.settings.unackedLeaveDir),
       m_sink(std::move(sink)),
       m_clocks(readClocks(loop.now())) {}
 
 LiveEngine::~LiveEngine() {
-    if (m_member && m_afterLeave) {
+    if (m_controller && m_afterLeave) {
         // There was no time to wait until somebody answers our goodbye.
-        (void)rememberUnheard();
+        (void)saveUnackedLeave();
     }
 }
 
 base::Status LiveEngine::bind() {
-    if (m_settings.given.contact == ContactLevel::Join) {
-        if (base::Status status = makeMember(); !status) {
+    if (m_settings.settings.mode == AccessMode::Join) {
+        if (base::Status status = createLocalNode(); !status) {
             return status;
         }
     }
-    if (m_settings.given.demoNodes > 0) {
-        if (base::Status status = makeDemo(); !status) {
+    if (m_settings.settings.demoNodes > 0) {
+        if (base::Status status = createDemo(); !status) {
             return status;
         }
     }
-    m_watch = std::make_unique<ClusterWatch>(
-        m_loop, m_settings, [this](observe::Event event) { onWatch(std::move(event)); });
-    return m_watch->bind();
+    m_monitor = std::make_unique<ClusterMonitor>(
+        m_loop, m_settings,
+        [this](observe::SessionEvent event) { onMonitorEvent(std::move(event)); });
+    return m_monitor->bind();
 }
 
-base::Status LiveEngine::makeDemo() {
-    m_demo = std::make_unique<DemoCluster>(m_loop, m_settings.given,
+base::Status LiveEngine::createDemo() {
+    m_demo = std::make_unique<DemoCluster>(m_loop, m_settings.settings,
                                            [this](const observe::DemoNode& node) { report(node); });
-    base::Status status = m_demo->form();
+    base::Status status = m_demo->startNodes();
     if (status) {
-        m_settings.given.seeds.push_back(m_demo->seed());
+        m_settings.settings.seeds.push_back(m_demo->seed());
     }
     return status;
 }
 
-base::Status LiveEngine::makeMember() {
-    m_member = std::make_unique<Membership>(
+base::Status LiveEngine::createLocalNode() {
+    m_controller = std::make_unique<JoinController>(
         m_loop, m_settings,
-        Membership::Hooks{
-            [this](base::Instant now, dialect::DialectNode::AnyEvent event) {
-                onNode(now, std::move(event));
+        JoinController::Hooks{
+            [this](base::Instant now, dialect::AppNode::AnyEvent event) {
+                onNodeEvent(now, std::move(event));
             },
-            [this](observe::Event event) { onMember(std::move(event)); },
+            [this](observe::SessionEvent event) { onControllerEvent(std::move(event)); },
             [this](const std::string& seed) {
-                m_watch->askMyself(watch::Diagnose{seed, {}});
+                m_monitor->submitInternal(watch::CheckEndpoint{seed, {}});
             },
-            [this](base::Duration every) { m_watch->askMyself(watch::TakePulses{every}); },
-            [this](const base::Words& why) { onLost(why); },
+            [this](base::Duration every) {
+                m_monitor->submitInternal(watch::RunReverseProbes{every});
+            },
+            [this](const base::LocalizedText& reason) { onLocalNodeLost(reason); },
             [this](const std::string& at) {
                 if (!at.empty()) {
-                    return m_watch->askMyself(watch::Peek{at});
+                    return m_monitor->submitInternal(watch::FetchMembers{at});
                 }
-                m_watch->readAgain();
+                m_monitor->requestPoll();
             },
-            [this](const base::Endpoint& holder) { onNameTaken(holder); },
+            [this](const base::Endpoint& owner) { onNameTaken(owner); },
             [this](const std::string& name) {
-                return m_watch->record().status().find(name) != nullptr;
+                return m_monitor->analyzer().status().find(name) != nullptr;
             },
             [this](const base::Endpoint& address) {
-                return m_unheardNodes.endedAt(m_settings.given.name, address);
+                return m_unackedLeaves.contains(m_settings.settings.name, address);
             },
             [this](const base::Endpoint& agent, std::uint64_t queryLTime) {
-                const auto id = static_cast<std::uint32_t>(drawSeed());
-                m_watch->askMyself(watch::Enquire{
+                const auto id = static_cast<std::uint32_t>(randomSeed());
+                m_monitor->submitInternal(watch::SendAppQuery{
                     agent,
-                    dialect::askForPlace(m_settings.given.name, queryLTime, id, m_watch->address()),
+                    dialect::encodeAddressQuery(m_settings.settings.name, queryLTime, id,
+                                                m_monitor->address()),
                     static_cast<std::uint8_t>(dialect::SerfType::QueryResponse)});
             }});
-    base::Status status = m_member->bind();
+    base::Status status = m_controller->bind();
     if (!status) {
-        m_member.reset();
+        m_controller.reset();
     }
     return status;
 }
@@ -131,594 +135,612 @@ void LiveEngine::start() {
     if (m_demo) {
         m_demo->reportNodes();
     }
-    if (m_member) {
-        startMember();
+    if (m_controller) {
+        startLocalNode();
     } else {
-        tellReading();
+        reportObserving();
     }
-    m_watch->start();
-    m_watch->record().endedUnheard(m_unheardNodes.all());
+    m_monitor->start();
+    m_monitor->analyzer().setUnackedLeaves(m_unackedLeaves.all());
     tick();
 }
 
 void LiveEngine::warnAboutTags() {
-    if (auto warning = catalogWarning(m_settings.given)) {
-        report(observe::Notice{observe::Notice::Severity::Warning, *std::move(warning),
-                               /*persistent=*/true});
+    if (auto warning = catalogWarning(m_settings.settings)) {
+        report(observe::SessionNotice{observe::SessionNotice::Severity::Warning,
+                                      *std::move(warning),
+                                      /*persistent=*/true});
     }
 }
 
-void LiveEngine::startMember() {
-    m_table = NodeTable();
-    m_contact = {};
-    joinWatch();
-    if (!m_settings.given.seeds.empty()) {
-        m_member->hasRead(m_watch->record().status());
+void LiveEngine::startLocalNode() {
+    m_localView = LocalMemberView();
+    m_connection = {};
+    attachToMonitor();
+    if (!m_settings.settings.seeds.empty()) {
+        m_controller->addKnownPeers(m_monitor->analyzer().status());
     }
     warnAboutTags();
-    m_member->start(m_settings.given.seeds);
+    m_controller->start(m_settings.settings.seeds);
 }
 
-void LiveEngine::joinWatch() {
-    m_watch->joinedAs(
-        m_settings.given.name, m_member->bound(), m_member->address(),
+void LiveEngine::attachToMonitor() {
+    m_monitor->attachLocalNode(
+        m_settings.settings.name, m_controller->bound(), m_controller->address(),
         [this](const watch::GossipMessage& message) {
-            if (m_member) {
-                m_member->host().overhear(message);
+            if (m_controller) {
+                m_controller->host().injectGossip(message);
             }
         },
-        [this](base::Instant now, const base::Endpoint& asked) { return readNode(now, asked); });
+        [this](base::Instant now, const base::Endpoint& target) {
+            return readLocalView(now, target);
+        });
 }
 
-watch::ViewRef LiveEngine::readNode(base::Instant now, const base::Endpoint& asked) {
+watch::MemberViewRef LiveEngine::readLocalView(base::Instant now, const base::Endpoint& target) {
     // Before it is started it does not even know itself.
     const bool runs =
-        m_member && std::as_const(*m_member).host().dialectNode().node().livingCount() > 0;
-    return runs ? m_table.read(now, m_member->host().dialectNode(), asked) : nullptr;
+        m_controller && std::as_const(*m_controller).host().appNode().node().liveCount() > 0;
+    return runs ? m_localView.makeView(now, m_controller->host().appNode(), target) : nullptr;
 }
 
 /// Whom the others do not take in is nobody's member: then our node's table is no observer's, and
 /// the cluster is shown as to somebody who only reads.
-void LiveEngine::onMember(observe::Event event) {
-    if (std::holds_alternative<observe::Started>(event) && isIn()) {
-        m_watch->nodeMoved(m_settings.given.name, m_member->bound(), m_member->address());
+void LiveEngine::onControllerEvent(observe::SessionEvent event) {
+    if (std::holds_alternative<observe::SessionStarted>(event) && isAdmitted()) {
+        m_monitor->onLocalNodeMoved(m_settings.settings.name, m_controller->bound(),
+                                    m_controller->address());
     }
     report(std::move(event));
     // It may have been told in the middle of a look at the record.
-    later({}, [](LiveEngine& self) {
-        if (self.m_member && self.isIn() != self.m_watch->hasNode()) {
-            self.isIn() ? self.joinWatch() : self.m_watch->standsApart(self.m_settings.given.name);
+    schedule({}, [](LiveEngine& self) {
+        if (self.m_controller && self.isAdmitted() != self.m_monitor->hasLocalNode()) {
+            self.isAdmitted() ? self.attachToMonitor()
+                              : self.m_monitor->excludeLocalNode(self.m_settings.settings.name);
         }
     });
 }
 
-bool LiveEngine::isIn() const {
-    return m_member && !m_member->unreachable() &&
-           m_contact.kind != observe::ContactState::Kind::Refused;
+bool LiveEngine::isAdmitted() const {
+    return m_controller && !m_controller->isUnreachable() &&
+           m_connection.kind != observe::ConnectionState::Kind::Refused;
 }
 
-void LiveEngine::tellReading() {
-    observe::Started started;
-    started.address = m_watch->address();
-    started.dialect = m_settings.given.dialect;
-    started.label = m_settings.given.label;
-    started.encrypted = !m_settings.given.keys.empty();
+void LiveEngine::reportObserving() {
+    observe::SessionStarted started;
+    started.address = m_monitor->address();
+    started.app = m_settings.settings.app;
+    started.label = m_settings.settings.label;
+    started.encrypted = !m_settings.settings.keys.empty();
     report(std::move(started));
-    m_watch->tellContact();
+    m_monitor->reportConnectionState();
 }
 
-void LiveEngine::execute(swim::CommandId id, Command command) {
-    m_stirredAt = m_loop.now();
+void LiveEngine::execute(swim::CommandId id, SessionCommand command) {
+    m_lastActivity = m_loop.now();
     CommandRunner(*this, id).run(std::move(command));
 }
 
-void LiveEngine::setContact(swim::CommandId id, ContactLevel level) {
-    const ContactLevel before = m_settings.given.contact;
+void LiveEngine::setMode(swim::CommandId id, AccessMode mode) {
+    const AccessMode before = m_settings.settings.mode;
     m_waitsForName = false;
-    m_saysGoodbye.reset();
-    if (m_lowering) {
-        m_lowering = level;
-        return answer(id, true, base::sentence("we leave first; that holds as soon as we have"));
+    m_modeAfterRetry.reset();
+    if (m_pendingMode) {
+        m_pendingMode = mode;
+        return reply(id, true, base::phrase("we leave first; that holds as soon as we have"));
     }
-    if (m_member && m_member->leaving()) {
-        return answer(id, false, base::sentence("we are already leaving"));
+    if (m_controller && m_controller->isLeaving()) {
+        return reply(id, false, base::phrase("we are already leaving"));
     }
-    if (m_member && m_member->left()) {
-        return answer(id, false,
-                      base::sentence("we have left, and this session has ended with that: connect "
-                                     "anew. To leave and go on reading, say \"contact peek\"."));
+    if (m_controller && m_controller->hasLeft()) {
+        return reply(id, false,
+                     base::phrase("we have left, and this session has ended with that: connect "
+                                  "anew. To leave and go on reading, say \"contact peek\"."));
     }
-    if (level == before && m_member) {
-        m_member->joinNow();
-        return answer(id, true, base::sentence("the seeds are asked once more"));
+    if (mode == before && m_controller) {
+        m_controller->forceJoin();
+        return reply(id, true, base::phrase("the seeds are asked once more"));
     }
-    if (level == before) {
-        return answer(id, true, base::sentence("that is the contact level already"));
+    if (mode == before) {
+        return reply(id, true, base::phrase("that is the contact level already"));
     }
-    if (level == ContactLevel::Join) {
+    if (mode == AccessMode::Join) {
         const base::Status status =
-            becomeMember(holderOf(m_settings.given.name, m_watch->record().status()));
-        return answer(id, static_cast<bool>(status),
-                      status ? base::sentence("we join the cluster") : status.error().sentence());
+            enterJoinMode(findNameOwner(m_settings.settings.name, m_monitor->analyzer().status()));
+        return reply(id, static_cast<bool>(status),
+                     status ? base::phrase("we join the cluster") : status.error().phrase());
     }
-    if (before == ContactLevel::Join) {
-        return leaveFor(level, id);
+    if (before == AccessMode::Join) {
+        return leaveAndSwitchMode(mode, id);
     }
-    m_settings.given.contact = level;
-    m_watch->setContact(level);
-    tellReading();
-    answer(id, true, base::sentence("nothing is announced to the cluster"));
+    m_settings.settings.mode = mode;
+    m_monitor->setMode(mode);
+    reportObserving();
+    reply(id, true, base::phrase("nothing is announced to the cluster"));
 }
 
-base::Status LiveEngine::becomeMember(const std::optional<base::Endpoint>& holder) {
-    const ContactLevel before = std::exchange(m_settings.given.contact, ContactLevel::Join);
-    if (m_unheard) {
+base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owner) {
+    const AccessMode before = std::exchange(m_settings.settings.mode, AccessMode::Join);
+    if (m_pendingLeave) {
         // The others look for our node there.
-        m_settings.listen.front().port = m_unheard->at.port;
-    } else if (before != ContactLevel::Join && m_settings.bind.port != 0) {
+        m_settings.listen.front().port = m_pendingLeave->address.port;
+    } else if (before != AccessMode::Join && m_settings.bind.port != 0) {
         // The watcher has the port that was given.
         m_settings.listen.front().port = 0;
     }
-    base::Status status = holder ? giveWay(*holder) : base::Status();
-    status = status ? makeMember() : status;
+    base::Status status = owner ? pickFreeName(*owner) : base::Status();
+    status = status ? createLocalNode() : status;
     if (!status) {
-        m_settings.given.contact = before;
-        report(observe::Notice{
-            observe::Notice::Severity::Error,
-            base::sentence("We have not joined, and only read: {0}.", status.error())});
+        m_settings.settings.mode = before;
+        report(observe::SessionNotice{
+            observe::SessionNotice::Severity::Error,
+            base::phrase("We have not joined, and only read: {0}.", status.error())});
         return status;
     }
-    m_unheard.reset();
-    m_watch->setContact(ContactLevel::Join);
-    startMember();
-    if (m_settings.given.seeds.size() > 1) {
+    m_pendingLeave.reset();
+    m_monitor->setMode(AccessMode::Join);
+    startLocalNode();
+    if (m_settings.settings.seeds.size() > 1) {
         // A new one may lead into another cluster than the one that we have read.
-        for (const std::string& seed : m_settings.given.seeds) {
-            m_watch->askMyself(watch::Peek{seed});
+        for (const std::string& seed : m_settings.settings.seeds) {
+            m_monitor->submitInternal(watch::FetchMembers{seed});
         }
     }
     // Whatever tables say of an earlier node of ours, this one runs.
-    m_table.look(m_loop.now(), m_member->host().dialectNode(), *m_watch);
+    m_localView.publish(m_loop.now(), m_controller->host().appNode(), *m_monitor);
     return status;
 }
 
 std::string LiveEngine::findFreeName() const {
-    const auto isFree = [this](const std::string& wanted) {
-        const diagnosis::MemberStatus* member = m_watch->record().status().find(wanted);
+    const auto isFree = [this](const std::string& candidate) {
+        const diagnosis::MemberStatus* member = m_monitor->analyzer().status().find(candidate);
         return !member || member->verdict() == diagnosis::Verdict::Left ||
-               m_unheardNodes.endedAt(wanted, member->address());
+               m_unackedLeaves.contains(candidate, member->address());
     };
     std::string free = defaultNodeName();
-    for (int next = 2; free == m_settings.given.name || !isFree(free); ++next) {
+    for (int next = 2; free == m_settings.settings.name || !isFree(free); ++next) {
         free = defaultNodeName() + "-" + std::to_string(next);
     }
     return free;
 }
 
-base::Status LiveEngine::giveWay(const base::Endpoint& holder) {
-    std::string& name = m_settings.given.name;
+base::Status LiveEngine::pickFreeName(const base::Endpoint& owner) {
+    std::string& name = m_settings.settings.name;
     if (!m_settings.hasDefaultName) {
-        return base::Error{base::sentence("the name {0} is taken by {1}: join under another name",
-                                          name, holder.toString())};
+        return base::Error{base::phrase("the name {0} is taken by {1}: join under another name",
+                                        name, owner.toString())};
     }
     const std::string free = findFreeName();
-    report(observe::Notice{observe::Notice::Severity::Info,
-                           base::sentence("The name {0} is taken by {1}, so we join as {2}.", name,
-                                          holder.toString(), free)});
+    report(observe::SessionNotice{observe::SessionNotice::Severity::Info,
+                                  base::phrase("The name {0} is taken by {1}, so we join as {2}.",
+                                               name, owner.toString(), free)});
     name = free;
     return {};
 }
 
-bool LiveEngine::replaceMember(const std::optional<base::Endpoint>& holder) {
-    m_member.reset();
-    m_watch->record().judge();
-    if (becomeMember(holder)) {
+bool LiveEngine::replaceLocalNode(const std::optional<base::Endpoint>& owner) {
+    m_controller.reset();
+    m_monitor->analyzer().evaluate();
+    if (enterJoinMode(owner)) {
         return true;
     }
-    m_lowering = ContactLevel::Peek;
-    lowered();
+    m_pendingMode = AccessMode::ObserveTcp;
+    finishModeChange();
     return false;
 }
 
 /// The watcher is in the middle of telling it.
-void LiveEngine::onNameTaken(const base::Endpoint& holder) {
-    later({}, [holder](LiveEngine& self) {
-        if (self.m_member && !self.m_member->leaving() && !self.m_member->left()) {
-            self.m_waitsForName = !self.replaceMember(holder);
+void LiveEngine::onNameTaken(const base::Endpoint& owner) {
+    schedule({}, [owner](LiveEngine& self) {
+        if (self.m_controller && !self.m_controller->isLeaving() && !self.m_controller->hasLeft()) {
+            self.m_waitsForName = !self.replaceLocalNode(owner);
         }
     });
 }
 
 void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
-    if (!m_member || m_member->leaving() || m_member->left()) {
+    if (!m_controller || m_controller->isLeaving() || m_controller->hasLeft()) {
         return;
     }
-    LiveSettings& given = m_settings.given;
+    LiveSettings& settings = m_settings.settings;
     const std::string free = findFreeName();
-    report(observe::Notice{
-        observe::Notice::Severity::Warning,
-        base::sentence("Name conflict: the agent at {1} also uses the name {0}. The local node "
-                       "rejoins as {2}. Check that agent: if it has stopped gossiping, restart it "
-                       "about a minute after {0} is listed as failed.",
-                       given.name, claimant.toString(), free),
+    report(observe::SessionNotice{
+        observe::SessionNotice::Severity::Warning,
+        base::phrase("Name conflict: the agent at {1} also uses the name {0}. The local node "
+                     "rejoins as {2}. Check that agent: if it has stopped gossiping, restart it "
+                     "about a minute after {0} is listed as failed.",
+                     settings.name, claimant.toString(), free),
         /*persistent=*/true});
-    given.name = free;
+    settings.name = free;
     // Peers keep gossiping to this address, so the new node must decode Serf from the start.
-    given.dialect = "serf";
-    given.keys = std::as_const(*m_member).host().dialectNode().node().security().keyring.keys();
+    settings.app = "serf";
+    settings.keys = std::as_const(*m_controller).host().appNode().node().security().keyring.keys();
     m_settings.hasDefaultName = true;
-    m_watch->left();
-    if (replaceMember(std::nullopt) && given.seeds.empty()) {
-        m_member->hasRead(m_watch->record().status());
+    m_monitor->detachLocalNode();
+    if (replaceLocalNode(std::nullopt) && settings.seeds.empty()) {
+        m_controller->addKnownPeers(m_monitor->analyzer().status());
     }
 }
 
 /// Whoever had our name was an earlier start of this program, which was still leaving. The name of
 /// anybody else is not taken over.
-void LiveEngine::joinWhenFree() {
-    const auto* holder =
-        m_waitsForName ? m_watch->record().status().find(m_settings.given.name) : nullptr;
-    if (holder != nullptr && holder->swimscope() && holder->verdict() == diagnosis::Verdict::Left) {
+void LiveEngine::joinIfNameFree() {
+    const auto* owner =
+        m_waitsForName ? m_monitor->analyzer().status().find(m_settings.settings.name) : nullptr;
+    if (owner != nullptr && owner->isSwimscope() && owner->verdict() == diagnosis::Verdict::Left) {
         m_waitsForName = false;
         // A failure is told.
-        (void)becomeMember(std::nullopt);
+        (void)enterJoinMode(std::nullopt);
     }
 }
 
 void LiveEngine::addSeeds(const std::vector<std::string>& seeds) {
-    std::vector<std::string>& all = m_settings.given.seeds;
+    std::vector<std::string>& all = m_settings.settings.seeds;
     all.insert(all.begin(), seeds.begin(), seeds.end());
 }
 
-void LiveEngine::sayGoodbyeAgain() {
-    using Kind = observe::ContactState::Kind;
-    const bool stays = m_member && !m_member->leaving() && !m_member->left();
-    if (m_saysGoodbye && stays &&
-        (m_contact.kind == Kind::Joined || m_contact.kind == Kind::Refused)) {
-        return leaveFor(*std::exchange(m_saysGoodbye, std::nullopt), kFinalLeave);
+void LiveEngine::retryUnackedLeave() {
+    using Kind = observe::ConnectionState::Kind;
+    const bool active = m_controller && !m_controller->isLeaving() && !m_controller->hasLeft();
+    if (m_modeAfterRetry && active &&
+        (m_connection.kind == Kind::Joined || m_connection.kind == Kind::Refused)) {
+        return leaveAndSwitchMode(*std::exchange(m_modeAfterRetry, std::nullopt), kFinalLeave);
     }
-    if (!m_unheard || !m_unheard->othersAreBack || m_member) {
+    if (!m_pendingLeave || !m_pendingLeave->peersReachable || m_controller) {
         return;
     }
-    m_watch->record().judge();
-    const auto* ours = m_watch->record().status().find(m_settings.given.name);
-    if (ours == nullptr || ours->verdict() == diagnosis::Verdict::Left) {
-        m_unheard.reset();
+    m_monitor->analyzer().evaluate();
+    const auto* entry = m_monitor->analyzer().status().find(m_settings.settings.name);
+    if (entry == nullptr || entry->verdict() == diagnosis::Verdict::Left) {
+        m_pendingLeave.reset();
         return;
     }
-    report(
-        observe::Notice{observe::Notice::Severity::Info,
-                        base::sentence("Nobody heard our goodbye, and the others miss us: we join "
-                                       "for a moment and say it again.")});
-    const ContactLevel level = m_settings.given.contact;
-    if (becomeMember(std::nullopt)) {
-        m_saysGoodbye = level;
+    report(observe::SessionNotice{
+        observe::SessionNotice::Severity::Info,
+        base::phrase("Nobody heard our goodbye, and the others miss us: we join "
+                     "for a moment and say it again.")});
+    const AccessMode mode = m_settings.settings.mode;
+    if (enterJoinMode(std::nullopt)) {
+        m_modeAfterRetry = mode;
     } else {
         // That is told, and once is enough.
-        m_unheard.reset();
+        m_pendingLeave.reset();
     }
 }
 
 /// The node has left: what it knew stays in the record, and the watcher goes on.
-void LiveEngine::lowered() {
-    m_member.reset();
-    const ContactLevel chosen = *std::exchange(m_lowering, std::nullopt);
-    m_settings.given.contact = std::min(chosen, ContactLevel::Tap);
-    m_watch->left();
-    m_watch->setContact(m_settings.given.contact);
-    tellReading();
-    if (chosen == ContactLevel::Join) {
+void LiveEngine::finishModeChange() {
+    m_controller.reset();
+    const AccessMode chosen = *std::exchange(m_pendingMode, std::nullopt);
+    m_settings.settings.mode = std::min(chosen, AccessMode::Observe);
+    m_monitor->detachLocalNode();
+    m_monitor->setMode(m_settings.settings.mode);
+    reportObserving();
+    if (chosen == AccessMode::Join) {
         // Somebody thought better of it while we left; a failure is told.
-        (void)becomeMember(holderOf(m_settings.given.name, m_watch->record().status()));
+        (void)enterJoinMode(
+            findNameOwner(m_settings.settings.name, m_monitor->analyzer().status()));
     }
 }
 
-void LiveEngine::onLost(const base::Words& why) {
-    report(observe::Notice{
-        observe::Notice::Severity::Error,
-        base::sentence("We are no longer a member, and only read: {0}.", why.sentence())});
-    m_lowering = ContactLevel::Tap;
-    lowered();
+void LiveEngine::onLocalNodeLost(const base::LocalizedText& reason) {
+    report(observe::SessionNotice{
+        observe::SessionNotice::Severity::Error,
+        base::phrase("We are no longer a member, and only read: {0}.", reason.phrase())});
+    m_pendingMode = AccessMode::Observe;
+    finishModeChange();
 }
 
-base::Status LiveEngine::rememberUnheard() {
-    if (!m_member->leftUnheard()) {
+base::Status LiveEngine::saveUnackedLeave() {
+    if (!m_controller->isLeaveUnacked()) {
         return {};
     }
     const auto now = std::chrono::system_clock::now();
-    diagnosis::UnheardNode ours;
-    ours.node = {m_settings.given.name, m_member->address(), diagnosis::Verdict::Dead, now, now};
-    for (const diagnosis::MemberStatus& member : m_watch->record().status().members) {
-        if (ours.company.size() < kMaxLastKnown && !member.swimscope() &&
+    diagnosis::UnconfirmedLeave entry;
+    entry.node = {m_settings.settings.name, m_controller->address(), diagnosis::Verdict::Dead, now,
+                  now};
+    for (const diagnosis::MemberStatus& member : m_monitor->analyzer().status().members) {
+        if (entry.peers.size() < kMaxLastKnown && !member.isSwimscope() &&
             !member.address().ip.empty() && member.verdict() != diagnosis::Verdict::Left) {
-            ours.company.push_back(
+            entry.peers.push_back(
                 {std::string(member.name()), member.address(), member.verdict(), now, now});
         }
     }
-    return m_unheardNodes.keep(std::move(ours));
+    return m_unackedLeaves.add(std::move(entry));
 }
 
 /// What was read before a goodbye tells nothing of it.
-void LiveEngine::forgetTheHeard() {
-    const bool mayTell = !m_member || m_contact.kind == observe::ContactState::Kind::Joined;
-    if (!m_unheard && mayTell) {
-        m_unheardNodes.follow(m_watch->record().status());
+void LiveEngine::pruneAckedLeaves() {
+    const bool viewsAreCurrent =
+        !m_controller || m_connection.kind == observe::ConnectionState::Kind::Joined;
+    if (!m_pendingLeave && viewsAreCurrent) {
+        m_unackedLeaves.prune(m_monitor->analyzer().status());
     }
 }
 
 void LiveEngine::finish(std::function<void()> done) {
-    if (!m_member) {
-        forgetTheHeard();
-        m_watch->close();
+    if (!m_controller) {
+        pruneAckedLeaves();
+        m_monitor->close();
         return done();
     }
-    m_lowering.reset();
+    m_pendingMode.reset();
     m_afterLeave = [this, done = std::move(done)] {
         // Nobody is there any more to hear of a failure.
-        (void)rememberUnheard();
+        (void)saveUnackedLeave();
         done();
     };
-    if (m_member->left()) {
-        goOnWhenDrained(m_loop.now() + kExitDrain);
-    } else if (!m_member->leaving()) {
+    if (m_controller->hasLeft()) {
+        continueWhenDrained(m_loop.now() + kExitDrain);
+    } else if (!m_controller->isLeaving()) {
         beginLeave(kFinalLeave);
     }
 }
 
-void LiveEngine::leaveFor(ContactLevel level, swim::CommandId id) {
-    m_lowering = level;
+void LiveEngine::leaveAndSwitchMode(AccessMode mode, swim::CommandId id) {
+    m_pendingMode = mode;
     m_afterLeave = [this] {
-        if (const base::Status kept = rememberUnheard(); !kept) {
-            report(observe::Notice{observe::Notice::Severity::Warning, kept.error().sentence()});
+        if (const base::Status saved = saveUnackedLeave(); !saved) {
+            report(observe::SessionNotice{observe::SessionNotice::Severity::Warning,
+                                          saved.error().phrase()});
         }
-        if (m_member->leftUnheard()) {
-            m_unheard = UnheardGoodbye{{m_member->address().ip, m_member->bound().port}};
+        if (m_controller->isLeaveUnacked()) {
+            m_pendingLeave = PendingLeave{{m_controller->address().ip, m_controller->bound().port}};
         }
-        lowered();
+        finishModeChange();
     };
     beginLeave(id);
 }
 
 void LiveEngine::beginLeave(swim::CommandId id) {
-    if (!m_lowering) {
-        m_watch->close();
+    if (!m_pendingMode) {
+        m_monitor->close();
     }
     // Whoever joins again in this session has the keys of now.
-    m_settings.given.keys =
-        std::as_const(*m_member).host().dialectNode().node().security().keyring.keys();
-    m_member->leave(id, m_watch->record().status());
+    m_settings.settings.keys =
+        std::as_const(*m_controller).host().appNode().node().security().keyring.keys();
+    m_controller->leave(id, m_monitor->analyzer().status());
 }
 
-void LiveEngine::goOnWhenDrained(base::Instant end) {
+void LiveEngine::continueWhenDrained(base::Instant deadline) {
     if (!m_afterLeave) {
         return;
     }
-    if (!m_member || m_member->host().idle() || m_loop.now() >= end) {
+    if (!m_controller || m_controller->host().isIdle() || m_loop.now() >= deadline) {
         return std::exchange(m_afterLeave, {})();
     }
-    later(kExitPoll, [end](LiveEngine& self) { self.goOnWhenDrained(end); });
+    schedule(kExitPoll, [deadline](LiveEngine& self) { self.continueWhenDrained(deadline); });
 }
 
-observe::Roster LiveEngine::roster() const {
-    observe::Roster roster;
+observe::MemberListing LiveEngine::memberListing() const {
+    observe::MemberListing listing;
     std::unordered_set<std::string_view> listed;
-    if (isIn()) {
-        roster.members = std::as_const(*m_member).host().dialectNode().node().members();
-        for (const swim::Member& member : roster.members) {
+    if (isAdmitted()) {
+        listing.members = std::as_const(*m_controller).host().appNode().node().members();
+        for (const swim::Member& member : listing.members) {
             listed.insert(member.name());
         }
     }
-    for (const diagnosis::MemberStatus& member : m_watch->record().status().members) {
-        const bool troubled = member.verdict() != diagnosis::Verdict::Alive;
-        if (!isIn() || (troubled && !listed.contains(member.name()))) {
-            roster.members.push_back(diagnosis::memberOf(member));
+    for (const diagnosis::MemberStatus& member : m_monitor->analyzer().status().members) {
+        const bool notAlive = member.verdict() != diagnosis::Verdict::Alive;
+        if (!isAdmitted() || (notAlive && !listed.contains(member.name()))) {
+            listing.members.push_back(diagnosis::toMember(member));
         }
     }
-    return roster;
+    return listing;
 }
 
 /// While we are a member, what the others' tables hold comes as verdicts, so that nobody takes them
 /// for our node's own.
-void LiveEngine::onWatch(observe::Event event) {
-    const auto* examined = std::get_if<observe::Diagnosed>(&event);
-    if (m_member && examined != nullptr && examined->id >= ClusterWatch::kOwnIds) {
-        return m_member->examined(*examined->finding);
+void LiveEngine::onMonitorEvent(observe::SessionEvent event) {
+    const auto* examined = std::get_if<observe::EndpointDiagnosed>(&event);
+    if (m_controller && examined != nullptr && examined->id >= ClusterMonitor::kInternalIds) {
+        return m_controller->handleDiagnosis(*examined->finding);
     }
-    const auto* watched = std::get_if<watch::Event>(&event);
-    const auto* answered = watched == nullptr ? nullptr : std::get_if<watch::Answered>(watched);
-    if (m_member && answered != nullptr && !answered->view->partial) {
-        m_member->read(*answered->view);
+    const auto* pollerEvent = std::get_if<watch::PollerEvent>(&event);
+    const auto* answered =
+        pollerEvent == nullptr ? nullptr : std::get_if<watch::FetchSucceeded>(pollerEvent);
+    if (m_controller && answered != nullptr && !answered->view->partial) {
+        m_controller->handleView(*answered->view);
     }
-    if (m_unheard && answered != nullptr && answered->view->asked.ip != m_unheard->at.ip) {
-        m_unheard->othersAreBack = true;
+    if (m_pendingLeave && answered != nullptr &&
+        answered->view->address.ip != m_pendingLeave->address.ip) {
+        m_pendingLeave->peersReachable = true;
     }
-    const auto* heard = std::get_if<watch::Heard>(watched);
-    if (const auto place = heard != nullptr && heard->kind == watch::GossipKind::User
-                               ? dialect::readPlace(heard->bytes)
-                               : std::nullopt) {
-        return m_member ? m_member->handleLookup(*place) : void();
+    const auto* received = std::get_if<watch::GossipReceived>(pollerEvent);
+    if (const auto lookup = received != nullptr && received->kind == watch::GossipKind::User
+                                ? dialect::decodeAddressResponse(received->bytes)
+                                : std::nullopt) {
+        return m_controller ? m_controller->handleLookup(*lookup) : void();
     }
-    const auto* pulse = watched == nullptr ? nullptr : std::get_if<watch::PulseTaken>(watched);
+    const auto* reverseProbe =
+        pollerEvent == nullptr ? nullptr : std::get_if<watch::ReverseProbeReceived>(pollerEvent);
     // That our own node reaches us tells nothing of the others.
-    if (m_member && pulse != nullptr && pulse->node != m_settings.given.name) {
+    if (m_controller && reverseProbe != nullptr && reverseProbe->node != m_settings.settings.name) {
         // The node is in the middle of nothing, the watcher is.
-        later({}, [](LiveEngine& self) {
-            if (self.m_member) {
-                self.m_member->pinged();
+        schedule({}, [](LiveEngine& self) {
+            if (self.m_controller) {
+                self.m_controller->onReverseProbe();
             }
         });
     }
-    if (isIn() && watched != nullptr &&
-        (answered != nullptr || std::holds_alternative<watch::Unanswered>(*watched))) {
+    if (isAdmitted() && pollerEvent != nullptr &&
+        (answered != nullptr || std::holds_alternative<watch::FetchFailed>(*pollerEvent))) {
         return;
     }
     report(std::move(event));
 }
 
-void LiveEngine::onNode(base::Instant now, dialect::DialectNode::AnyEvent event) {
+void LiveEngine::onNodeEvent(base::Instant now, dialect::AppNode::AnyEvent event) {
     if (!isRoutine(std::get_if<swim::Event>(&event))) {
-        m_stirredAt = now;
+        m_lastActivity = now;
     }
-    if (auto* spoken = std::get_if<dialect::Event>(&event)) {
-        const auto* query = std::get_if<dialect::Query>(spoken);
+    if (auto* appEvent = std::get_if<dialect::AppEvent>(&event)) {
+        const auto* query = std::get_if<dialect::QueryReceived>(appEvent);
         if (query != nullptr && query->conflictsWith) {
             // The node cannot be destroyed in its own callback, and several votes may be queued.
-            later({}, [name = m_settings.given.name, at = *query->conflictsWith](LiveEngine& self) {
-                if (self.m_settings.given.name == name) {
+            schedule({}, [name = m_settings.settings.name,
+                          at = *query->conflictsWith](LiveEngine& self) {
+                if (self.m_settings.settings.name == name) {
                     self.renameAfterConflict(at);
                 }
             });
         }
-        const auto* sent = std::get_if<dialect::UserEvent>(spoken);
-        return !sent || m_told.userEvents.add(*sent) ? report(std::move(*spoken)) : void();
+        const auto* sent = std::get_if<dialect::UserEvent>(appEvent);
+        return !sent || m_once.userEvents.add(*sent) ? report(std::move(*appEvent)) : void();
     }
-    swim::Event& said = std::get<swim::Event>(event);
-    if (isAboutMembers(said)) {
-        m_watch->wake();
+    swim::Event& swimEvent = std::get<swim::Event>(event);
+    if (isMembershipEvent(swimEvent)) {
+        m_monitor->wake();
     }
-    if (isIn()) {
-        m_watch->record().hear(now, said);
+    if (isAdmitted()) {
+        m_monitor->analyzer().handle(now, swimEvent);
     }
-    if (auto* joined = std::get_if<swim::Joined>(&said)) {
-        return keepArrivals({std::move(joined->member)});
+    if (auto* joined = std::get_if<swim::Joined>(&swimEvent)) {
+        return batchJoins({std::move(joined->member)});
     }
-    if (auto* arrived = std::get_if<swim::Arrived>(&said)) {
-        return keepArrivals(std::move(arrived->members));
+    if (auto* arrived = std::get_if<swim::JoinedBatch>(&swimEvent)) {
+        return batchJoins(std::move(arrived->members));
     }
-    if (const auto* outcome = std::get_if<swim::Outcome>(&said)) {
-        const swim::Outcome copy = *outcome;
-        if (copy.id != 0 && copy.id < MemberHost::kOwnIds) {
-            report(std::move(said));
+    if (const auto* result = std::get_if<swim::CommandResult>(&swimEvent)) {
+        const swim::CommandResult copy = *result;
+        if (copy.id != 0 && copy.id < LocalNodeHost::kInternalIds) {
+            report(std::move(swimEvent));
         }
-        if (copy.final && m_member->left()) {
+        if (copy.final && m_controller->hasLeft()) {
             onLeft(copy);
         }
         return;
     }
     // What a message means is the dialect's to say; its bare bytes would say it twice. Nor is it
     // news that the watcher beside us reads our table.
-    const auto* exchange = std::get_if<swim::PushPullDone>(&said);
-    const bool ownReading = exchange != nullptr && m_watch->dials(exchange->peer);
+    const auto* exchange = std::get_if<swim::PushPullDone>(&swimEvent);
+    const bool isOwnPoll = exchange != nullptr && m_monitor->hasDialedFrom(exchange->peer);
     // Somebody else with our name is told as a finding.
-    const auto* answered = std::get_if<swim::ProbeAnswered>(&said);
-    const bool namesake = answered != nullptr && answered->node == m_settings.given.name;
-    if (!ownReading && !namesake && !std::holds_alternative<swim::MessageReceived>(said)) {
-        report(std::move(said));
+    const auto* answered = std::get_if<swim::ProbeAnswered>(&swimEvent);
+    const bool isNameConflict = answered != nullptr && answered->node == m_settings.settings.name;
+    if (!isOwnPoll && !isNameConflict &&
+        !std::holds_alternative<swim::MessageReceived>(swimEvent)) {
+        report(std::move(swimEvent));
     }
 }
 
-void LiveEngine::onLeft(const swim::Outcome& outcome) {
-    if (!m_lowering && !m_ended) {
+void LiveEngine::onLeft(const swim::CommandResult& result) {
+    if (!m_pendingMode && !m_ended) {
         m_ended = true;
-        const base::Words done = m_member->isOutside()
-                                     ? base::sentence("Ended; no cluster had taken us in.")
-                                     : base::sentence("Left the cluster.");
-        report(observe::Ended{outcome.ok ? done : outcome.text});
+        const base::LocalizedText done = m_controller->isOutside()
+                                             ? base::phrase("Ended; no cluster had taken us in.")
+                                             : base::phrase("Left the cluster.");
+        report(observe::SessionEnded{result.ok ? done : result.text});
     }
     // The node is in the middle of telling us.
-    later({}, [](LiveEngine& self) { self.goOnWhenDrained(self.m_loop.now() + kExitDrain); });
+    schedule({},
+             [](LiveEngine& self) { self.continueWhenDrained(self.m_loop.now() + kExitDrain); });
 }
 
-void LiveEngine::keepArrivals(std::vector<swim::Member> members) {
-    if (m_arrivals.empty()) {
-        m_arrivals = std::move(members);
-        return later(kArrivalsTogether, [](LiveEngine& self) { self.tellArrivals(); });
+void LiveEngine::batchJoins(std::vector<swim::Member> members) {
+    if (m_pendingJoins.empty()) {
+        m_pendingJoins = std::move(members);
+        return schedule(kJoinBatchWindow, [](LiveEngine& self) { self.flushJoins(); });
     }
-    std::move(members.begin(), members.end(), std::back_inserter(m_arrivals));
+    std::move(members.begin(), members.end(), std::back_inserter(m_pendingJoins));
 }
 
-observe::Report LiveEngine::reportOf(observe::Event event) const {
+observe::EventRecord LiveEngine::makeRecord(observe::SessionEvent event) const {
     return {0, m_loop.now(), std::chrono::system_clock::now(), std::move(event)};
 }
 
-void LiveEngine::tellRoutine() {
-    for (observe::Report& report : m_routine) {
+void LiveEngine::flushDeferred() {
+    for (observe::EventRecord& report : m_deferred) {
         m_sink(std::move(report));
     }
-    m_routine.clear();
+    m_deferred.clear();
 }
 
-void LiveEngine::tellArrivals() {
-    tellRoutine();
-    std::vector<swim::Member> members = std::exchange(m_arrivals, {});
-    if (members.size() >= kManyArrivals) {
-        return m_sink(reportOf(swim::Event(swim::Arrived{std::move(members)})));
+void LiveEngine::flushJoins() {
+    flushDeferred();
+    std::vector<swim::Member> members = std::exchange(m_pendingJoins, {});
+    if (members.size() >= kMinJoinBatch) {
+        return m_sink(makeRecord(swim::Event(swim::JoinedBatch{std::move(members)})));
     }
     for (swim::Member& member : members) {
-        m_sink(reportOf(swim::Event(swim::Joined{std::move(member)})));
+        m_sink(makeRecord(swim::Event(swim::Joined{std::move(member)})));
     }
 }
 
-void LiveEngine::report(observe::Event event) {
-    if (isRoutine(std::get_if<swim::Event>(&event)) && rests() && m_routine.size() < kMaxRoutine) {
-        return m_routine.push_back(reportOf(std::move(event)));
+void LiveEngine::report(observe::SessionEvent event) {
+    if (isRoutine(std::get_if<swim::Event>(&event)) && isIdle() &&
+        m_deferred.size() < kMaxDeferredEvents) {
+        return m_deferred.push_back(makeRecord(std::move(event)));
     }
-    tellArrivals();
-    if (const auto* contact = std::get_if<observe::ContactState>(&event)) {
-        m_contact = *contact;
+    flushJoins();
+    if (const auto* state = std::get_if<observe::ConnectionState>(&event)) {
+        m_connection = *state;
     }
-    m_sink(reportOf(std::move(event)));
+    m_sink(makeRecord(std::move(event)));
 }
 
-void LiveEngine::answer(swim::CommandId id, bool ok, base::Words text) {
-    report(swim::Event(swim::Outcome{id, /*final=*/true, ok, std::move(text), {}}));
+void LiveEngine::reply(swim::CommandId id, bool ok, base::LocalizedText text) {
+    report(swim::Event(swim::CommandResult{id, /*final=*/true, ok, std::move(text), {}}));
 }
 
-observe::NodeFigures LiveEngine::figures() const {
-    const MemberHost& host = std::as_const(*m_member).host();
-    const swim::Node& node = host.dialectNode().node();
+observe::NodeMetrics LiveEngine::collectMetrics() const {
+    const LocalNodeHost& host = std::as_const(*m_controller).host();
+    const swim::Node& node = host.appNode().node();
     return {node.counters(),
             m_dropped(),
             host.datagramsLost(),
-            node.census(),
+            node.countByState(),
             0,
             node.security().encryptionEnabled(),
-            m_member->payloadLimits()};
+            m_controller->payloadLimits()};
 }
 
-bool LiveEngine::rests() const {
-    return m_watch->rests() && m_loop.now() >= m_stirredAt + kHealthyInterval;
+bool LiveEngine::isIdle() const {
+    return m_monitor->isIdle() && m_loop.now() >= m_lastActivity + kHealthyInterval;
 }
 
 void LiveEngine::tick() {
     // While this computer slept the others have given us up.
-    if (m_clocks.slept(readClocks(m_loop.now())) && m_member) {
-        m_watch->wake();
-        m_member->woke();
+    if (m_clocks.detectSuspend(readClocks(m_loop.now())) && m_controller) {
+        m_monitor->wake();
+        m_controller->onResume();
     }
-    if (!rests() || m_loop.now() >= m_lookedAt + kHealthyInterval - kTrafficInterval / 2) {
-        look();
+    if (!isIdle() || m_loop.now() >= m_lastRefresh + kHealthyInterval - kTickInterval / 2) {
+        refresh();
     }
-    later(m_member ? m_member->host().restUntilTick() : kTrafficInterval,
-          [](LiveEngine& self) { self.tick(); });
+    schedule(m_controller ? m_controller->host().prepareNextTick() : kTickInterval,
+             [](LiveEngine& self) { self.tick(); });
 }
 
-void LiveEngine::look() {
-    m_lookedAt = m_loop.now();
-    m_watch->look();
-    joinWhenFree();
-    sayGoodbyeAgain();
-    forgetTheHeard();
-    m_watch->record().reached(!m_member || !(m_member->unreachable() || m_member->deaf()));
-    if (m_member) {
-        if (!m_member->left()) {
-            m_table.look(m_loop.now(), m_member->host().dialectNode(), *m_watch);
+void LiveEngine::refresh() {
+    m_lastRefresh = m_loop.now();
+    m_monitor->tick();
+    joinIfNameFree();
+    retryUnackedLeave();
+    pruneAckedLeaves();
+    m_monitor->analyzer().setUdpReachable(
+        !m_controller || !(m_controller->isUnreachable() || m_controller->isInboundUdpBlocked()));
+    if (m_controller) {
+        if (!m_controller->hasLeft()) {
+            m_localView.publish(m_loop.now(), m_controller->host().appNode(), *m_monitor);
         }
-        m_member->look(*m_watch->record().heldStatus());
-        m_member->warn(std::as_const(*m_member).host().dialectNode().node().counters());
-        if (m_settings.given.tellsFigures) {
-            const observe::NodeFigures now = figures();
-            if (!(now.counters == m_reported.counters) || now.lost != m_reported.lost ||
-                !(now.payloadLimits == m_reported.payloadLimits)) {
-                m_reported = now;
+        m_controller->tick(*m_monitor->analyzer().sharedStatus());
+        m_controller->checkWarnings(
+            std::as_const(*m_controller).host().appNode().node().counters());
+        if (m_settings.settings.emitMetrics) {
+            const observe::NodeMetrics now = collectMetrics();
+            if (!(now.counters == m_lastMetrics.counters) || now.lost != m_lastMetrics.lost ||
+                !(now.payloadLimits == m_lastMetrics.payloadLimits)) {
+                m_lastMetrics = now;
                 report(now);
             }
         }
     }
-    tellRoutine();
+    flushDeferred();
 }
 
-void LiveEngine::later(base::Duration delay, std::function<void(LiveEngine&)> work) {
+void LiveEngine::schedule(base::Duration delay, std::function<void(LiveEngine&)> work) {
     m_loop.after(delay, [weak = std::weak_ptr<LiveEngine*>(m_self), work = std::move(work)] {
         if (const auto alive = weak.lock()) {
             work(**alive);

@@ -26,123 +26,123 @@ namespace swimscope::session {
 /// watcher and the node beside it come and go while commands arrive.
 class LiveEngine {
 public:
-    using Sink = std::function<void(observe::Report)>;
+    using Sink = std::function<void(observe::EventRecord)>;
 
-    LiveEngine(net::Loop& loop, CheckedSettings settings, Sink sink);
+    LiveEngine(net::Loop& loop, SessionConfig settings, Sink sink);
     ~LiveEngine();
 
     /// Sockets; before the engine thread runs. An error is one sentence.
     base::Status bind();
     void start();
-    void execute(swim::CommandId id, Command command);
+    void execute(swim::CommandId id, SessionCommand command);
     /// Leaves unless that is done or there is nothing to leave, waits briefly for open streams,
     /// calls `done` once.
     void finish(std::function<void()> done);
     /// Our node's table, and the gone whom it has forgotten; without a node everybody who is known,
     /// by verdict.
-    observe::Roster roster() const;
+    observe::MemberListing memberListing() const;
     /// Reports that the mailbox has dropped, for the traffic report.
     void countDropped(std::function<std::uint64_t()> dropped) { m_dropped = std::move(dropped); }
 
 private:
     friend class CommandRunner;
-    static constexpr swim::CommandId kFinalLeave = MemberHost::kOwnIds + 3;
+    static constexpr swim::CommandId kFinalLeave = LocalNodeHost::kInternalIds + 3;
 
-    base::Status makeMember();
-    base::Status makeDemo();
-    void startMember();
+    base::Status createLocalNode();
+    base::Status createDemo();
+    void startLocalNode();
     void warnAboutTags();
     /// The watcher takes our node for one more observer.
-    void joinWatch();
-    /// As ClusterWatch::ReadNode.
-    watch::ViewRef readNode(base::Instant now, const base::Endpoint& asked);
-    void onMember(observe::Event event);
+    void attachToMonitor();
+    /// As ClusterMonitor::LocalViewProvider.
+    watch::MemberViewRef readLocalView(base::Instant now, const base::Endpoint& target);
+    void onControllerEvent(observe::SessionEvent event);
     /// Our node runs, and nobody has refused it.
-    bool isIn() const;
-    void setContact(swim::CommandId id, observe::ContactLevel level);
+    bool isAdmitted() const;
+    void setMode(swim::CommandId id, observe::AccessMode mode);
     void addSeeds(const std::vector<std::string>& seeds);
-    void lowered();
-    void onLost(const base::Words& why);
-    void onNameTaken(const base::Endpoint& holder);
+    void finishModeChange();
+    void onLocalNodeLost(const base::LocalizedText& reason);
+    void onNameTaken(const base::Endpoint& owner);
     /// Rejoins under a free default name. Sends no leave, because a leave for the disputed name
     /// would remove the other agent from the cluster and from Consul's catalog.
     void renameAfterConflict(const base::Endpoint& claimant);
     /// Returns the first of "swimscope-HOST", "swimscope-HOST-2", ... that is not in use.
     std::string findFreeName() const;
     /// Replaces the local node without a leave. Falls back to observing if that fails.
-    bool replaceMember(const std::optional<base::Endpoint>& holder);
-    void joinWhenFree();
+    bool replaceLocalNode(const std::optional<base::Endpoint>& owner);
+    void joinIfNameFree();
     /// Left to go on reading, and nobody heard it: once the others can be read again and still miss
     /// our node, it joins for a moment and leaves anew.
-    void sayGoodbyeAgain();
+    void retryUnackedLeave();
     /// Our node has left, and the next start has to know it when nobody heard that.
-    base::Status rememberUnheard();
-    void forgetTheHeard();
+    base::Status saveUnackedLeave();
+    void pruneAckedLeaves();
     /// Somebody has our name: another one, or an error where a person chose this.
-    base::Status giveWay(const base::Endpoint& holder);
+    base::Status pickFreeName(const base::Endpoint& owner);
     /// Beside a watcher that knows the cluster; `holder` is who has our name there. An error says
     /// why not.
-    base::Status becomeMember(const std::optional<base::Endpoint>& holder);
-    void onWatch(observe::Event event);
-    void onNode(base::Instant now, dialect::DialectNode::AnyEvent event);
-    void onLeft(const swim::Outcome& outcome);
+    base::Status enterJoinMode(const std::optional<base::Endpoint>& owner);
+    void onMonitorEvent(observe::SessionEvent event);
+    void onNodeEvent(base::Instant now, dialect::AppNode::AnyEvent event);
+    void onLeft(const swim::CommandResult& result);
     void beginLeave(swim::CommandId id);
-    void leaveFor(ContactLevel level, swim::CommandId id);
-    void tellReading();
-    void report(observe::Event event);
-    void keepArrivals(std::vector<swim::Member> members);
+    void leaveAndSwitchMode(AccessMode mode, swim::CommandId id);
+    void reportObserving();
+    void report(observe::SessionEvent event);
+    void batchJoins(std::vector<swim::Member> members);
     /// Before anything else is told.
-    void tellArrivals();
-    void tellRoutine();
-    observe::Report reportOf(observe::Event event) const;
-    void answer(swim::CommandId id, bool ok, base::Words text);
-    observe::NodeFigures figures() const;
-    /// Nothing but routine has happened for a while: see LiveSettings::restsWhenQuiet.
-    bool rests() const;
+    void flushJoins();
+    void flushDeferred();
+    observe::EventRecord makeRecord(observe::SessionEvent event) const;
+    void reply(swim::CommandId id, bool ok, base::LocalizedText text);
+    observe::NodeMetrics collectMetrics() const;
+    /// Nothing but routine has happened for a while: see LiveSettings::idleBackoff.
+    bool isIdle() const;
     void tick();
-    void look();
+    void refresh();
     /// What waits for our leave goes on once our last words have left the sockets.
-    void goOnWhenDrained(base::Instant end);
-    void later(base::Duration delay, std::function<void(LiveEngine&)> work);
+    void continueWhenDrained(base::Instant deadline);
+    void schedule(base::Duration delay, std::function<void(LiveEngine&)> work);
 
     net::Loop& m_loop;
-    CheckedSettings m_settings;
+    SessionConfig m_settings;
     /// We only read because our name was taken, and join when it is free.
     bool m_waitsForName = false;
     /// The others hold a node of ours failed that is not here any more.
-    struct UnheardGoodbye {
-        base::Endpoint at;
+    struct PendingLeave {
+        base::Endpoint address;
         /// Somebody's table has been read since.
-        bool othersAreBack = false;
+        bool peersReachable = false;
     };
-    std::optional<UnheardGoodbye> m_unheard;
-    UnheardNodes m_unheardNodes;
+    std::optional<PendingLeave> m_pendingLeave;
+    UnackedLeaveStore m_unackedLeaves;
     /// We are a member only to say goodbye, and go back to this level then.
-    std::optional<observe::ContactLevel> m_saysGoodbye;
+    std::optional<observe::AccessMode> m_modeAfterRetry;
     Sink m_sink;
     std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };
-    std::unique_ptr<ClusterWatch> m_watch;
+    std::unique_ptr<ClusterMonitor> m_monitor;
     std::unique_ptr<DemoCluster> m_demo;
-    std::unique_ptr<Membership> m_member;
-    NodeTable m_table;
-    ToldOnce m_told;
+    std::unique_ptr<JoinController> m_controller;
+    LocalMemberView m_localView;
+    OneTimeState m_once;
     /// Members that our node has just heard of: an exchange of tables brings thousands.
-    std::vector<swim::Member> m_arrivals;
+    std::vector<swim::Member> m_pendingJoins;
     /// What was held back during a rest.
-    std::vector<observe::Report> m_routine;
+    std::vector<observe::EventRecord> m_deferred;
     /// The last command, or the last thing that our node told beside routine; the last look.
-    base::Instant m_stirredAt{};
-    base::Instant m_lookedAt{};
+    base::Instant m_lastActivity{};
+    base::Instant m_lastRefresh{};
     /// To which level we go when our node has left, Join again included: the last one that was
     /// chosen. Nothing when the session ends then.
-    std::optional<observe::ContactLevel> m_lowering;
+    std::optional<observe::AccessMode> m_pendingMode;
     /// What waits for that, whoever asked us to leave.
     std::function<void()> m_afterLeave;
     bool m_ended = false;
-    observe::NodeFigures m_reported;
+    observe::NodeMetrics m_lastMetrics;
     /// As it was told last.
-    observe::ContactState m_contact;
-    ClockSteps m_clocks;
+    observe::ConnectionState m_connection;
+    ClockJumpDetector m_clocks;
     /// Expires with the engine, for what is still planned then.
     std::shared_ptr<LiveEngine*> m_self = std::make_shared<LiveEngine*>(this);
 };

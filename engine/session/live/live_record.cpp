@@ -7,114 +7,116 @@
 
 namespace swimscope::session {
 
-LiveRecord::LiveRecord(net::Loop& loop, const std::string& file, Tell tell)
+LiveAnalyzer::LiveAnalyzer(net::Loop& loop, const std::string& file, EventHandler onEvent)
     : m_loop(loop),
       m_file(file),
-      m_tell(std::move(tell)),
+      m_report(std::move(onEvent)),
       m_status(std::make_shared<const diagnosis::ClusterStatus>()),
       m_clocks(readClocks(loop.now())) {}
 
-void LiveRecord::start() {
-    m_record.wall(m_loop.now(), std::chrono::system_clock::now());
+void LiveAnalyzer::start() {
+    m_analyzer.syncWallClock(m_loop.now(), std::chrono::system_clock::now());
     restore();
     // The watcher asks at once whom an earlier start knew.
-    judge();
+    evaluate();
 }
 
-void LiveRecord::restore() {
+void LiveAnalyzer::restore() {
     const auto members = m_file.read();
     if (!members) {
-        m_tell(observe::Notice{observe::Notice::Severity::Warning, members.error().sentence()});
+        m_report(observe::SessionNotice{observe::SessionNotice::Severity::Warning,
+                                        members.error().phrase()});
     } else if (!members->empty()) {
-        m_record.restore(m_loop.now(), *members);
+        m_analyzer.restore(m_loop.now(), *members);
     }
 }
 
-bool LiveRecord::acknowledge(const std::string& member, bool acknowledged) {
-    const bool accepted = m_record.acknowledge(member, acknowledged);
-    judge();
+bool LiveAnalyzer::acknowledge(const std::string& member, bool acknowledged) {
+    const bool accepted = m_analyzer.acknowledge(member, acknowledged);
+    evaluate();
     return accepted;
 }
 
-void LiveRecord::judgeSoon() {
-    if (std::exchange(m_planned, true)) {
+void LiveAnalyzer::scheduleEvaluation() {
+    if (std::exchange(m_scheduled, true)) {
         return;
     }
-    m_loop.after(std::clamp(kJudgePause * m_took, m_pause, kMaxJudgeDelay),
-                 [weak = std::weak_ptr<LiveRecord*>(m_alive)] {
+    m_loop.after(std::clamp(kEvaluateDelayFactor * m_evaluationTime, m_delay, kMaxEvaluateDelay),
+                 [weak = std::weak_ptr<LiveAnalyzer*>(m_alive)] {
                      if (const auto alive = weak.lock()) {
-                         (*alive)->judge();
+                         (*alive)->evaluate();
                      }
                  });
 }
 
-void LiveRecord::judge() {
-    m_planned = false;
+void LiveAnalyzer::evaluate() {
+    m_scheduled = false;
     if (m_closed) {
         return;
     }
-    const base::Duration before = threadTime();
-    diagnosis::ClusterStatusRef status = m_record.conclude(lookAtClocks(m_loop.now()));
-    std::vector<diagnosis::Change> changes = m_record.takeChanges();
-    std::vector<diagnosis::Accused> accusations = m_record.takeAccused();
-    const bool idle = std::exchange(m_heard, false) && changes.empty() && accusations.empty();
-    m_pause = idle ? std::min(2 * m_pause, kTrafficInterval) : kJudgeDelay;
+    const base::Duration before = threadCpuTime();
+    diagnosis::ClusterStatusRef status = m_analyzer.evaluate(syncClocks(m_loop.now()));
+    std::vector<diagnosis::Change> changes = m_analyzer.takeChanges();
+    std::vector<diagnosis::SuspectedNode> suspicions = m_analyzer.takeSuspectedNodes();
+    const bool idle = std::exchange(m_changed, false) && changes.empty() && suspicions.empty();
+    m_delay = idle ? std::min(2 * m_delay, kTickInterval) : kEvaluateDelay;
     for (diagnosis::Change& change : changes) {
-        m_tell(std::move(change));
+        m_report(std::move(change));
     }
-    for (diagnosis::Accused& accused : accusations) {
-        m_tell(std::move(accused));
+    for (diagnosis::SuspectedNode& suspicion : suspicions) {
+        m_report(std::move(suspicion));
     }
     if (status != m_status) {
         m_status = std::move(status);
-        m_tell(observe::Concluded{m_status});
+        m_report(observe::StatusUpdated{m_status});
     }
-    m_took = threadTime() - before;
+    m_evaluationTime = threadCpuTime() - before;
 }
 
-void LiveRecord::look() {
+void LiveAnalyzer::tick() {
     if (m_closed) {
         return;
     }
     if (!m_status->headline.healthy) {
-        judgeSoon();
+        scheduleEvaluation();
     } else if (m_loop.now() >= m_status->at + kHealthyInterval) {
         // Where all is well, only that somebody does not answer for long can follow from silence.
-        judge();
+        evaluate();
     }
-    if (m_loop.now() - m_saved >= kSaveInterval) {
-        m_saved = m_loop.now();
+    if (m_loop.now() - m_lastSave >= kSaveInterval) {
+        m_lastSave = m_loop.now();
         save();
     }
 }
 
-base::Instant LiveRecord::lookAtClocks(base::Instant now) {
+base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
     m_now = std::max(m_now, now);
     const ClockReading reading = readClocks(m_now);
-    if (m_clocks.slept(reading)) {
-        m_record.slept(m_now);
+    if (m_clocks.detectSuspend(reading)) {
+        m_analyzer.handleWakeUp(m_now);
     }
-    if (m_clocks.wallMoved(reading)) {
-        m_record.wall(m_now, reading.wall);
+    if (m_clocks.detectWallClockJump(reading)) {
+        m_analyzer.syncWallClock(m_now, reading.wall);
     }
     return m_now;
 }
 
-void LiveRecord::close() {
+void LiveAnalyzer::close() {
     if (!m_closed) {
-        judge();
+        evaluate();
         save();
         m_closed = true;
     }
 }
 
-void LiveRecord::save() {
-    if (!m_file.wanted()) {
+void LiveAnalyzer::save() {
+    if (!m_file.isEnabled()) {
         return;
     }
-    const base::Status written = m_file.write(m_record.save());
-    if (!written && !std::exchange(m_unwritable, true)) {
-        m_tell(observe::Notice{observe::Notice::Severity::Warning, written.error().sentence()});
+    const base::Status written = m_file.write(m_analyzer.save());
+    if (!written && !std::exchange(m_writeFailed, true)) {
+        m_report(observe::SessionNotice{observe::SessionNotice::Severity::Warning,
+                                        written.error().phrase()});
     }
 }
 

@@ -12,7 +12,7 @@ base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
     if (!checked) {
         return base::Error{checked.error()};
     }
-    return EngineSession<LiveEngine, CheckedSettings>::run(*std::move(checked), std::move(onWake));
+    return EngineSession<LiveEngine, SessionConfig>::run(*std::move(checked), std::move(onWake));
 }
 
 }  // namespace swimscope::session

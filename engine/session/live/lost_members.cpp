@@ -9,52 +9,56 @@
 
 namespace swimscope::session {
 
-bool LostMembers::look(const diagnosis::ClusterStatus& status) {
-    std::map<std::string, base::Instant> lost;
+bool AddressLookup::update(const diagnosis::ClusterStatus& status) {
+    std::map<std::string, base::Instant> pending;
     if (status.counts.dead + status.counts.disputed == 0) {
-        m_all.clear();
+        m_nextQuery.clear();
         return false;
     }
     for (const diagnosis::MemberStatus& member : status.members) {
-        if (member.lost() && lost.size() < kMaxLostAsked) {
-            const auto known = m_all.find(std::string(member.name()));
-            lost.emplace(member.name(), known == m_all.end() ? base::Instant{} : known->second);
+        if (member.isAddressLost() && pending.size() < kMaxLookups) {
+            const auto known = m_nextQuery.find(std::string(member.name()));
+            pending.emplace(member.name(),
+                            known == m_nextQuery.end() ? base::Instant{} : known->second);
         }
     }
-    m_all = std::move(lost);
-    return !m_all.empty();
+    m_nextQuery = std::move(pending);
+    return !m_nextQuery.empty();
 }
 
-std::vector<watch::Enquire> LostMembers::ask(base::Instant now, const base::Endpoint& answerTo) {
-    std::vector<watch::Enquire> questions;
+std::vector<watch::SendAppQuery> AddressLookup::takeDueQueries(base::Instant now,
+                                                               const base::Endpoint& replyTo) {
+    std::vector<watch::SendAppQuery> queries;
     if (!m_view) {
-        return questions;
+        return queries;
     }
-    const auto state = dialect::readPeekState(m_view->userState);
+    const auto state = dialect::decodeUserState(m_view->userState);
     const auto* serf = std::get_if<dialect::SerfPushPull>(&state);
     if (serf == nullptr) {
-        return questions;
+        return queries;
     }
-    for (auto& [name, again] : m_all) {
-        if (again <= now && serf->statusLTimes.contains(name)) {
-            again = now + kLostAskedAgain;
-            questions.push_back({m_view->asked,
-                                 dialect::askForPlace(name, serf->queryLTime, ++m_lastId, answerTo),
-                                 static_cast<std::uint8_t>(dialect::SerfType::QueryResponse)});
+    for (auto& [name, due] : m_nextQuery) {
+        if (due <= now && serf->statusLTimes.contains(name)) {
+            due = now + kLookupRetry;
+            queries.push_back(
+                {m_view->address,
+                 dialect::encodeAddressQuery(name, serf->queryLTime, ++m_lastId, replyTo),
+                 static_cast<std::uint8_t>(dialect::SerfType::QueryResponse)});
         }
     }
-    return questions;
+    return queries;
 }
 
-std::optional<watch::SeekMember> LostMembers::heard(const watch::Heard& heard) {
-    if (heard.kind != watch::GossipKind::User) {
+std::optional<watch::AddFormerMember> AddressLookup::handleResponse(
+    const watch::GossipReceived& gossip) {
+    if (gossip.kind != watch::GossipKind::User) {
         return std::nullopt;
     }
-    const auto place = dialect::readPlace(heard.bytes);
-    if (!place || m_all.erase(place->name) == 0) {
+    const auto member = dialect::decodeAddressResponse(gossip.bytes);
+    if (!member || m_nextQuery.erase(member->name) == 0) {
         return std::nullopt;
     }
-    return watch::SeekMember{place->name, place->address};
+    return watch::AddFormerMember{member->name, member->address};
 }
 
 }  // namespace swimscope::session

@@ -12,105 +12,105 @@
 
 namespace swimscope::session {
 
-MemberHost::MemberHost(net::Loop& loop, std::unique_ptr<net::Sockets> sockets,
-                       swim::Options options, wire::Security security,
-                       std::unique_ptr<dialect::Dialect> dialect, std::uint64_t seed,
-                       Callbacks callbacks, const std::string& resolvConf)
+LocalNodeHost::LocalNodeHost(net::Loop& loop, std::unique_ptr<net::Sockets> sockets,
+                             swim::Options options, wire::Security security,
+                             std::unique_ptr<dialect::AppProtocol> app, std::uint64_t seed,
+                             Callbacks callbacks, const std::string& resolvConf)
     : m_loop(loop),
       m_callbacks(std::move(callbacks)),
-      m_dialectNode(std::move(options), std::move(security), std::move(dialect), seed),
+      m_appNode(std::move(options), std::move(security), std::move(app), seed),
       m_udpSocket(sockets->bound().front().udp.native_handle()),
       m_driver(
-          loop, std::move(sockets), m_dialectNode, [this](base::Instant now) { drain(now); },
+          loop, std::move(sockets), m_appNode, [this](base::Instant now) { drain(now); },
           resolvConf) {}
 
-MemberHost::~MemberHost() = default;
+LocalNodeHost::~LocalNodeHost() = default;
 
-void MemberHost::start() {
-    m_dialectNode.start(m_loop.now());
+void LocalNodeHost::start() {
+    m_appNode.start(m_loop.now());
     m_driver.start();
 }
 
-base::Status MemberHost::answerWhileBusy() {
-    const swim::Node& node = std::as_const(m_dialectNode).node();
-    if (m_standIn) {
-        m_standIn->learn(node.security());
+base::Status LocalNodeHost::startFallbackResponder() {
+    const swim::Node& node = std::as_const(m_appNode).node();
+    if (m_fallback) {
+        m_fallback->setSecurity(node.security());
         return {};
     }
     try {
-        m_standIn = std::make_unique<PingStandIn>(
+        m_fallback = std::make_unique<FallbackPingResponder>(
             m_loop, m_udpSocket,
-            PingStandIn::Node{node.options().name, node.options().requireNodeNames},
+            FallbackPingResponder::Node{node.options().name, node.options().requireNodeNames},
             node.security(), [this](const base::Endpoint& from, base::BytesView bytes) {
-                m_dialectNode.datagram(m_loop.now(), from, bytes);
+                m_appNode.datagram(m_loop.now(), from, bytes);
                 m_driver.flush();
             });
     } catch (const std::runtime_error& error) {
-        if (!std::exchange(m_standInFailed, true)) {
+        if (!std::exchange(m_fallbackFailed, true)) {
             return base::Error{
-                base::sentence("Cannot start the thread that answers pings under load: {0}",
-                               std::string(error.what()))};
+                base::phrase("Cannot start the thread that answers pings under load: {0}",
+                             std::string(error.what()))};
         }
     }
     return {};
 }
 
-base::Duration MemberHost::restUntilTick() {
-    const swim::Node& node = std::as_const(m_dialectNode).node();
-    const auto probe = node.clockwork().nextProbe;
-    if (!probe || node.options().probeInterval % kTrafficInterval != base::Duration::zero()) {
-        return kTrafficInterval;
+base::Duration LocalNodeHost::prepareNextTick() {
+    const swim::Node& node = std::as_const(m_appNode).node();
+    const auto probe = node.timerSnapshot().nextProbe;
+    if (!probe || node.options().probeInterval % kTickInterval != base::Duration::zero()) {
+        return kTickInterval;
     }
-    base::Duration pause = (*probe - kTickBeforeProbe - m_loop.now()) % kTrafficInterval;
-    while (pause < kTrafficInterval / 10) {
-        pause += kTrafficInterval;
+    base::Duration pause = (*probe - kTickBeforeProbe - m_loop.now()) % kTickInterval;
+    while (pause < kTickInterval / 10) {
+        pause += kTickInterval;
     }
-    if (m_standIn && node.table().size() <= kSmallCluster) {
-        m_standIn->rest(pause + kEngineLate);
+    if (m_fallback && node.table().size() <= kSmallCluster) {
+        m_fallback->sleepFor(pause + kEngineStallThreshold);
     }
     return pause;
 }
 
-void MemberHost::joinSeeds(std::vector<std::string> seeds) {
+void LocalNodeHost::joinSeeds(std::vector<std::string> seeds) {
     m_seeds = SeedRetry(std::move(seeds));
-    askSeeds();
+    contactSeeds();
 }
 
-void MemberHost::stopJoining() {
-    m_seeds.answered();
+void LocalNodeHost::stopJoining() {
+    m_seeds.markAnswered();
 }
 
-void MemberHost::command(swim::CommandId id, swim::Command command) {
-    m_dialectNode.command(m_loop.now(), id, std::move(command));
+void LocalNodeHost::command(swim::CommandId id, swim::Command command) {
+    m_appNode.command(m_loop.now(), id, std::move(command));
     m_driver.flush();
 }
 
 /// Nothing from whom our node holds dead or does not know: the watcher looks for those too, and a
 /// word of theirs would join two clusters that nobody meant to join.
-void MemberHost::overhear(const watch::GossipMessage& message) {
-    const swim::MemberTable& table = std::as_const(m_dialectNode).node().table();
-    const bool isLiving =
+void LocalNodeHost::injectGossip(const watch::GossipMessage& message) {
+    const swim::MemberTable& table = std::as_const(m_appNode).node().table();
+    const bool isLive =
         std::any_of(table.order().begin(), table.order().end(), [&](swim::Slot row) {
             return (table.state(row) == swim::State::Alive ||
                     table.state(row) == swim::State::Suspect) &&
-                   table.identity(row).address().reaches(message.from);
+                   table.identity(row).address().isSameAddress(message.from);
         });
-    if (!isLiving) {
+    if (!isLive) {
         return;
     }
-    m_dialectNode.overhear(m_loop.now(), message.from, message.type, message.body);
+    m_appNode.injectGossip(m_loop.now(), message.from, message.type, message.body);
     m_driver.flush();
 }
 
-void MemberHost::drain(base::Instant now) {
-    m_dialectNode.takeEvents(m_events);
-    for (dialect::DialectNode::AnyEvent& event : m_events) {
-        const auto* said = std::get_if<swim::Event>(&event);
-        const auto* outcome = said ? std::get_if<swim::Outcome>(said) : nullptr;
-        const auto* exchange = said ? std::get_if<swim::PushPullDone>(said) : nullptr;
-        m_metItself = m_metItself || (exchange && m_driver.dials(exchange->peer));
-        if (outcome && outcome->id == kSeedJoin) {
-            seedsOutcome(*outcome);
+void LocalNodeHost::drain(base::Instant now) {
+    m_appNode.takeEvents(m_events);
+    for (dialect::AppNode::AnyEvent& event : m_events) {
+        const auto* swimEvent = std::get_if<swim::Event>(&event);
+        const auto* result = swimEvent ? std::get_if<swim::CommandResult>(swimEvent) : nullptr;
+        const auto* exchange = swimEvent ? std::get_if<swim::PushPullDone>(swimEvent) : nullptr;
+        m_dialedSelf = m_dialedSelf || (exchange && m_driver.hasOutboundFrom(exchange->peer));
+        if (result && result->id == kSeedJoin) {
+            handleSeedResult(*result);
         } else {
             m_callbacks.onEvent(now, std::move(event));
         }
@@ -118,35 +118,37 @@ void MemberHost::drain(base::Instant now) {
     base::clearForReuse(m_events);
 }
 
-void MemberHost::askSeeds() {
-    if (m_seeds.wanted()) {
-        m_metItself = false;
+void LocalNodeHost::contactSeeds() {
+    if (m_seeds.shouldRetry()) {
+        m_dialedSelf = false;
         command(kSeedJoin, swim::Join{m_seeds.seeds()});
     }
 }
 
-bool MemberHost::metOnlyItself() const {
-    const auto alive = m_dialectNode.node().census()[static_cast<std::size_t>(swim::State::Alive)];
-    return m_metItself && alive <= 1;
+bool LocalNodeHost::joinedOnlySelf() const {
+    const auto alive =
+        m_appNode.node().countByState()[static_cast<std::size_t>(swim::State::Alive)];
+    return m_dialedSelf && alive <= 1;
 }
 
-void MemberHost::seedsOutcome(const swim::Outcome& outcome) {
-    if (!outcome.final || !m_seeds.wanted()) {
+void LocalNodeHost::handleSeedResult(const swim::CommandResult& result) {
+    if (!result.final || !m_seeds.shouldRetry()) {
         return;
     }
-    const bool alone = outcome.ok && metOnlyItself();
-    if (outcome.ok && !alone) {
-        m_seeds.answered();
-        m_callbacks.onSeeds(/*problem=*/false, outcome.text);
+    const bool onlySelf = result.ok && joinedOnlySelf();
+    if (result.ok && !onlySelf) {
+        m_seeds.markAnswered();
+        m_callbacks.onSeedResult(/*problem=*/false, result.text);
         return;
     }
-    m_callbacks.onSeeds(/*problem=*/true,
-                        alone ? base::Words(base::sentence("no seed could be joined: {0}",
-                                                           base::sentence("it is our own address")))
-                              : outcome.text);
-    m_loop.after(m_seeds.failed(), [weak = std::weak_ptr<MemberHost*>(m_self)] {
+    m_callbacks.onSeedResult(
+        /*problem=*/true,
+        onlySelf ? base::LocalizedText(base::phrase("no seed could be joined: {0}",
+                                                    base::phrase("it is our own address")))
+                 : result.text);
+    m_loop.after(m_seeds.nextDelay(), [weak = std::weak_ptr<LocalNodeHost*>(m_self)] {
         if (const auto alive = weak.lock()) {
-            (*alive)->askSeeds();
+            (*alive)->contactSeeds();
         }
     });
 }

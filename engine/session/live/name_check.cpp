@@ -10,19 +10,20 @@ namespace {
 
 constexpr base::Duration kNameLookupInterval = std::chrono::seconds(1);
 
-bool isSwimscopeRow(const watch::Row* row) {
+bool isSwimscopeRow(const watch::ViewRow* row) {
     return row != nullptr && dialect::isSwimscope(row->identity->meta());
 }
 
 }  // namespace
 
-std::optional<std::uint64_t> NameCheck::checkView(base::Instant now, const watch::View& view) {
-    const watch::Row* row = view.find(m_name);
+std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
+                                                  const watch::MemberView& view) {
+    const watch::ViewRow* row = view.find(m_name);
     if (m_state == State::Allowed || m_state == State::Taken || view.observer == m_name ||
         isSwimscopeRow(row)) {
         return std::nullopt;
     }
-    const dialect::PeekState state = dialect::readPeekState(view.userState);
+    const dialect::UserState state = dialect::decodeUserState(view.userState);
     const auto* serf = std::get_if<dialect::SerfPushPull>(&state);
     if (serf == nullptr) {
         return std::nullopt;
@@ -39,29 +40,29 @@ std::optional<std::uint64_t> NameCheck::checkView(base::Instant now, const watch
         return std::nullopt;
     }
     if (std::exchange(m_state, State::Unverified) == State::Unlisted) {
-        m_lookupDeadline = now + kReadsFirst;
+        m_lookupDeadline = now + kPreJoinPollTimeout;
     }
     m_nextLookup = now + kNameLookupInterval;
     return serf->queryLTime;
 }
 
-void NameCheck::handleLookup(const dialect::SerfPlace& member) {
+void NameCheck::handleLookup(const dialect::SerfMemberAddress& member) {
     if (m_state == State::Unverified && member.name == m_name) {
         m_state = member.isSwimscope ? State::Allowed : State::Taken;
         m_owner = member.address;
     }
 }
 
-std::optional<base::Sentence> NameCheck::refusal(base::Instant now) const {
+std::optional<base::Phrase> NameCheck::refusal(base::Instant now) const {
     if (m_state == State::Taken) {
-        return base::sentence(
+        return base::phrase(
             "Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent "
             "restarts, it loses the name conflict and stops gossiping. Set another name, or "
             "join again to confirm (CLI: \"contact join\" or --reuse-name).",
             m_name, m_owner.toString());
     }
     if (m_state == State::Unverified && now >= m_lookupDeadline) {
-        return base::sentence(
+        return base::phrase(
             "Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query "
             "for its owner timed out. Set another name, or join again to confirm (CLI: \"contact "
             "join\" or --reuse-name).",

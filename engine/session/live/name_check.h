@@ -16,7 +16,7 @@ namespace swimscope::session {
 ///
 /// Serf lists failed and left members for a day or more, but its push/pull state has only their
 /// names. To recognize an earlier Swimscope node, the caller looks up the member's tags with
-/// dialect::askForPlace(). Performs no I/O.
+/// dialect::encodeAddressQuery(). Performs no I/O.
 class NameCheck {
 public:
     /// With `isConfirmed` the check never blocks a join.
@@ -25,9 +25,9 @@ public:
 
     /// Checks one member list. Returns the Lamport time for a tag lookup if the caller must send
     /// one to that agent, at most once per second.
-    std::optional<std::uint64_t> checkView(base::Instant now, const watch::View& view);
+    std::optional<std::uint64_t> checkView(base::Instant now, const watch::MemberView& view);
     /// Handles the response to a tag lookup. Ignores responses for other names.
-    void handleLookup(const dialect::SerfPlace& member);
+    void handleLookup(const dialect::SerfMemberAddress& member);
     /// Allows the name from now on.
     void confirm() { m_state = State::Allowed; }
     /// Discards a refusal, before a join to a possibly different cluster.
@@ -35,11 +35,12 @@ public:
 
     /// True while the name belongs to another node or a lookup is unanswered.
     bool blocksJoin() const { return m_state == State::Unverified || m_state == State::Taken; }
-    /// Returns the reason for blocksJoin(), except during the first kReadsFirst of a lookup.
-    std::optional<base::Sentence> refusal(base::Instant now) const;
+    /// Returns the reason for blocksJoin(), except during the first kPreJoinPollTimeout of a
+    /// lookup.
+    std::optional<base::Phrase> refusal(base::Instant now) const;
     /// Whether the name belongs to another node that was last seen at `address`.
     bool isTakenAt(const base::Endpoint& address) const {
-        return m_state == State::Taken && m_owner.reaches(address);
+        return m_state == State::Taken && m_owner.isSameAddress(address);
     }
 
 private:

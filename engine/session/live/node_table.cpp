@@ -13,18 +13,18 @@ namespace swimscope::session {
 
 namespace {
 
-watch::Belief beliefOf(swim::State state) {
+watch::ReportedState toReportedState(swim::State state) {
     switch (state) {
         case swim::State::Alive:
-            return watch::Belief::Alive;
+            return watch::ReportedState::Alive;
         case swim::State::Suspect:
-            return watch::Belief::Suspect;
+            return watch::ReportedState::Suspect;
         case swim::State::Left:
-            return watch::Belief::Left;
+            return watch::ReportedState::Left;
         case swim::State::Dead:
             break;
     }
-    return watch::Belief::Dead;
+    return watch::ReportedState::Dead;
 }
 
 struct SortedRow {
@@ -36,11 +36,11 @@ struct SortedRow {
 /// of each are fetched at a time, and are compared as a number that ends with how many there were.
 void sortByName(const swim::MemberTable& table, std::span<SortedRow> rows, std::size_t from) {
     constexpr std::size_t kBytes = 7;
-    for (SortedRow& one : rows) {
-        const std::string_view part = table.name(one.row).substr(from, kBytes);
-        one.key = part.size();
+    for (SortedRow& item : rows) {
+        const std::string_view part = table.name(item.row).substr(from, kBytes);
+        item.key = part.size();
         for (std::size_t i = 0; i < part.size(); ++i) {
-            one.key |= std::uint64_t{static_cast<std::uint8_t>(part[i])} << 8 * (kBytes - i);
+            item.key |= std::uint64_t{static_cast<std::uint8_t>(part[i])} << 8 * (kBytes - i);
         }
     }
     const auto byKey = [](const SortedRow& a, const SortedRow& b) { return a.key < b.key; };
@@ -48,8 +48,8 @@ void sortByName(const swim::MemberTable& table, std::span<SortedRow> rows, std::
         std::sort(rows.begin(), rows.end(), byKey);
     }
     for (auto first = rows.begin(); first != rows.end();) {
-        const auto end = std::find_if(first, rows.end(),
-                                      [&](const SortedRow& one) { return one.key != first->key; });
+        const auto end = std::find_if(
+            first, rows.end(), [&](const SortedRow& item) { return item.key != first->key; });
         // No two have one name, so equal keys are whole ones.
         if (end - first > 1) {
             sortByName(table, {first, end}, from + kBytes);
@@ -60,45 +60,47 @@ void sortByName(const swim::MemberTable& table, std::span<SortedRow> rows, std::
 
 }  // namespace
 
-void NodeTable::look(base::Instant now, dialect::DialectNode& dialectNode, ClusterWatch& watch) {
-    followKeys(std::as_const(dialectNode).node().security(), watch);
-    if (!watch.hasNode()) {
-        m_toldAt = {};
-    } else if (due(now, std::as_const(dialectNode).node().table())) {
-        const base::Endpoint& at = std::as_const(dialectNode).node().options().advertise;
-        watch.record().hear(now, watch::Event(watch::Answered{read(now, dialectNode, at)}));
+void LocalMemberView::publish(base::Instant now, dialect::AppNode& appNode,
+                              ClusterMonitor& monitor) {
+    syncKeys(std::as_const(appNode).node().security(), monitor);
+    if (!monitor.hasLocalNode()) {
+        m_lastPublished = {};
+    } else if (isDue(now, std::as_const(appNode).node().table())) {
+        const base::Endpoint& at = std::as_const(appNode).node().options().advertise;
+        monitor.analyzer().handle(
+            now, watch::PollerEvent(watch::FetchSucceeded{makeView(now, appNode, at)}));
         if (m_rows.size() > kSmallCluster) {
             // It has had its pause, and until it is judged the last status holds a second table.
-            watch.record().judgeNews();
+            monitor.analyzer().evaluateIfChanged();
         }
     }
 }
 
 /// Told again in the rhythm of the rounds, since only the present counts.
-bool NodeTable::due(base::Instant now, const swim::MemberTable& table) const {
-    const base::Duration rest =
-        std::min(kOwnTablePause * std::ssize(table.order()), kOwnTableInterval);
-    return now - m_toldAt >= (isTold(table) ? kOwnTableInterval : rest);
+bool LocalMemberView::isDue(base::Instant now, const swim::MemberTable& table) const {
+    const base::Duration delay =
+        std::min(kLocalViewDelayPerRow * std::ssize(table.order()), kLocalViewInterval);
+    return now - m_lastPublished >= (isUpToDate(table) ? kLocalViewInterval : delay);
 }
 
-bool NodeTable::isTold(const swim::MemberTable& table) const {
+bool LocalMemberView::isUpToDate(const swim::MemberTable& table) const {
     return m_lastChange == table.lastChange() && m_pools.lock() == table.pools();
 }
 
-watch::ViewRef NodeTable::read(base::Instant now, dialect::DialectNode& dialectNode,
-                               const base::Endpoint& asked) {
-    m_toldAt = now;
-    auto view = std::make_shared<watch::View>();
-    view->observer = std::as_const(dialectNode).node().options().name;
-    view->asked = asked;
-    view->askedAt = view->answeredAt = now;
+watch::MemberViewRef LocalMemberView::makeView(base::Instant now, dialect::AppNode& appNode,
+                                               const base::Endpoint& target) {
+    m_lastPublished = now;
+    auto view = std::make_shared<watch::MemberView>();
+    view->observer = std::as_const(appNode).node().options().name;
+    view->address = target;
+    view->requestedAt = view->receivedAt = now;
     // As the others read it: sealed with our first key.
-    const wire::Security& security = std::as_const(dialectNode).node().security();
+    const wire::Security& security = std::as_const(appNode).node().security();
     view->encrypted = security.encryptionEnabled() && security.verifyOutgoing;
-    view->userState = dialectNode.dialect().localState(/*join=*/false);
-    const swim::MemberTable& table = std::as_const(dialectNode).node().table();
-    if (!isTold(table)) {
-        m_rows = rowsOf(table);
+    view->userState = appNode.protocol().localState(/*join=*/false);
+    const swim::MemberTable& table = std::as_const(appNode).node().table();
+    if (!isUpToDate(table)) {
+        m_rows = makeRows(table);
         m_pools = table.pools();
         m_lastChange = table.lastChange();
     }
@@ -106,36 +108,36 @@ watch::ViewRef NodeTable::read(base::Instant now, dialect::DialectNode& dialectN
     return view;
 }
 
-watch::Rows NodeTable::rowsOf(const swim::MemberTable& table) {
-    follow(table);
+watch::ViewRows LocalMemberView::makeRows(const swim::MemberTable& table) {
+    updateOrder(table);
     // The node's rows are read as they lie in memory, and so are their identities.
-    std::vector<std::uint32_t> places(table.pools()->identities.nameLimit());
-    for (std::uint32_t place = 0; place < m_order.size(); ++place) {
-        places[m_order[place]] = place;
+    std::vector<std::uint32_t> positions(table.pools()->identities.nameLimit());
+    for (std::uint32_t position = 0; position < m_order.size(); ++position) {
+        positions[m_order[position]] = position;
     }
-    std::vector<watch::Row> rows;
+    std::vector<watch::ViewRow> rows;
     base::reserveToFill(rows, m_order.size());
     rows.resize(m_order.size());
     table.forEach([&](swim::Slot row) {
-        rows[places[row]] = {table.identityRef(row), table.incarnation(row),
-                             beliefOf(table.state(row))};
+        rows[positions[row]] = {table.identityRef(row), table.incarnation(row),
+                                toReportedState(table.state(row))};
     });
     return rows;
 }
 
-void NodeTable::follow(const swim::MemberTable& table) {
+void LocalMemberView::updateOrder(const swim::MemberTable& table) {
     // The row of somebody who was forgotten may be another one's by now.
-    std::size_t kept = 0;
+    std::size_t count = 0;
     for (std::size_t i = 0; i < m_order.size(); ++i) {
         const swim::Slot row = m_order[i];
-        const watch::Row& told = m_rows[i];
-        if (table.holds(row) &&
-            (table.identityRef(row) == told.identity || table.name(row) == told.name())) {
-            m_order[kept++] = row;
+        const watch::ViewRow& previous = m_rows[i];
+        if (table.contains(row) &&
+            (table.identityRef(row) == previous.identity || table.name(row) == previous.name())) {
+            m_order[count++] = row;
         }
     }
-    m_order.resize(kept);
-    if (kept == table.size()) {
+    m_order.resize(count);
+    if (count == table.size()) {
         return;
     }
     std::vector<bool> listed(table.pools()->identities.nameLimit());
@@ -143,7 +145,7 @@ void NodeTable::follow(const swim::MemberTable& table) {
         listed[row] = true;
     }
     std::vector<SortedRow> added;
-    added.reserve(table.size() - kept);
+    added.reserve(table.size() - count);
     table.forEach([&](swim::Slot row) {
         if (!listed[row]) {
             added.push_back({0, row});
@@ -151,17 +153,17 @@ void NodeTable::follow(const swim::MemberTable& table) {
     });
     sortByName(table, added, 0);
     m_order.reserve(table.size());
-    for (const SortedRow& one : added) {
-        m_order.push_back(one.row);
+    for (const SortedRow& item : added) {
+        m_order.push_back(item.row);
     }
     const auto byName = [&table](swim::Slot a, swim::Slot b) {
         return table.name(a) < table.name(b);
     };
-    const auto fresh = m_order.begin() + static_cast<std::ptrdiff_t>(kept);
+    const auto fresh = m_order.begin() + static_cast<std::ptrdiff_t>(count);
     std::inplace_merge(m_order.begin(), fresh, m_order.end(), byName);
 }
 
-void NodeTable::followKeys(const wire::Security& security, ClusterWatch& watch) {
+void LocalMemberView::syncKeys(const wire::Security& security, ClusterMonitor& monitor) {
     std::vector<base::Bytes> keys = security.keyring.keys();
     const std::pair verifies(security.verifyIncoming, security.verifyOutgoing);
     if (keys == m_keys && verifies == m_verifies) {
@@ -172,7 +174,7 @@ void NodeTable::followKeys(const wire::Security& security, ClusterWatch& watch) 
         changed->skipInboundLabelCheck = security.skipInboundLabelCheck;
         changed->protocolVersion = security.protocolVersion;
         std::tie(changed->verifyIncoming, changed->verifyOutgoing) = verifies;
-        watch.setSecurity(*std::move(changed));
+        monitor.setSecurity(*std::move(changed));
     }
     m_keys = std::move(keys);
     m_verifies = verifies;

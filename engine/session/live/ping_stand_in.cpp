@@ -28,7 +28,7 @@ namespace swimscope::session {
 
 namespace {
 
-wire::Security copyOf(const wire::Security& security) {
+wire::Security cloneSecurity(const wire::Security& security) {
     auto keys = wire::Keyring::create(security.keyring.keys(), security.keyring.primary());
     return {keys ? *std::move(keys) : wire::Keyring(),
             security.label,
@@ -38,9 +38,9 @@ wire::Security copyOf(const wire::Security& security) {
             security.protocolVersion};
 }
 
-bool readable(int descriptor, int timeoutMs) {
-    pollfd wanted{descriptor, POLLIN, 0};
-    return ::poll(&wanted, 1, timeoutMs) > 0;
+bool isReadable(int descriptor, int timeoutMs) {
+    pollfd request{descriptor, POLLIN, 0};
+    return ::poll(&request, 1, timeoutMs) > 0;
 }
 
 /// It is readable from then on, and not before.
@@ -66,45 +66,47 @@ struct OwnedDescriptor {
 
 }  // namespace
 
-struct PingStandIn::Impl final : wire::PacketSink {
+struct FallbackPingResponder::Impl final : wire::PacketSink {
     using Clock = std::chrono::steady_clock;
 
     /// Datagrams on their way to the engine thread, and since when it has taken none of them.
     struct Handover {
-        explicit Handover(PingStandIn::Take theTake) : take(std::move(theTake)) {}
+        explicit Handover(FallbackPingResponder::PacketHandler handler)
+            : onPacket(std::move(handler)) {}
 
-        const PingStandIn::Take take;
+        const FallbackPingResponder::PacketHandler onPacket;
         std::mutex mutex;
         std::size_t bytes = 0;
         std::optional<Clock::time_point> since;
     };
 
-    Impl(net::Loop& theLoop, int theSocket, Node theNode, const wire::Security& theSecurity,
-         Take take)
-        : loop(theLoop),
-          socket(theSocket),
-          node(std::move(theNode)),
-          handover(std::make_shared<Handover>(std::move(take))),
-          security(copyOf(theSecurity)) {
-        setTimer(awake.fd, base::Duration(1));
+    Impl(net::Loop& eventLoop, int udpSocket, Node localNode, const wire::Security& initialSecurity,
+         PacketHandler onPacket)
+        : loop(eventLoop),
+          socket(udpSocket),
+          node(std::move(localNode)),
+          handover(std::make_shared<Handover>(std::move(onPacket))),
+          security(cloneSecurity(initialSecurity)) {
+        setTimer(wakeTimer.fd, base::Duration(1));
         thread = std::thread([this] { run(); });
     }
 
     void run();
     /// False when the stand-in ends first.
-    bool await(int descriptor) const;
-    bool engineHangs() const;
-    bool takeOne();
+    bool waitReadable(int descriptor) const;
+    bool isEngineHung() const;
+    bool receivePacket();
     void handOver(const base::Endpoint& endpoint, base::BytesView bytes);
     void message(wire::MessageType type, base::BytesView body) override;
-    void fault(wire::PacketFault, const base::Words&, base::BytesView) override {}
-    void answer(const base::Endpoint& to, std::uint32_t seqNo);
+    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
+    void sendAck(const base::Endpoint& to, std::uint32_t seqNo);
 
     net::Loop& loop;
     const int socket;
-    const OwnedDescriptor ended{eventfd(0, EFD_CLOEXEC), "eventfd"};
+    const OwnedDescriptor stopEvent{eventfd(0, EFD_CLOEXEC), "eventfd"};
     /// Readable unless it rests.
-    const OwnedDescriptor awake{::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC), "timerfd_create"};
+    const OwnedDescriptor wakeTimer{::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC),
+                                    "timerfd_create"};
     const Node node;
     const std::shared_ptr<Handover> handover;
 
@@ -114,34 +116,34 @@ struct PingStandIn::Impl final : wire::PacketSink {
     /// No honest ping inflates to more than a datagram holds.
     wire::PacketDecoder decoder{wire::kMaxDatagram};
     wire::Scratch scratch;
-    base::Random random{drawSeed()};
+    base::Random random{randomSeed()};
 
     std::mutex mutex;
     wire::Security security;
     std::thread thread;
 };
 
-bool PingStandIn::Impl::await(int descriptor) const {
-    std::array<pollfd, 2> wanted{{{descriptor, POLLIN, 0}, {ended.fd, POLLIN, 0}}};
-    ::poll(wanted.data(), wanted.size(), -1);
-    return wanted[1].revents == 0;
+bool FallbackPingResponder::Impl::waitReadable(int descriptor) const {
+    std::array<pollfd, 2> request{{{descriptor, POLLIN, 0}, {stopEvent.fd, POLLIN, 0}}};
+    ::poll(request.data(), request.size(), -1);
+    return request[1].revents == 0;
 }
 
-void PingStandIn::Impl::run() {
-    while (await(awake.fd) && await(socket) &&
-           !readable(ended.fd, static_cast<int>(kEngineLate.count()))) {
-        while (!engineHangs() && !readable(ended.fd, 0) && takeOne()) {
+void FallbackPingResponder::Impl::run() {
+    while (waitReadable(wakeTimer.fd) && waitReadable(socket) &&
+           !isReadable(stopEvent.fd, static_cast<int>(kEngineStallThreshold.count()))) {
+        while (!isEngineHung() && !isReadable(stopEvent.fd, 0) && receivePacket()) {
         }
     }
 }
 
-bool PingStandIn::Impl::engineHangs() const {
+bool FallbackPingResponder::Impl::isEngineHung() const {
     const std::lock_guard lock(handover->mutex);
-    return handover->since && Clock::now() - *handover->since > kMaxStandIn;
+    return handover->since && Clock::now() - *handover->since > kMaxFallbackTime;
 }
 
 /// False when no datagram waits.
-bool PingStandIn::Impl::takeOne() {
+bool FallbackPingResponder::Impl::receivePacket() {
     auto length = static_cast<socklen_t>(from.capacity());
     const ssize_t size =
         ::recvfrom(socket, buffer.data(), buffer.size(), MSG_DONTWAIT, from.data(), &length);
@@ -159,10 +161,10 @@ bool PingStandIn::Impl::takeOne() {
     return true;
 }
 
-void PingStandIn::Impl::handOver(const base::Endpoint& endpoint, base::BytesView bytes) {
+void FallbackPingResponder::Impl::handOver(const base::Endpoint& endpoint, base::BytesView bytes) {
     {
         const std::lock_guard lock(handover->mutex);
-        if (handover->bytes + bytes.size() > kMaxStandInBytes) {
+        if (handover->bytes + bytes.size() > kMaxFallbackBytes) {
             return;
         }
         handover->bytes += bytes.size();
@@ -170,7 +172,7 @@ void PingStandIn::Impl::handOver(const base::Endpoint& endpoint, base::BytesView
     }
     loop.post([weak = std::weak_ptr<Handover>(handover), endpoint, copy = base::toBytes(bytes)] {
         if (const auto to = weak.lock()) {
-            to->take(endpoint, copy);
+            to->onPacket(endpoint, copy);
             const std::lock_guard lock(to->mutex);
             to->bytes -= copy.size();
             to->since = to->bytes > 0 ? std::optional(Clock::now()) : std::nullopt;
@@ -178,7 +180,7 @@ void PingStandIn::Impl::handOver(const base::Endpoint& endpoint, base::BytesView
     });
 }
 
-void PingStandIn::Impl::message(wire::MessageType type, base::BytesView body) {
+void FallbackPingResponder::Impl::message(wire::MessageType type, base::BytesView body) {
     if (type != wire::MessageType::Ping) {
         return;
     }
@@ -188,11 +190,12 @@ void PingStandIn::Impl::message(wire::MessageType type, base::BytesView body) {
         (node.namesRequired && ping->sourceNode.empty())) {
         return;
     }
-    answer(swim::answerTo(ping->sourceAddr, ping->sourcePort, net::fromAsio(from)), ping->seqNo);
+    sendAck(swim::replyAddress(ping->sourceAddr, ping->sourcePort, net::fromAsio(from)),
+            ping->seqNo);
 }
 
-void PingStandIn::Impl::answer(const base::Endpoint& to, std::uint32_t seqNo) {
-    const auto address = net::forFamily(to.ip, from.address().is_v6());
+void FallbackPingResponder::Impl::sendAck(const base::Endpoint& to, std::uint32_t seqNo) {
+    const auto address = net::toSocketFamily(to.ip, from.address().is_v6());
     if (!address) {
         return;
     }
@@ -206,26 +209,27 @@ void PingStandIn::Impl::answer(const base::Endpoint& to, std::uint32_t seqNo) {
              static_cast<socklen_t>(endpoint.size()));
 }
 
-PingStandIn::PingStandIn(net::Loop& loop, int udpSocket, Node node, const wire::Security& security,
-                         Take take)
-    : m_impl(std::make_unique<Impl>(loop, udpSocket, std::move(node), security, std::move(take))) {}
+FallbackPingResponder::FallbackPingResponder(net::Loop& loop, int udpSocket, Node node,
+                                             const wire::Security& security, PacketHandler onPacket)
+    : m_impl(std::make_unique<Impl>(loop, udpSocket, std::move(node), security,
+                                    std::move(onPacket))) {}
 
-PingStandIn::~PingStandIn() {
-    eventfd_write(m_impl->ended.fd, 1);
+FallbackPingResponder::~FallbackPingResponder() {
+    eventfd_write(m_impl->stopEvent.fd, 1);
     m_impl->thread.join();
 }
 
-void PingStandIn::rest(base::Duration time) {
-    setTimer(m_impl->awake.fd, time);
+void FallbackPingResponder::sleepFor(base::Duration time) {
+    setTimer(m_impl->wakeTimer.fd, time);
 }
 
-void PingStandIn::learn(const wire::Security& security) {
+void FallbackPingResponder::setSecurity(const wire::Security& security) {
     const std::lock_guard lock(m_impl->mutex);
-    wire::Security& known = m_impl->security;
-    if (known.keyring.keys() != security.keyring.keys() ||
-        known.verifyIncoming != security.verifyIncoming ||
-        known.verifyOutgoing != security.verifyOutgoing) {
-        known = copyOf(security);
+    wire::Security& current = m_impl->security;
+    if (current.keyring.keys() != security.keyring.keys() ||
+        current.verifyIncoming != security.verifyIncoming ||
+        current.verifyOutgoing != security.verifyOutgoing) {
+        current = cloneSecurity(security);
     }
 }
 

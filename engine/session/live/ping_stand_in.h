@@ -14,11 +14,12 @@ namespace swimscope::session {
 /// Answers pings in place of an engine thread that is at heavy work, so that a node that is only
 /// busy is not taken for dead.
 ///
-/// It has a thread of its own, which sleeps until datagrams wait and gives the engine kEngineLate
-/// to take them. Then it takes them itself: a ping for us is answered, and each of them is handed
-/// to the engine, which does all that it always does. That a ping is then answered twice disturbs
-/// nobody. An engine that has taken nothing for kMaxStandIn hangs, and the others shall see it.
-class PingStandIn {
+/// It has a thread of its own, which sleeps until datagrams wait and gives the engine
+/// kEngineStallThreshold to take them. Then it takes them itself: a ping for us is answered, and
+/// each of them is handed to the engine, which does all that it always does. That a ping is then
+/// answered twice disturbs nobody. An engine that has taken nothing for kMaxFallbackTime hangs, and
+/// the others shall see it.
+class FallbackPingResponder {
 public:
     struct Node {
         std::string name;
@@ -26,19 +27,19 @@ public:
         bool namesRequired = false;
     };
     /// What the engine thread does with a datagram that was taken in its place.
-    using Take = std::function<void(const base::Endpoint& from, base::BytesView bytes)>;
+    using PacketHandler = std::function<void(const base::Endpoint& from, base::BytesView bytes)>;
 
     /// The socket has to outlive it. Throws std::runtime_error if no file descriptor or thread is
     /// available.
-    PingStandIn(net::Loop& loop, int udpSocket, Node node, const wire::Security& security,
-                Take take);
-    ~PingStandIn();
+    FallbackPingResponder(net::Loop& loop, int udpSocket, Node node, const wire::Security& security,
+                          PacketHandler onPacket);
+    ~FallbackPingResponder();
 
     /// Once it is done with the next datagrams it sleeps until this time is over, which is above 0;
     /// a later call takes the place of this.
-    void rest(base::Duration time);
+    void sleepFor(base::Duration time);
     /// Keys can change while a node runs.
-    void learn(const wire::Security& security);
+    void setSecurity(const wire::Security& security);
 
 private:
     struct Impl;

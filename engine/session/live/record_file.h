@@ -11,12 +11,12 @@ namespace swimscope::session {
 
 /// The file that keeps a cluster's members from one start of the program to the next. It is written
 /// whole or not at all, and for its owner's eyes only.
-class RecordFile {
+class StateFile {
 public:
     /// Empty: nothing is kept.
-    explicit RecordFile(std::string path) : m_path(std::move(path)) {}
+    explicit StateFile(std::string path) : m_path(std::move(path)) {}
 
-    bool wanted() const { return !m_path.empty(); }
+    bool isEnabled() const { return !m_path.empty(); }
     /// No file is a first start, and no error. What is no record of ours is never written over.
     base::Result<std::vector<diagnosis::SavedMember>> read();
     /// Does nothing while the members are as they were written last.

@@ -9,14 +9,14 @@ namespace swimscope::session {
 
 namespace {
 
-std::set<base::Endpoint> placesOf(const std::vector<std::string>& seeds) {
-    std::set<base::Endpoint> places;
+std::set<base::Endpoint> seedAddresses(const std::vector<std::string>& seeds) {
+    std::set<base::Endpoint> addresses;
     for (const std::string& seed : seeds) {
         if (const auto parsed = base::parseSeed(seed, kDefaultPort); parsed && parsed->ip) {
-            places.insert({parsed->ip->unmapped(), parsed->port});
+            addresses.insert({parsed->ip->unmapped(), parsed->port});
         }
     }
-    return places;
+    return addresses;
 }
 
 base::Endpoint unmapped(const base::Endpoint& address) {
@@ -25,49 +25,50 @@ base::Endpoint unmapped(const base::Endpoint& address) {
 
 }  // namespace
 
-bool isAmong(const std::vector<std::string>& seeds, const base::Endpoint& address) {
-    return placesOf(seeds).contains(unmapped(address));
+bool containsAddress(const std::vector<std::string>& seeds, const base::Endpoint& address) {
+    return seedAddresses(seeds).contains(unmapped(address));
 }
 
-bool isOfStrangers(const watch::View& view, const std::string& self,
-                   const std::function<bool(const std::string&)>& known) {
-    std::size_t living = 0;
-    for (const watch::Row& row : view.rows) {
+bool isDisjointCluster(const watch::MemberView& view, const std::string& self,
+                       const std::function<bool(const std::string&)>& isKnown) {
+    std::size_t liveCount = 0;
+    for (const watch::ViewRow& row : view.rows) {
         if (row.name() == self) {
             continue;
         }
-        if (known(std::string(row.name()))) {
+        if (isKnown(std::string(row.name()))) {
             return false;
         }
-        living += row.belief == watch::Belief::Alive ? 1 : 0;
+        liveCount += row.state == watch::ReportedState::Alive ? 1 : 0;
     }
-    return living > 1;
+    return liveCount > 1;
 }
 
-SeedClusters::SeedClusters(const std::vector<std::string>& seeds, base::Instant until)
-    : m_compares(seeds.size() > 1),
-      m_unread(m_compares ? placesOf(seeds) : std::set<base::Endpoint>()),
-      m_until(until) {}
+SeedClusterCheck::SeedClusterCheck(const std::vector<std::string>& seeds, base::Instant deadline)
+    : m_enabled(seeds.size() > 1),
+      m_pending(m_enabled ? seedAddresses(seeds) : std::set<base::Endpoint>()),
+      m_deadline(deadline) {}
 
-void SeedClusters::read(const watch::View& view, const std::string& self) {
-    if (!m_compares) {
+void SeedClusterCheck::handleView(const watch::MemberView& view, const std::string& self) {
+    if (!m_enabled) {
         return;
     }
-    m_unread.erase(unmapped(view.asked));
-    if (m_first.empty() || view.asked == m_firstAt) {
-        m_firstAt = view.asked;
-        m_first.clear();
-        for (const watch::Row& row : view.rows) {
+    m_pending.erase(unmapped(view.address));
+    if (m_firstNames.empty() || view.address == m_firstAddress) {
+        m_firstAddress = view.address;
+        m_firstNames.clear();
+        for (const watch::ViewRow& row : view.rows) {
             if (row.name() != self) {
-                m_first.emplace(row.name());
+                m_firstNames.emplace(row.name());
             }
         }
-    } else if (m_first.size() > 1 && isOfStrangers(view, self, [this](const std::string& name) {
-                   return m_first.contains(name);
+    } else if (m_firstNames.size() > 1 &&
+               isDisjointCluster(view, self, [this](const std::string& name) {
+                   return m_firstNames.contains(name);
                })) {
-        m_strangers.insert(view.asked);
+        m_foreignSeeds.insert(view.address);
     } else {
-        m_strangers.erase(view.asked);
+        m_foreignSeeds.erase(view.address);
     }
 }
 

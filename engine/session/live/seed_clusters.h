@@ -13,34 +13,34 @@ namespace swimscope::session {
 
 /// A table of several living members of whom none is `known`. Whoever joins there and is at home
 /// elsewhere makes one cluster of two. `self` counts for neither side.
-bool isOfStrangers(const watch::View& view, const std::string& self,
-                   const std::function<bool(const std::string&)>& known);
+bool isDisjointCluster(const watch::MemberView& view, const std::string& self,
+                       const std::function<bool(const std::string&)>& isKnown);
 
 /// One of these seeds has this address; names have none.
-bool isAmong(const std::vector<std::string>& seeds, const base::Endpoint& address);
+bool containsAddress(const std::vector<std::string>& seeds, const base::Endpoint& address);
 
 /// Whether the seeds that a member is to join through belong to one cluster.
-class SeedClusters {
+class SeedClusterCheck {
 public:
-    SeedClusters() = default;
+    SeedClusterCheck() = default;
     /// Their tables are waited for until then at most. One seed alone has nothing to be compared
     /// to.
-    SeedClusters(const std::vector<std::string>& seeds, base::Instant until);
+    SeedClusterCheck(const std::vector<std::string>& seeds, base::Instant deadline);
 
-    void read(const watch::View& view, const std::string& self);
-    bool waits(base::Instant now) const { return !m_unread.empty() && now < m_until; }
+    void handleView(const watch::MemberView& view, const std::string& self);
+    bool isWaiting(base::Instant now) const { return !m_pending.empty() && now < m_deadline; }
     /// Members of one know nobody of the other.
-    bool areSeveral() const { return !m_strangers.empty(); }
+    bool hasMultipleClusters() const { return !m_foreignSeeds.empty(); }
 
 private:
-    bool m_compares = false;
-    std::set<base::Endpoint> m_unread;
-    base::Instant m_until{};
+    bool m_enabled = false;
+    std::set<base::Endpoint> m_pending;
+    base::Instant m_deadline{};
     /// Where the first table came from, and whom it named when it was read last.
-    base::Endpoint m_firstAt;
-    std::set<std::string> m_first;
+    base::Endpoint m_firstAddress;
+    std::set<std::string> m_firstNames;
     /// Where the tables of others were read.
-    std::set<base::Endpoint> m_strangers;
+    std::set<base::Endpoint> m_foreignSeeds;
 };
 
 }  // namespace swimscope::session

@@ -7,25 +7,25 @@
 
 namespace swimscope::session {
 
-void SeedDoctor::examine(const std::vector<std::string>& seeds,
-                         const std::function<void(const std::string&)>& ask) {
-    if (m_open > 0) {
+void SeedDiagnoser::diagnose(const std::vector<std::string>& seeds,
+                             const std::function<void(const std::string&)>& startCheck) {
+    if (m_pending > 0) {
         return;
     }
     m_findings.clear();
-    m_open = std::min(seeds.size(), kMaxSeedsExamined);
-    for (std::size_t i = 0, count = m_open; i < count; ++i) {
-        ask(seeds[i]);
+    m_pending = std::min(seeds.size(), kMaxSeedsChecked);
+    for (std::size_t i = 0, count = m_pending; i < count; ++i) {
+        startCheck(seeds[i]);
     }
 }
 
-void SeedDoctor::hear(diagnosis::ContactFinding finding) {
-    if (m_open == 0) {
+void SeedDiagnoser::handleDiagnosis(diagnosis::EndpointDiagnosis finding) {
+    if (m_pending == 0) {
         return;
     }
     m_findings.push_back(std::move(finding));
-    if (--m_open == 0) {
-        m_told(m_findings);
+    if (--m_pending == 0) {
+        m_onDone(m_findings);
     }
 }
 

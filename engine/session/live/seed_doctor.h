@@ -9,23 +9,23 @@
 namespace swimscope::session {
 
 /// Why seeds let a member wait: the watcher beside its node examines each of them.
-class SeedDoctor {
+class SeedDiagnoser {
 public:
     /// In the order in which they were examined.
-    using Told = std::function<void(const diagnosis::ContactFindings&)>;
+    using DoneHandler = std::function<void(const diagnosis::EndpointDiagnoses&)>;
 
-    explicit SeedDoctor(Told told) : m_told(std::move(told)) {}
+    explicit SeedDiagnoser(DoneHandler onDone) : m_onDone(std::move(onDone)) {}
 
     /// `ask` begins one examination, whose finding comes back by hear(). Does nothing while some
     /// are still open.
-    void examine(const std::vector<std::string>& seeds,
-                 const std::function<void(const std::string&)>& ask);
-    void hear(diagnosis::ContactFinding finding);
+    void diagnose(const std::vector<std::string>& seeds,
+                  const std::function<void(const std::string&)>& startCheck);
+    void handleDiagnosis(diagnosis::EndpointDiagnosis finding);
 
 private:
-    Told m_told;
-    std::size_t m_open = 0;
-    diagnosis::ContactFindings m_findings;
+    DoneHandler m_onDone;
+    std::size_t m_pending = 0;
+    diagnosis::EndpointDiagnoses m_findings;
 };
 
 }  // namespace swimscope::session

@@ -16,10 +16,10 @@ public:
 
     const std::vector<std::string>& seeds() const { return m_seeds; }
     /// There are seeds and none has answered yet.
-    bool wanted() const { return !m_seeds.empty() && !m_answered; }
-    void answered() { m_answered = true; }
+    bool shouldRetry() const { return !m_seeds.empty() && !m_answered; }
+    void markAnswered() { m_answered = true; }
     /// How long to wait now.
-    base::Duration failed();
+    base::Duration nextDelay();
 
 private:
     std::vector<std::string> m_seeds;

@@ -14,12 +14,12 @@ using std::chrono::milliseconds;
 using std::chrono::seconds;
 
 /// Hosts that must always be left running, so that there is a cluster to judge.
-constexpr std::size_t kSurvivors = 3;
-constexpr std::size_t kMostNewcomers = 3;
+constexpr std::size_t kMinRunningHosts = 3;
+constexpr std::size_t kMaxAddedHosts = 3;
 /// Two that hold each other dead when they join can forget each other before either's refutation
 /// comes: memberlist then leaves them apart, and a second join, as retrying agents make it, must
 /// do.
-constexpr int kJoins = 2;
+constexpr int kMaxJoinAttempts = 2;
 
 std::vector<HostId> runningHosts(const Cluster& cluster) {
     std::vector<HostId> running;
@@ -31,7 +31,7 @@ std::vector<HostId> runningHosts(const Cluster& cluster) {
     return running;
 }
 
-std::string beliefText(const std::optional<swim::Member>& member) {
+std::string formatMember(const std::optional<swim::Member>& member) {
     return member ? std::string(swim::stateName(member->state)) + " " +
                         std::to_string(member->incarnation) + " at " +
                         member->identity->address().toString()
@@ -39,49 +39,49 @@ std::string beliefText(const std::optional<swim::Member>& member) {
 }
 
 /// Nothing when the observer's table is right; else what is wrong with it.
-std::optional<std::string> disagreement(const Cluster& cluster, HostId observer,
-                                        const std::vector<HostId>& running) {
+std::optional<std::string> findDisagreement(const Cluster& cluster, HostId observer,
+                                            const std::vector<HostId>& running) {
     const swim::Node& node = cluster.host(observer).node();
     for (const HostId id : running) {
         const std::string& name = cluster.host(id).name();
-        const auto own = cluster.host(id).node().find(name);
+        const auto self = cluster.host(id).node().find(name);
         const auto seen = node.find(name);
-        if (!own || !seen || seen->state != swim::State::Alive ||
-            seen->incarnation != own->incarnation ||
-            !base::equal(seen->identity->meta(), own->identity->meta()) ||
-            seen->identity->address() != own->identity->address()) {
-            return "for " + cluster.host(observer).name() + " " + name + " is " + beliefText(seen) +
-                   ", for itself it is " + beliefText(own);
+        if (!self || !seen || seen->state != swim::State::Alive ||
+            seen->incarnation != self->incarnation ||
+            !base::equal(seen->identity->meta(), self->identity->meta()) ||
+            seen->identity->address() != self->identity->address()) {
+            return "for " + cluster.host(observer).name() + " " + name + " is " +
+                   formatMember(seen) + ", for itself it is " + formatMember(self);
         }
     }
-    if (node.livingCount() != running.size()) {
-        return cluster.host(observer).name() + " lists " + std::to_string(node.livingCount()) +
+    if (node.liveCount() != running.size()) {
+        return cluster.host(observer).name() + " lists " + std::to_string(node.liveCount()) +
                " living members, and " + std::to_string(running.size()) + " run";
     }
     return std::nullopt;
 }
 
-std::optional<std::string> anyDisagreement(const Cluster& cluster) {
+std::optional<std::string> findAnyDisagreement(const Cluster& cluster) {
     const auto running = runningHosts(cluster);
     for (const HostId id : running) {
-        if (auto found = disagreement(cluster, id, running)) {
+        if (auto found = findDisagreement(cluster, id, running)) {
             return found;
         }
     }
     return std::nullopt;
 }
 
-std::string firstDisagreement(const Cluster& cluster) {
-    return anyDisagreement(cluster).value_or("but for an instant");
+std::string describeDisagreement(const Cluster& cluster) {
+    return findAnyDisagreement(cluster).value_or("but for an instant");
 }
 
 }  // namespace
 
-std::string AdversaryResult::repeat() const {
+std::string ChaosResult::reproCommand() const {
     return "swimscope-node simulate --adversary --seed " + std::to_string(seed);
 }
 
-base::Duration agreementBound(const swim::Options& node, std::size_t nodes) {
+base::Duration convergenceBound(const swim::Options& node, std::size_t nodes) {
     const auto n = static_cast<std::int64_t>(nodes);
     const std::int64_t health = node.awarenessMaxMultiplier;
     const base::Duration round = n * node.probeInterval * health;
@@ -96,21 +96,21 @@ base::Duration agreementBound(const swim::Options& node, std::size_t nodes) {
     return 2 * round + suspicion + node.gossipToTheDeadTime + round + gossip + exchange;
 }
 
-bool fullyAgreed(const Cluster& cluster) {
-    return !anyDisagreement(cluster);
+bool isFullyConverged(const Cluster& cluster) {
+    return !findAnyDisagreement(cluster);
 }
 
-Adversary::Adversary(std::uint64_t seed) : m_random(seed ^ 0xad5e75a1u) {
+ChaosRunner::ChaosRunner(std::uint64_t seed) : m_random(seed ^ 0xad5e75a1u) {
     m_result.seed = seed;
     m_options.seed = seed;
     m_options.nodes = 5 + m_random.below(5);
-    m_options.node = ClusterOptions::simulated(swim::Timing::Local);
+    m_options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
     m_options.converged = m_random.below(2) == 0;
     m_options.exchangesTables = m_random.below(2) == 0;
-    m_calm = m_random.below(4) == 0;
+    m_mildFaultsOnly = m_random.below(4) == 0;
     // With the two of the local profile, two members that suspect each other can both miss the
     // other's refutation: then neither asks the other any more, and no bound holds.
-    m_options.node.retransmitMult = m_calm ? 40 : 8;
+    m_options.node.retransmitMult = m_mildFaultsOnly ? 40 : 8;
     if (m_random.below(4) == 0) {
         m_options.secrets.keys.emplace_back(16, static_cast<std::uint8_t>(seed));
     }
@@ -125,20 +125,20 @@ Adversary::Adversary(std::uint64_t seed) : m_random(seed ^ 0xad5e75a1u) {
     m_result.nodes = m_options.nodes;
 }
 
-base::Duration Adversary::between(base::Duration from, base::Duration to) {
+base::Duration ChaosRunner::randomDuration(base::Duration from, base::Duration to) {
     return Latency::uniform(from, to).draw(m_random);
 }
 
-HostId Adversary::any(const Cluster& cluster) {
+HostId ChaosRunner::randomHost(const Cluster& cluster) {
     return static_cast<HostId>(1 + m_random.below(cluster.size()));
 }
 
-HostId Adversary::anyRunning(const Cluster& cluster) {
+HostId ChaosRunner::randomRunningHost(const Cluster& cluster) {
     const auto running = runningHosts(cluster);
     return running[m_random.below(running.size())];
 }
 
-HostId Adversary::anyAwake(const Cluster& cluster) {
+HostId ChaosRunner::randomUnpausedHost(const Cluster& cluster) {
     std::vector<HostId> awake;
     for (const HostId id : runningHosts(cluster)) {
         if (!cluster.host(id).paused()) {
@@ -148,18 +148,18 @@ HostId Adversary::anyAwake(const Cluster& cluster) {
     return awake.empty() ? kNoHost : awake[m_random.below(awake.size())];
 }
 
-AdversaryResult Adversary::run(RunListener* watcher) {
+ChaosResult ChaosRunner::run(RunListener* listener) {
     Cluster cluster(m_options);
-    const auto checker = InvariantChecker::strict(m_options.node);
-    cluster.judgeBy(checker.get());
-    if (watcher != nullptr) {
-        cluster.watch(watcher);
+    const auto checker = InvariantChecker::withAllInvariants(m_options.node);
+    cluster.setChecker(checker.get());
+    if (listener != nullptr) {
+        cluster.addListener(listener);
     }
     cluster.runFor(seconds(5));
-    hurt(cluster, cluster.now() + between(seconds(20), seconds(90)));
+    injectFaults(cluster, cluster.now() + randomDuration(seconds(20), seconds(90)));
     heal(cluster);
     checker->end(cluster);
-    for (const Violation& violation : checker->findings().kept()) {
+    for (const Violation& violation : checker->violations().stored()) {
         m_result.problems.push_back(InvariantChecker::describe(cluster.truth(), violation));
     }
     m_result.hash = cluster.traceHash();
@@ -167,52 +167,53 @@ AdversaryResult Adversary::run(RunListener* watcher) {
     return m_result;
 }
 
-void Adversary::hurt(Cluster& cluster, base::Instant until) {
+void ChaosRunner::injectFaults(Cluster& cluster, base::Instant until) {
     while (cluster.now() < until) {
-        act(cluster);
-        cluster.runFor(between(milliseconds(50), seconds(6)));
+        injectRandomFault(cluster);
+        cluster.runFor(randomDuration(milliseconds(50), seconds(6)));
     }
 }
 
-void Adversary::apply(Cluster& cluster, const Fault& fault) {
+void ChaosRunner::apply(Cluster& cluster, const Fault& fault) {
     const auto nameOf = [&cluster](HostId id) { return cluster.host(id).name(); };
-    m_result.story.push_back("at " + durationText(cluster.now().time_since_epoch()) + " " +
-                             faultText(fault, nameOf));
+    m_result.scriptLines.push_back("at " + formatScriptDuration(cluster.now().time_since_epoch()) +
+                                   " " + formatFault(fault, nameOf));
     if (const auto status = cluster.apply(fault); !status) {
-        m_result.problems.push_back(m_result.story.back() + ": " + status.error());
+        m_result.problems.push_back(m_result.scriptLines.back() + ": " + status.error());
     }
 }
 
-void Adversary::act(Cluster& cluster) {
-    apply(cluster, m_calm ? calmFault(cluster) : wildFault(cluster));
+void ChaosRunner::injectRandomFault(Cluster& cluster) {
+    apply(cluster, m_mildFaultsOnly ? randomMildFault(cluster) : randomFault(cluster));
 }
 
-Fault Adversary::killOrRestart(Cluster& cluster) {
-    const HostId host = any(cluster);
-    const bool enough = runningHosts(cluster).size() > kSurvivors;
+Fault ChaosRunner::killOrRestart(Cluster& cluster) {
+    const HostId host = randomHost(cluster);
+    const bool enough = runningHosts(cluster).size() > kMinRunningHosts;
     if (!cluster.host(host).running() || cluster.host(host).leaving() || m_random.below(3) == 0) {
-        Restart restart{host, !m_calm && m_random.below(4) == 0, std::nullopt};
+        Restart restart{host, !m_mildFaultsOnly && m_random.below(4) == 0, std::nullopt};
         if (m_random.below(2) == 0) {
-            restart.meta = base::toBytes("life " + std::to_string(cluster.host(host).life() + 1));
+            restart.meta =
+                base::toBytes("life " + std::to_string(cluster.host(host).generation() + 1));
         }
         return restart;
     }
     if (enough && !cluster.host(host).paused() && m_random.below(3) == 0) {
-        return Leave{host};
+        return LeaveGracefully{host};
     }
     if (enough) {
         return Kill{host};
     }
-    return quietFault(cluster);
+    return randomHarmlessAction(cluster);
 }
 
-Fault Adversary::calmFault(Cluster& cluster) {
+Fault ChaosRunner::randomMildFault(Cluster& cluster) {
     switch (m_random.below(4)) {
         case 0:
         case 1:
-            return quietFault(cluster);
+            return randomHarmlessAction(cluster);
         case 2:
-            if (cluster.size() < m_options.nodes + kMostNewcomers) {
+            if (cluster.size() < m_options.nodes + kMaxAddedHosts) {
                 return AddHost{};
             }
             break;
@@ -221,24 +222,24 @@ Fault Adversary::calmFault(Cluster& cluster) {
     }
     // At most half may ever be away, or gossip's promise is too weak to be demanded.
     if (2 * runningHosts(cluster).size() <= cluster.size() + 2) {
-        return quietFault(cluster);
+        return randomHarmlessAction(cluster);
     }
     return killOrRestart(cluster);
 }
 
-Fault Adversary::quietFault(const Cluster& cluster) {
-    const HostId host = anyAwake(cluster);
+Fault ChaosRunner::randomHarmlessAction(const Cluster& cluster) {
+    const HostId host = randomUnpausedHost(cluster);
     if (host == kNoHost) {
-        return Resume{anyRunning(cluster)};
+        return Resume{randomRunningHost(cluster)};
     }
-    const std::string text = "text " + std::to_string(++m_texts);
+    const std::string text = "text " + std::to_string(++m_textCount);
     if (m_random.below(2) == 0) {
         return SetMeta{host, base::toBytes(text)};
     }
     return BroadcastText{host, base::toBytes(text)};
 }
 
-Partition Adversary::twoIslands(const Cluster& cluster) {
+Partition ChaosRunner::randomPartition(const Cluster& cluster) {
     Partition partition{{{}, {}}};
     for (HostId id = 1; id <= cluster.size(); ++id) {
         partition.groups[m_random.below(2)].push_back(id);
@@ -246,72 +247,74 @@ Partition Adversary::twoIslands(const Cluster& cluster) {
     return partition;
 }
 
-Fault Adversary::linkFault(Cluster& cluster) {
-    Between where;
+Fault ChaosRunner::randomLinkFault(Cluster& cluster) {
+    LinkSelector where;
     if (m_random.below(2) == 0) {
-        where.from = any(cluster);
+        where.from = randomHost(cluster);
     }
     switch (m_random.below(4)) {
         case 0:
             return SetLoss{where, m_random.unit() / 2};
         case 1:
-            return SetLatency{where,
-                              Latency::uniform({}, between(milliseconds(1), milliseconds(400)))};
+            return SetLatency{
+                where, Latency::uniform({}, randomDuration(milliseconds(1), milliseconds(400)))};
         case 2:
             return SetDuplicate{where, m_random.unit() / 2};
         default:
-            return SetReorder{where, m_random.unit(), between(milliseconds(1), milliseconds(300))};
+            return SetReorder{where, m_random.unit(),
+                              randomDuration(milliseconds(1), milliseconds(300))};
     }
 }
 
-Fault Adversary::wildFault(Cluster& cluster) {
+Fault ChaosRunner::randomFault(Cluster& cluster) {
     switch (m_random.below(10)) {
         case 0:
-            return Pause{anyRunning(cluster)};
+            return Pause{randomRunningHost(cluster)};
         case 1:
-            return Resume{anyRunning(cluster)};
+            return Resume{randomRunningHost(cluster)};
         case 2:
-            return Slow{any(cluster), Latency::uniform({}, between(milliseconds(1), seconds(2)))};
+            return Slow{randomHost(cluster),
+                        Latency::uniform({}, randomDuration(milliseconds(1), seconds(2)))};
         case 3:
-            return Stutter{any(cluster), between(milliseconds(10), seconds(8)),
-                           between(milliseconds(1), seconds(1))};
+            return Stutter{randomHost(cluster), randomDuration(milliseconds(10), seconds(8)),
+                           randomDuration(milliseconds(1), seconds(1))};
         case 4: {
-            const HostId from = any(cluster);
+            const HostId from = randomHost(cluster);
             return Cut{from, static_cast<HostId>(1 + from % cluster.size()),
                        m_random.below(2) == 0};
         }
         case 5:
-            return twoIslands(cluster);
+            return randomPartition(cluster);
         case 6:
             return Heal{};
         case 7:
-            return linkFault(cluster);
+            return randomLinkFault(cluster);
         case 8:
-            return calmFault(cluster);
+            return randomMildFault(cluster);
         default:
             return killOrRestart(cluster);
     }
 }
 
-void Adversary::heal(Cluster& cluster) {
+void ChaosRunner::heal(Cluster& cluster) {
     apply(cluster, Heal{});
     const base::Instant healed = cluster.now();
-    const base::Duration bound = agreementBound(m_options.node, cluster.size());
+    const base::Duration bound = convergenceBound(m_options.node, cluster.size());
     bool agreed = false;
-    for (int join = 0; !agreed && join < kJoins; ++join) {
-        apply(cluster, JoinHosts{anyRunning(cluster), {}});
+    for (int join = 0; !agreed && join < kMaxJoinAttempts; ++join) {
+        apply(cluster, JoinHosts{randomRunningHost(cluster), {}});
         const base::Instant until = cluster.now() + bound;
         while (!agreed && cluster.now() < until) {
             cluster.runFor(seconds(1));
-            agreed = cluster.agreement().all() && fullyAgreed(cluster);
+            agreed = cluster.agreement().isConverged() && isFullyConverged(cluster);
         }
     }
-    m_result.agreedAfter = cluster.now() - healed;
+    m_result.convergenceTime = cluster.now() - healed;
     if (!agreed) {
-        m_result.problems.push_back("all did not agree within " + durationText(bound) +
-                                    " after the last join: " + firstDisagreement(cluster));
+        m_result.problems.push_back("all did not agree within " + formatScriptDuration(bound) +
+                                    " after the last join: " + describeDisagreement(cluster));
     }
-    if (m_calm) {
+    if (m_mildFaultsOnly) {
         // Broadcasts sent last still have their time.
         cluster.runFor(seconds(61));
     }

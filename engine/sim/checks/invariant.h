@@ -27,32 +27,32 @@ class Violations {
 public:
     void add(Violation violation) {
         ++m_count;
-        if (m_kept.size() < kKept) {
-            m_kept.push_back(std::move(violation));
+        if (m_stored.size() < kMaxStored) {
+            m_stored.push_back(std::move(violation));
         }
     }
-    const std::vector<Violation>& kept() const { return m_kept; }
+    const std::vector<Violation>& stored() const { return m_stored; }
     std::uint64_t count() const { return m_count; }
 
 private:
-    static constexpr std::size_t kKept = 100;
-    std::vector<Violation> m_kept;
+    static constexpr std::size_t kMaxStored = 100;
+    std::vector<Violation> m_stored;
     std::uint64_t m_count = 0;
 };
 
 /// A row of a node's table as far as its events tell.
-struct RowSeen {
+struct TrackedRow {
     swim::State state = swim::State::Dead;
     std::uint32_t incarnation = 0;
     /// Hash of the address.
     std::uint32_t address = 0;
 
-    bool operator==(const RowSeen&) const = default;
+    bool operator==(const TrackedRow&) const = default;
 };
 
 /// One event with what it changed. Borrowed for the call.
-struct Happening {
-    const Truth& truth;
+struct RowChange {
+    const GroundTruth& truth;
     HostId observer = kNoHost;
     base::Instant now{};
     const swim::Event& event;
@@ -61,8 +61,8 @@ struct Happening {
     /// The member inside the event, where there is one.
     const swim::Member* member = nullptr;
     /// The row before and after; nothing where there is no row.
-    std::optional<RowSeen> before;
-    std::optional<RowSeen> after;
+    std::optional<TrackedRow> before;
+    std::optional<TrackedRow> after;
     /// False when the history of the row began before anybody watched.
     bool known = true;
 };
@@ -73,14 +73,14 @@ public:
     virtual ~Invariant() = default;
     /// A few words; what `--json` and people call it.
     virtual const char* name() const = 0;
-    virtual void see(const Happening&, Violations&) {}
-    virtual void pulse(const Truth&, HostId, const Pulse&, Violations&) {}
-    virtual void applied(const Truth&, base::Instant, const Fault&, Violations&) {}
+    virtual void onEvent(const RowChange&, Violations&) {}
+    virtual void onSample(const GroundTruth&, HostId, const NodeSample&, Violations&) {}
+    virtual void onFaultApplied(const GroundTruth&, base::Instant, const Fault&, Violations&) {}
     /// A node's whole table against what its events told, in order of name.
-    virtual void audit(const Truth&, HostId, base::Instant, std::span<const swim::Member>,
-                       std::span<const std::optional<RowSeen>>, Violations&) {}
+    virtual void audit(const GroundTruth&, HostId, base::Instant, std::span<const swim::Member>,
+                       std::span<const std::optional<TrackedRow>>, Violations&) {}
     /// The run is over.
-    virtual void end(const Truth&, base::Instant, Violations&) {}
+    virtual void end(const GroundTruth&, base::Instant, Violations&) {}
 };
 
 }  // namespace swimscope::sim

@@ -14,32 +14,34 @@ namespace swimscope::sim {
 namespace {
 
 /// What an event says about a row.
-struct Said {
+struct RowUpdate {
     std::string_view name;
     const swim::Member* member = nullptr;
-    bool forgotten = false;
+    bool reaped = false;
 };
 
-Said saidAbout(const swim::Member& member) {
+RowUpdate makeUpdate(const swim::Member& member) {
     return {member.name(), &member, false};
 }
 
-struct SaidOf {
-    Said operator()(const swim::Joined& event) const { return saidAbout(event.member); }
-    Said operator()(const swim::Suspected& event) const { return saidAbout(event.member); }
-    Said operator()(const swim::SuspicionConfirmed& event) const { return saidAbout(event.member); }
-    Said operator()(const swim::Refuted& event) const { return saidAbout(event.member); }
-    Said operator()(const swim::Died& event) const { return saidAbout(event.member); }
-    Said operator()(const swim::Left& event) const { return saidAbout(event.member); }
-    Said operator()(const swim::Updated& event) const { return saidAbout(event.member); }
-    Said operator()(const swim::Reaped& event) const { return {event.name, nullptr, true}; }
+struct RowUpdateVisitor {
+    RowUpdate operator()(const swim::Joined& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::Suspected& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::SuspicionConfirmed& event) const {
+        return makeUpdate(event.member);
+    }
+    RowUpdate operator()(const swim::Refuted& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::Died& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::Left& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::Updated& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::Reaped& event) const { return {event.name, nullptr, true}; }
     template <typename Other>
-    Said operator()(const Other&) const {
+    RowUpdate operator()(const Other&) const {
         return {};
     }
 };
 
-RowSeen rowOf(const swim::Member& member) {
+TrackedRow makeRow(const swim::Member& member) {
     const base::Endpoint address = member.identity->address();
     return {member.state, member.incarnation,
             static_cast<std::uint32_t>(stableHash(address.ip.bytes()) ^ address.port)};
@@ -47,62 +49,65 @@ RowSeen rowOf(const swim::Member& member) {
 
 }  // namespace
 
-std::unique_ptr<InvariantChecker> InvariantChecker::strict(const swim::Options& node) {
+std::unique_ptr<InvariantChecker> InvariantChecker::withAllInvariants(const swim::Options& node) {
     auto checker = std::make_unique<InvariantChecker>();
-    checker->add(std::make_unique<IncarnationsRise>());
-    checker->add(std::make_unique<LegalChanges>());
+    checker->add(std::make_unique<MonotonicIncarnations>());
+    checker->add(std::make_unique<LegalTransitions>());
     checker->add(std::make_unique<OneMetaPerIncarnation>());
-    checker->add(std::make_unique<NotDeadToItself>());
+    checker->add(std::make_unique<SelfAlwaysAlive>());
     checker->add(std::make_unique<OneEventPerChange>());
     checker->add(std::make_unique<QueuesWithinLimits>());
-    checker->add(std::make_unique<DeadlinesAhead>());
+    checker->add(std::make_unique<DeadlinesInFuture>());
     checker->add(std::make_unique<NoFalseDeath>());
-    checker->add(std::make_unique<BroadcastsArrive>(node.retransmitMult));
+    checker->add(std::make_unique<BroadcastsDelivered>(node.retransmitMult));
     return checker;
 }
 
-bool InvariantChecker::watchedFromTheStart(HostId observer) const {
-    return indexOf(observer) < m_watchedLife.size() && m_watchedLife[indexOf(observer)] != 0;
+bool InvariantChecker::hasFullHistory(HostId observer) const {
+    return indexOf(observer) < m_trackedGeneration.size() &&
+           m_trackedGeneration[indexOf(observer)] != 0;
 }
 
-void InvariantChecker::booted(const Truth& truth, HostId host, base::Instant) {
-    if (m_watchedLife.size() < truth.size()) {
-        m_watchedLife.resize(truth.size(), 0);
+void InvariantChecker::onBoot(const GroundTruth& truth, HostId host, base::Instant) {
+    if (m_trackedGeneration.size() < truth.size()) {
+        m_trackedGeneration.resize(truth.size(), 0);
     }
-    m_watchedLife[indexOf(host)] = truth.host(host).life;
+    m_trackedGeneration[indexOf(host)] = truth.host(host).generation;
 }
 
-void InvariantChecker::event(const Truth& truth, HostId observer, base::Instant now,
-                             const swim::Event& event) {
-    const Said said = std::visit(SaidOf{}, event);
-    Happening happening{truth, observer, now, event, kNoHost, said.member, {}, {}, true};
-    if (!said.name.empty()) {
-        happening.subject = truth.find(said.name);
+void InvariantChecker::onNodeEvent(const GroundTruth& truth, HostId observer, base::Instant now,
+                                   const swim::Event& event) {
+    const RowUpdate update = std::visit(RowUpdateVisitor{}, event);
+    RowChange change{truth, observer, now, event, kNoHost, update.member, {}, {}, true};
+    if (!update.name.empty()) {
+        change.subject = truth.find(update.name);
     }
-    if (happening.subject != kNoHost) {
-        const std::uint32_t life = truth.host(observer).life;
-        if (said.member != nullptr) {
-            happening.after = rowOf(*said.member);
+    if (change.subject != kNoHost) {
+        const std::uint32_t generation = truth.host(observer).generation;
+        if (update.member != nullptr) {
+            change.after = makeRow(*update.member);
         }
-        const RowLedger::Seen seen =
-            m_ledger.exchange(observer, life, happening.subject, happening.after);
-        happening.known = seen.heardOf || watchedFromTheStart(observer);
-        happening.before = seen.row;
+        const RowTracker::Entry seen =
+            m_rows.exchange(observer, generation, change.subject, change.after);
+        change.known = seen.hasHistory || hasFullHistory(observer);
+        change.before = seen.row;
     }
     for (const auto& invariant : m_invariants) {
-        invariant->see(happening, m_findings);
-    }
-}
-
-void InvariantChecker::pulse(const Truth& truth, HostId observer, const Pulse& pulse) {
-    for (const auto& invariant : m_invariants) {
-        invariant->pulse(truth, observer, pulse, m_findings);
+        invariant->onEvent(change, m_violations);
     }
 }
 
-void InvariantChecker::applied(const Truth& truth, base::Instant now, const Fault& fault) {
+void InvariantChecker::onSample(const GroundTruth& truth, HostId observer,
+                                const NodeSample& sample) {
     for (const auto& invariant : m_invariants) {
-        invariant->applied(truth, now, fault, m_findings);
+        invariant->onSample(truth, observer, sample, m_violations);
+    }
+}
+
+void InvariantChecker::onFaultApplied(const GroundTruth& truth, base::Instant now,
+                                      const Fault& fault) {
+    for (const auto& invariant : m_invariants) {
+        invariant->onFaultApplied(truth, now, fault, m_violations);
     }
 }
 
@@ -111,38 +116,38 @@ void InvariantChecker::audit(const Cluster& cluster) {
         if (!cluster.host(id).running()) {
             continue;
         }
-        const std::uint32_t life = cluster.host(id).life();
+        const std::uint32_t generation = cluster.host(id).generation();
         const std::vector<swim::Member> members = cluster.host(id).node().members();
-        std::vector<std::optional<RowSeen>> told;
-        told.reserve(members.size());
+        std::vector<std::optional<TrackedRow>> expected;
+        expected.reserve(members.size());
         for (const swim::Member& member : members) {
             const HostId subject = cluster.truth().find(member.name());
-            const RowLedger::Seen seen = m_ledger.find(id, life, subject);
-            const bool heard = seen.heardOf || watchedFromTheStart(id);
-            told.push_back(heard ? seen.row : rowOf(member));
+            const RowTracker::Entry seen = m_rows.find(id, generation, subject);
+            const bool hasHistory = seen.hasHistory || hasFullHistory(id);
+            expected.push_back(hasHistory ? seen.row : makeRow(member));
         }
         for (const auto& invariant : m_invariants) {
-            invariant->audit(cluster.truth(), id, cluster.now(), members, told, m_findings);
+            invariant->audit(cluster.truth(), id, cluster.now(), members, expected, m_violations);
         }
     }
 }
 
 void InvariantChecker::end(const Cluster& cluster) {
-    constexpr std::size_t kAuditable = 300;
-    if (cluster.size() <= kAuditable) {
+    constexpr std::size_t kMaxAuditedNodes = 300;
+    if (cluster.size() <= kMaxAuditedNodes) {
         audit(cluster);
     }
     for (const auto& invariant : m_invariants) {
-        invariant->end(cluster.truth(), cluster.now(), m_findings);
+        invariant->end(cluster.truth(), cluster.now(), m_violations);
     }
 }
 
-std::string InvariantChecker::describe(const Truth& truth, const Violation& violation) {
+std::string InvariantChecker::describe(const GroundTruth& truth, const Violation& violation) {
     char time[32];
     std::snprintf(time, sizeof time, "%.6f", base::toSeconds(violation.instant.time_since_epoch()));
-    const std::string who =
+    const std::string nodeName =
         violation.observer == kNoHost ? "" : " " + truth.host(violation.observer).name;
-    return std::string("at ") + time + " s" + who + ": " + violation.text + " (" +
+    return std::string("at ") + time + " s" + nodeName + ": " + violation.text + " (" +
            violation.invariant + ")";
 }
 

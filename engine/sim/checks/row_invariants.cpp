@@ -9,127 +9,127 @@ namespace swimscope::sim {
 
 namespace {
 
-bool livingRow(const RowSeen& row) {
+bool isLive(const TrackedRow& row) {
     return row.state == swim::State::Alive || row.state == swim::State::Suspect;
 }
 
-std::string rowText(const std::optional<RowSeen>& row) {
+std::string formatRow(const std::optional<TrackedRow>& row) {
     if (!row) {
         return "unknown";
     }
     return std::string(swim::stateName(row->state)) + " " + std::to_string(row->incarnation);
 }
 
-std::string subjectOf(const Happening& happening) {
-    return happening.truth.host(happening.subject).name;
+std::string subjectName(const RowChange& change) {
+    return change.truth.host(change.subject).name;
 }
 
 }  // namespace
 
-void IncarnationsRise::see(const Happening& happening, Violations& findings) {
-    if (!happening.known || !happening.before || !happening.after) {
+void MonotonicIncarnations::onEvent(const RowChange& change, Violations& violations) {
+    if (!change.known || !change.before || !change.after) {
         return;
     }
-    const RowSeen& before = *happening.before;
-    const RowSeen& after = *happening.after;
-    const bool back = !livingRow(before) && livingRow(after);
-    const bool fell = after.incarnation < before.incarnation;
-    const bool backForNothing = back && after.incarnation <= before.incarnation;
-    if (before.address == after.address && (back ? backForNothing : fell)) {
-        findings.add(
-            {name(), happening.observer, happening.now,
-             subjectOf(happening) + " went from " + rowText(before) + " to " + rowText(after)});
+    const TrackedRow& before = *change.before;
+    const TrackedRow& after = *change.after;
+    const bool revived = !isLive(before) && isLive(after);
+    const bool decreased = after.incarnation < before.incarnation;
+    const bool staleRevival = revived && after.incarnation <= before.incarnation;
+    if (before.address == after.address && (revived ? staleRevival : decreased)) {
+        violations.add(
+            {name(), change.observer, change.now,
+             subjectName(change) + " went from " + formatRow(before) + " to " + formatRow(after)});
     }
 }
 
-void LegalChanges::see(const Happening& happening, Violations& findings) {
-    if (!happening.known || happening.subject == kNoHost) {
+void LegalTransitions::onEvent(const RowChange& change, Violations& violations) {
+    if (!change.known || change.subject == kNoHost) {
         return;
     }
-    const auto& before = happening.before;
+    const auto& before = change.before;
     const bool absent = !before;
-    const bool ended = before && !livingRow(*before);
+    const bool ended = before && !isLive(*before);
     const bool alive = before && before->state == swim::State::Alive;
     const bool suspect = before && before->state == swim::State::Suspect;
     bool legal = true;
-    if (std::holds_alternative<swim::Joined>(happening.event)) {
+    if (std::holds_alternative<swim::Joined>(change.event)) {
         legal = absent || ended;
-    } else if (std::holds_alternative<swim::Suspected>(happening.event) ||
-               std::holds_alternative<swim::Updated>(happening.event)) {
+    } else if (std::holds_alternative<swim::Suspected>(change.event) ||
+               std::holds_alternative<swim::Updated>(change.event)) {
         legal = alive;
-    } else if (std::holds_alternative<swim::SuspicionConfirmed>(happening.event) ||
-               std::holds_alternative<swim::Refuted>(happening.event)) {
+    } else if (std::holds_alternative<swim::SuspicionConfirmed>(change.event) ||
+               std::holds_alternative<swim::Refuted>(change.event)) {
         legal = suspect;
-    } else if (std::holds_alternative<swim::Died>(happening.event) ||
-               std::holds_alternative<swim::Left>(happening.event)) {
+    } else if (std::holds_alternative<swim::Died>(change.event) ||
+               std::holds_alternative<swim::Left>(change.event)) {
         legal = alive || suspect;
-    } else if (std::holds_alternative<swim::Reaped>(happening.event)) {
+    } else if (std::holds_alternative<swim::Reaped>(change.event)) {
         legal = ended;
     }
     if (!legal) {
-        findings.add({name(), happening.observer, happening.now,
-                      subjectOf(happening) + " was " + rowText(before) + " and became " +
-                          rowText(happening.after)});
+        violations.add({name(), change.observer, change.now,
+                        subjectName(change) + " was " + formatRow(before) + " and became " +
+                            formatRow(change.after)});
     }
 }
 
-void OneMetaPerIncarnation::see(const Happening& happening, Violations& findings) {
-    const bool announces = std::holds_alternative<swim::Joined>(happening.event) ||
-                           std::holds_alternative<swim::Refuted>(happening.event) ||
-                           std::holds_alternative<swim::Updated>(happening.event);
-    if (!announces || happening.subject == kNoHost || happening.member == nullptr ||
-        happening.truth.host(happening.subject).life > 1) {
+void OneMetaPerIncarnation::onEvent(const RowChange& change, Violations& violations) {
+    const bool announces = std::holds_alternative<swim::Joined>(change.event) ||
+                           std::holds_alternative<swim::Refuted>(change.event) ||
+                           std::holds_alternative<swim::Updated>(change.event);
+    if (!announces || change.subject == kNoHost || change.member == nullptr ||
+        change.truth.host(change.subject).generation > 1) {
         return;
     }
-    const swim::Identity& identity = *happening.member->identity;
+    const swim::Identity& identity = *change.member->identity;
     const auto versions = identity.versions().bytes();
     const std::uint64_t announced = stableHash(identity.meta()) ^ (stableHash(versions) * 3) ^
                                     (stableHash(identity.ipBytes()) * 5) ^ identity.port();
-    const std::uint64_t key =
-        std::uint64_t{happening.subject} << 32 | happening.member->incarnation;
+    const std::uint64_t key = std::uint64_t{change.subject} << 32 | change.member->incarnation;
     const auto [found, isNew] = m_seen.try_emplace(key, announced);
     if (!isNew && found->second != announced) {
-        findings.add({name(), happening.observer, happening.now,
-                      subjectOf(happening) + " is announced in two ways with incarnation " +
-                          std::to_string(happening.member->incarnation)});
+        violations.add({name(), change.observer, change.now,
+                        subjectName(change) + " is announced in two ways with incarnation " +
+                            std::to_string(change.member->incarnation)});
     }
 }
 
-void NotDeadToItself::see(const Happening& happening, Violations& findings) {
-    if (happening.subject != happening.observer || !happening.after ||
-        happening.after->state == swim::State::Alive) {
+void SelfAlwaysAlive::onEvent(const RowChange& change, Violations& violations) {
+    if (change.subject != change.observer || !change.after ||
+        change.after->state == swim::State::Alive) {
         return;
     }
-    const HostTruth& host = happening.truth.host(happening.observer);
+    const HostTruth& host = change.truth.host(change.observer);
     if (host.running && !host.leaving) {
-        findings.add({name(), happening.observer, happening.now,
-                      host.name + " runs and lists itself as " + rowText(happening.after)});
+        violations.add({name(), change.observer, change.now,
+                        host.name + " runs and lists itself as " + formatRow(change.after)});
     }
 }
 
-void OneEventPerChange::see(const Happening& happening, Violations& findings) {
-    const bool changes = std::holds_alternative<swim::Joined>(happening.event) ||
-                         std::holds_alternative<swim::Suspected>(happening.event) ||
-                         std::holds_alternative<swim::Refuted>(happening.event) ||
-                         std::holds_alternative<swim::Died>(happening.event) ||
-                         std::holds_alternative<swim::Left>(happening.event);
-    if (changes && happening.known && happening.before && happening.after &&
-        happening.before->state == happening.after->state) {
-        findings.add({name(), happening.observer, happening.now,
-                      "a second event says that " + subjectOf(happening) + " is " +
-                          rowText(happening.after)});
+void OneEventPerChange::onEvent(const RowChange& change, Violations& violations) {
+    const bool changes = std::holds_alternative<swim::Joined>(change.event) ||
+                         std::holds_alternative<swim::Suspected>(change.event) ||
+                         std::holds_alternative<swim::Refuted>(change.event) ||
+                         std::holds_alternative<swim::Died>(change.event) ||
+                         std::holds_alternative<swim::Left>(change.event);
+    if (changes && change.known && change.before && change.after &&
+        change.before->state == change.after->state) {
+        violations.add(
+            {name(), change.observer, change.now,
+             "a second event says that " + subjectName(change) + " is " + formatRow(change.after)});
     }
 }
 
-void OneEventPerChange::audit(const Truth&, HostId observer, base::Instant now,
+void OneEventPerChange::audit(const GroundTruth&, HostId observer, base::Instant now,
                               std::span<const swim::Member> table,
-                              std::span<const std::optional<RowSeen>> told, Violations& findings) {
-    for (std::size_t i = 0; i < table.size() && i < told.size(); ++i) {
-        if (!told[i] || told[i]->state != table[i].state) {
-            findings.add({name(), observer, now,
-                          "the table says that " + std::string(table[i].name()) + " is " +
-                              swim::stateName(table[i].state) + ", the events said " +
-                              rowText(told[i])});
+                              std::span<const std::optional<TrackedRow>> expected,
+                              Violations& violations) {
+    for (std::size_t i = 0; i < table.size() && i < expected.size(); ++i) {
+        if (!expected[i] || expected[i]->state != table[i].state) {
+            violations.add({name(), observer, now,
+                            "the table says that " + std::string(table[i].name()) + " is " +
+                                swim::stateName(table[i].state) + ", the events said " +
+                                formatRow(expected[i])});
         }
     }
 }

@@ -8,90 +8,91 @@
 
 namespace swimscope::sim {
 
-void QueuesWithinLimits::pulse(const Truth&, HostId observer, const Pulse& pulse,
-                               Violations& findings) {
-    if (pulse.queued > swim::kMaxQueuedBroadcasts) {
-        findings.add({name(), observer, pulse.now,
-                      std::to_string(pulse.queued) + " broadcasts are queued, " +
-                          std::to_string(swim::kMaxQueuedBroadcasts) + " are allowed"});
+void QueuesWithinLimits::onSample(const GroundTruth&, HostId observer, const NodeSample& sample,
+                                  Violations& violations) {
+    if (sample.queued > swim::kMaxQueuedBroadcasts) {
+        violations.add({name(), observer, sample.now,
+                        std::to_string(sample.queued) + " broadcasts are queued, " +
+                            std::to_string(swim::kMaxQueuedBroadcasts) + " are allowed"});
     }
 }
 
-void DeadlinesAhead::pulse(const Truth&, HostId observer, const Pulse& pulse,
-                           Violations& findings) {
-    if (pulse.expired && pulse.deadline && *pulse.deadline <= pulse.now) {
-        findings.add({name(), observer, pulse.now,
-                      "after expire() the deadline is " +
-                          std::to_string((pulse.now - *pulse.deadline).count()) +
-                          " ns in the past"});
+void DeadlinesInFuture::onSample(const GroundTruth&, HostId observer, const NodeSample& sample,
+                                 Violations& violations) {
+    if (sample.expired && sample.deadline && *sample.deadline <= sample.now) {
+        violations.add({name(), observer, sample.now,
+                        "after expire() the deadline is " +
+                            std::to_string((sample.now - *sample.deadline).count()) +
+                            " ns in the past"});
     }
 }
 
-void NoFalseDeath::see(const Happening& happening, Violations& findings) {
-    const Truth& truth = happening.truth;
-    if (truth.lossy || truth.host(happening.observer).touched) {
+void NoFalseDeath::onEvent(const RowChange& change, Violations& violations) {
+    const GroundTruth& truth = change.truth;
+    if (truth.lossy || truth.host(change.observer).affected) {
         return;
     }
     const auto healthy = [&truth](HostId id) {
-        return id != kNoHost && truth.host(id).running && !truth.host(id).touched;
+        return id != kNoHost && truth.host(id).running && !truth.host(id).affected;
     };
-    if (const auto* failed = std::get_if<swim::ProbeFailed>(&happening.event);
+    if (const auto* failed = std::get_if<swim::ProbeFailed>(&change.event);
         failed != nullptr && healthy(truth.find(failed->node))) {
-        findings.add({name(), happening.observer, happening.now,
-                      "the probe of " + failed->node +
-                          " failed, and nothing was done to either of the two"});
+        violations.add({name(), change.observer, change.now,
+                        "the probe of " + failed->node +
+                            " failed, and nothing was done to either of the two"});
     }
-    if (std::holds_alternative<swim::Died>(happening.event) && !truth.distorted &&
-        healthy(happening.subject)) {
-        findings.add({name(), happening.observer, happening.now,
-                      truth.host(happening.subject).name + " is declared dead, and it is well"});
+    if (std::holds_alternative<swim::Died>(change.event) && !truth.degraded &&
+        healthy(change.subject)) {
+        violations.add({name(), change.observer, change.now,
+                        truth.host(change.subject).name + " is declared dead, and it is well"});
     }
 }
 
-void BroadcastsArrive::applied(const Truth& truth, base::Instant now, const Fault& fault,
-                               Violations&) {
+void BroadcastsDelivered::onFaultApplied(const GroundTruth& truth, base::Instant now,
+                                         const Fault& fault, Violations&) {
     const auto* broadcast = std::get_if<BroadcastText>(&fault);
-    if (broadcast == nullptr || truth.lossy || truth.distorted ||
-        swim::retransmitLimit(m_retransmitMult, truth.size()) < kCertain) {
+    if (broadcast == nullptr || truth.lossy || truth.degraded ||
+        swim::retransmitLimit(m_retransmitMult, truth.size()) < kMinRetransmitLimit) {
         return;
     }
-    Sent sent{broadcast->host, truth.host(broadcast->host).life, now, {}};
+    PendingBroadcast sent{broadcast->host, truth.host(broadcast->host).generation, now, {}};
     for (HostId id = 1; id <= truth.size(); ++id) {
         const HostTruth& host = truth.host(id);
-        if (id != broadcast->host && host.running && !host.touched) {
-            sent.due[id] = host.life;
+        if (id != broadcast->host && host.running && !host.affected) {
+            sent.recipients[id] = host.generation;
         }
     }
-    if (2 * (sent.due.size() + 1) >= truth.size()) {
+    if (2 * (sent.recipients.size() + 1) >= truth.size()) {
         m_sent[broadcast->bytes] = std::move(sent);
     }
 }
 
-void BroadcastsArrive::see(const Happening& happening, Violations&) {
-    const auto* message = std::get_if<swim::MessageReceived>(&happening.event);
+void BroadcastsDelivered::onEvent(const RowChange& change, Violations&) {
+    const auto* message = std::get_if<swim::MessageReceived>(&change.event);
     if (message == nullptr) {
         return;
     }
     if (const auto found = m_sent.find(message->bytes); found != m_sent.end()) {
-        found->second.due.erase(happening.observer);
+        found->second.recipients.erase(change.observer);
     }
 }
 
-void BroadcastsArrive::end(const Truth& truth, base::Instant now, Violations& findings) {
-    if (truth.lossy || truth.distorted) {
+void BroadcastsDelivered::end(const GroundTruth& truth, base::Instant now, Violations& violations) {
+    if (truth.lossy || truth.degraded) {
         return;
     }
     for (const auto& [bytes, sent] : m_sent) {
         const HostTruth& sender = truth.host(sent.from);
-        if (now - sent.at < kBroadcastTime || !sender.running || sender.life != sent.life) {
+        if (now - sent.at < kBroadcastTimeout || !sender.running ||
+            sender.generation != sent.generation) {
             continue;
         }
-        for (const auto& [id, life] : sent.due) {
+        for (const auto& [id, generation] : sent.recipients) {
             const HostTruth& host = truth.host(id);
-            if (host.running && host.life == life && !host.touched) {
-                findings.add({name(), id, now,
-                              host.name + " never got what " + sender.name + " broadcast " +
-                                  std::to_string(bytes.size()) + " bytes of"});
+            if (host.running && host.generation == generation && !host.affected) {
+                violations.add({name(), id, now,
+                                host.name + " never got what " + sender.name + " broadcast " +
+                                    std::to_string(bytes.size()) + " bytes of"});
             }
         }
     }

@@ -14,16 +14,16 @@ namespace swimscope::sim {
 class QueuesWithinLimits : public Invariant {
 public:
     const char* name() const override { return "queues within limits"; }
-    void pulse(const Truth& truth, HostId observer, const Pulse& pulse,
-               Violations& findings) override;
+    void onSample(const GroundTruth& truth, HostId observer, const NodeSample& sample,
+                  Violations& violations) override;
 };
 
 /// After expire() the next deadline lies ahead, or a driver would spin.
-class DeadlinesAhead : public Invariant {
+class DeadlinesInFuture : public Invariant {
 public:
     const char* name() const override { return "deadlines lie ahead"; }
-    void pulse(const Truth& truth, HostId observer, const Pulse& pulse,
-               Violations& findings) override;
+    void onSample(const GroundTruth& truth, HostId observer, const NodeSample& sample,
+                  Violations& violations) override;
 };
 
 /// Without loss, a probe between two hosts to which nothing was ever done is answered; and as long
@@ -34,40 +34,41 @@ public:
 class NoFalseDeath : public Invariant {
 public:
     const char* name() const override { return "no false death"; }
-    void see(const Happening& happening, Violations& findings) override;
+    void onEvent(const RowChange& change, Violations& violations) override;
 };
 
 /// At no loss every broadcast reaches every host that stayed up and untouched. Gossip promises this
 /// only with a probability, so it is demanded where missing somebody is less likely than one in ten
-/// million: with a retransmit limit of at least kCertain, and at least half of the hosts running.
-class BroadcastsArrive : public Invariant {
+/// million: with a retransmit limit of at least kMinRetransmitLimit, and at least half of the hosts
+/// running.
+class BroadcastsDelivered : public Invariant {
 public:
-    static constexpr std::uint32_t kCertain = 32;
+    static constexpr std::uint32_t kMinRetransmitLimit = 32;
 
-    explicit BroadcastsArrive(std::uint32_t retransmitMult) : m_retransmitMult(retransmitMult) {}
+    explicit BroadcastsDelivered(std::uint32_t retransmitMult) : m_retransmitMult(retransmitMult) {}
 
     const char* name() const override { return "broadcasts arrive"; }
-    void see(const Happening& happening, Violations& findings) override;
-    void applied(const Truth& truth, base::Instant now, const Fault& fault,
-                 Violations& findings) override;
-    void end(const Truth& truth, base::Instant now, Violations& findings) override;
+    void onEvent(const RowChange& change, Violations& violations) override;
+    void onFaultApplied(const GroundTruth& truth, base::Instant now, const Fault& fault,
+                        Violations& violations) override;
+    void end(const GroundTruth& truth, base::Instant now, Violations& violations) override;
 
 private:
-    struct Sent {
+    struct PendingBroadcast {
         HostId from = kNoHost;
         /// The process that sent it; if it ended early, so may the broadcast have.
-        std::uint32_t life = 0;
+        std::uint32_t generation = 0;
         base::Instant at{};
         /// Hosts that have to hear it, with the process that ran then.
-        std::map<HostId, std::uint32_t> due;
+        std::map<HostId, std::uint32_t> recipients;
     };
 
     std::uint32_t m_retransmitMult;
-    std::map<base::Bytes, Sent> m_sent;
+    std::map<base::Bytes, PendingBroadcast> m_sent;
 };
 
-/// How long a broadcast may take before BroadcastsArrive asks where it is: longer than any queue
+/// How long a broadcast may take before BroadcastsDelivered asks where it is: longer than any queue
 /// needs to be spent.
-inline constexpr base::Duration kBroadcastTime = std::chrono::seconds(60);
+inline constexpr base::Duration kBroadcastTimeout = std::chrono::seconds(60);
 
 }  // namespace swimscope::sim

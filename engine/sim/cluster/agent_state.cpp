@@ -7,36 +7,36 @@ namespace swimscope::sim {
 namespace {
 
 /// Everybody tells its joining once, and its leaving later.
-constexpr std::uint64_t kJoined = 1;
-constexpr std::uint64_t kLeft = 2;
-constexpr std::uint64_t kNow = 3;
+constexpr std::uint64_t kJoinLTime = 1;
+constexpr std::uint64_t kLeaveLTime = 2;
+constexpr std::uint64_t kCurrentLTime = 3;
 
 }  // namespace
 
-void AgentState::hear(const swim::Event& event) {
+void AgentState::handleEvent(const swim::Event& event) {
     if (const auto* joined = std::get_if<swim::Joined>(&event)) {
         const std::string name(joined->member.name());
-        m_met.insert(name);
+        m_known.insert(name);
         m_left.erase(name);
-        m_missed.erase(name);
+        m_missedLeaves.erase(name);
     } else if (const auto* left = std::get_if<swim::Left>(&event)) {
-        hearGoodbye(std::string(left->member.name()));
+        markLeft(std::string(left->member.name()));
     }
 }
 
-void AgentState::hearGoodbye(const std::string& name) {
-    if (!m_missed.contains(name)) {
+void AgentState::markLeft(const std::string& name) {
+    if (!m_missedLeaves.contains(name)) {
         m_left.insert(name);
     }
 }
 
 base::Bytes AgentState::encoded() const {
     dialect::SerfPushPull state;
-    state.ltime = state.queryLTime = kNow;
-    state.eventLTime = kNow + m_events;
-    for (const std::string& name : m_met) {
+    state.ltime = state.queryLTime = kCurrentLTime;
+    state.eventLTime = kCurrentLTime + m_events;
+    for (const std::string& name : m_known) {
         state.statusLTimes[name] =
-            m_left.contains(name) || m_ordered.contains(name) ? kLeft : kJoined;
+            m_left.contains(name) || m_leaveIntents.contains(name) ? kLeaveLTime : kJoinLTime;
     }
     state.leftMembers.assign(m_left.begin(), m_left.end());
     return dialect::encode(state);

@@ -13,26 +13,26 @@ namespace swimscope::sim {
 /// after memberlist has forgotten who failed or left. Agents differ only where they are told to.
 class AgentState {
 public:
-    void meet(const std::string& name) { m_met.insert(name); }
-    void hear(const swim::Event& event);
-    void hearGoodbye(const std::string& name);
+    void addMember(const std::string& name) { m_known.insert(name); }
+    void handleEvent(const swim::Event& event);
+    void markLeft(const std::string& name);
     base::Bytes encoded() const;
 
     /// It has heard of so many user events more.
-    void hearEvents(std::uint64_t count) { m_events += count; }
+    void addUserEvents(std::uint64_t count) { m_events += count; }
     /// It holds an order that the member should leave, which is newer than what the member tells.
-    void orderToLeave(const std::string& name) { m_ordered.insert(name); }
+    void addLeaveIntent(const std::string& name) { m_leaveIntents.insert(name); }
     /// It missed the member's goodbye, and holds it failed.
-    void missGoodbye(const std::string& name) {
+    void dropLeave(const std::string& name) {
         m_left.erase(name);
-        m_missed.insert(name);
+        m_missedLeaves.insert(name);
     }
 
 private:
-    std::set<std::string> m_met;
+    std::set<std::string> m_known;
     std::set<std::string> m_left;
-    std::set<std::string> m_ordered;
-    std::set<std::string> m_missed;
+    std::set<std::string> m_leaveIntents;
+    std::set<std::string> m_missedLeaves;
     std::uint64_t m_events = 0;
 };
 

@@ -10,77 +10,77 @@ void Agreement::addHost() {
     m_lists.emplace_back();
 }
 
-void Agreement::enter(HostId host, const std::string& name, base::Instant now) {
-    List& list = m_lists[indexOf(host)];
+void Agreement::addParticipant(HostId host, const std::string& name, base::Instant now) {
+    ListDigest& list = m_lists[indexOf(host)];
     list.key = stableHash(name);
-    list.living = 0;
-    if (!list.taking) {
-        list.taking = true;
+    list.liveSum = 0;
+    if (!list.participates) {
+        list.participates = true;
         m_expected += list.key;
-        ++m_taking;
+        ++m_participants;
     }
     recount(now);
 }
 
-void Agreement::enterInformed(HostId host, const std::string& name) {
-    List& list = m_lists[indexOf(host)];
+void Agreement::addConvergedParticipant(HostId host, const std::string& name) {
+    ListDigest& list = m_lists[indexOf(host)];
     list.key = stableHash(name);
-    list.taking = true;
+    list.participates = true;
     m_expected += list.key;
-    ++m_taking;
+    ++m_participants;
 }
 
-void Agreement::leave(HostId host, base::Instant now) {
-    List& list = m_lists[indexOf(host)];
-    if (!list.taking) {
+void Agreement::removeParticipant(HostId host, base::Instant now) {
+    ListDigest& list = m_lists[indexOf(host)];
+    if (!list.participates) {
         return;
     }
-    list.taking = false;
+    list.participates = false;
     m_expected -= list.key;
-    --m_taking;
+    --m_participants;
     recount(now);
 }
 
-void Agreement::settle(base::Instant now) {
-    for (List& list : m_lists) {
-        list.living = list.taking ? m_expected : list.living;
+void Agreement::markConverged(base::Instant now) {
+    for (ListDigest& list : m_lists) {
+        list.liveSum = list.participates ? m_expected : list.liveSum;
     }
     recount(now);
 }
 
 void Agreement::recount(base::Instant now) {
     m_agreeing = 0;
-    for (const List& list : m_lists) {
-        m_agreeing += list.taking && list.living == m_expected ? 1 : 0;
+    for (const ListDigest& list : m_lists) {
+        m_agreeing += list.participates && list.liveSum == m_expected ? 1 : 0;
     }
-    note(now);
+    updateSince(now);
 }
 
-void Agreement::note(base::Instant now) {
-    if (!all()) {
+void Agreement::updateSince(base::Instant now) {
+    if (!isConverged()) {
         m_since.reset();
     } else if (!m_since) {
         m_since = now;
     }
 }
 
-void Agreement::change(HostId observer, std::uint64_t by, base::Instant now) {
-    List& list = m_lists[indexOf(observer)];
-    const bool before = list.taking && list.living == m_expected;
-    list.living += by;
-    const bool after = list.taking && list.living == m_expected;
+void Agreement::adjustDigest(HostId observer, std::uint64_t delta, base::Instant now) {
+    ListDigest& list = m_lists[indexOf(observer)];
+    const bool before = list.participates && list.liveSum == m_expected;
+    list.liveSum += delta;
+    const bool after = list.participates && list.liveSum == m_expected;
     m_agreeing += after ? 1 : 0;
     m_agreeing -= before ? 1 : 0;
-    note(now);
+    updateSince(now);
 }
 
-void Agreement::report(HostId observer, base::Instant now, const swim::Event& event) {
+void Agreement::handleEvent(HostId observer, base::Instant now, const swim::Event& event) {
     if (const auto* joined = std::get_if<swim::Joined>(&event)) {
-        change(observer, stableHash(joined->member.name()), now);
+        adjustDigest(observer, stableHash(joined->member.name()), now);
     } else if (const auto* died = std::get_if<swim::Died>(&event)) {
-        change(observer, 0 - stableHash(died->member.name()), now);
+        adjustDigest(observer, 0 - stableHash(died->member.name()), now);
     } else if (const auto* left = std::get_if<swim::Left>(&event)) {
-        change(observer, 0 - stableHash(left->member.name()), now);
+        adjustDigest(observer, 0 - stableHash(left->member.name()), now);
     }
 }
 

@@ -8,11 +8,11 @@ namespace swimscope::sim {
 Cluster::Cluster(ClusterOptions options)
     : m_options(std::move(options)),
       m_random(m_options.seed),
-      m_witnesses(m_truth),
-      m_wires(m_clock, m_truth, m_options.link, m_random, m_witnesses, *this),
-      m_outside(m_clock, m_wires),
-      m_hosts(m_options, m_clock, m_wires, m_witnesses, m_truth, m_random),
-      m_faults(*this, m_hosts, m_wires.network(), m_truth) {
+      m_monitor(m_truth),
+      m_transport(m_clock, m_truth, m_options.link, m_random, m_monitor, *this),
+      m_attached(m_clock, m_transport),
+      m_hosts(m_options, m_clock, m_transport, m_monitor, m_truth, m_random),
+      m_faults(*this, m_hosts, m_transport.network(), m_truth) {
     m_truth.lossy = m_options.link.loss > 0;
     m_hosts.start();
 }
@@ -23,83 +23,83 @@ bool Cluster::step() {
     if (!next()) {
         return false;
     }
-    happen(m_clock.take());
+    dispatch(m_clock.take());
     return true;
 }
 
 void Cluster::runUntil(base::Instant end) {
     while (next() && *next() <= end) {
-        happen(m_clock.take());
+        dispatch(m_clock.take());
     }
     m_clock.skipTo(end);
 }
 
-bool Cluster::runUntil(const std::function<bool()>& done, base::Duration ceiling) {
-    const base::Instant end = now() + ceiling;
+bool Cluster::runUntil(const std::function<bool()>& done, base::Duration timeout) {
+    const base::Instant end = now() + timeout;
     while (!done()) {
         if (!next() || *next() > end) {
             m_clock.skipTo(end);
             return false;
         }
-        happen(m_clock.take());
+        dispatch(m_clock.take());
     }
     return true;
 }
 
-void Cluster::happen(const Moment& moment) {
-    lookAhead();
-    switch (moment.what) {
-        case What::Deadline:
-            return isOutside(moment.index)
-                       ? m_outside.expire(moment.index, moment.sequence)
-                       : m_hosts.runner().deadline(m_hosts.at(moment.index), moment.sequence);
-        case What::Datagram:
-            return landed(moment);
-        case What::Segment:
-            return m_wires.streams().segmentArrives(now(), moment.index);
-        case What::Connection:
-            return m_wires.streams().connectionGoesOn(now(), moment.index, moment.detail);
-        case What::Inbox:
-            return m_hosts.runner().serveInbox(m_hosts.at(moment.index));
-        case What::Chore:
-            return m_clock.carryOut(moment.index);
+void Cluster::dispatch(const ScheduledEvent& event) {
+    prefetchUpcoming();
+    switch (event.kind) {
+        case ScheduledKind::Deadline:
+            return isAttached(event.index)
+                       ? m_attached.expire(event.index, event.sequence)
+                       : m_hosts.runner().handleDeadline(m_hosts.at(event.index), event.sequence);
+        case ScheduledKind::Datagram:
+            return handleArrival(event);
+        case ScheduledKind::Segment:
+            return m_transport.streams().handleSegment(now(), event.index);
+        case ScheduledKind::Connection:
+            return m_transport.streams().handleConnectionTimer(now(), event.index, event.detail);
+        case ScheduledKind::Inbox:
+            return m_hosts.runner().processInbox(m_hosts.at(event.index));
+        case ScheduledKind::Callback:
+            return m_clock.runCallback(event.index);
     }
 }
 
-void Cluster::landed(const Moment& moment) {
-    auto flight = m_wires.land(moment);
-    if (!flight) {
+void Cluster::handleArrival(const ScheduledEvent& event) {
+    auto packet = m_transport.takeArrivedPacket(event);
+    if (!packet) {
         return;
     }
-    if (!isOutside(flight->to)) {
-        Host& receiver = m_hosts.at(flight->to);
-        return m_hosts.runner().landed(receiver, *std::move(flight));
+    if (!isAttached(packet->to)) {
+        Host& receiver = m_hosts.at(packet->to);
+        return m_hosts.runner().handleArrival(receiver, *std::move(packet));
     }
-    if (flight->dropped) {
-        return m_wires.noteLost(*flight);
+    if (packet->dropped) {
+        return m_transport.recordLoss(*packet);
     }
-    m_outside.deliver(flight->to, DatagramInput{flight->source, std::move(flight->bytes)});
+    m_attached.deliver(packet->to, DatagramInput{packet->source, std::move(packet->bytes)});
 }
 
-const Host* Cluster::hostOf(const Moment& moment) const {
+const Host* Cluster::targetHost(const ScheduledEvent& event) const {
     HostId host = kNoHost;
-    if (moment.what == What::Deadline) {
-        host = moment.index;
-    } else if (moment.what == What::Datagram) {
-        host = m_wires.receiver(moment);
+    if (event.kind == ScheduledKind::Deadline) {
+        host = event.index;
+    } else if (event.kind == ScheduledKind::Datagram) {
+        host = m_transport.receiver(event);
     }
-    return host == kNoHost || isOutside(host) ? nullptr : &m_hosts.at(host);
+    return host == kNoHost || isAttached(host) ? nullptr : &m_hosts.at(host);
 }
 
-void Cluster::lookAhead() const {
+void Cluster::prefetchUpcoming() const {
     // The host, its node, and then the node's own steps.
-    constexpr std::size_t kSteps = 2 + swim::Node::kFetchSteps;
-    static_assert(kSteps <= Scheduler::kAhead);
-    const auto soon = m_clock.planned().soon();
-    for (std::size_t i = 0; i < std::min(kSteps, soon.size()); ++i) {
-        const Host* host = hostOf(soon[i]);
+    constexpr std::size_t kSteps = 2 + swim::Node::kPrefetchSteps;
+    static_assert(kSteps <= Scheduler::kLookahead);
+    const auto upcoming = m_clock.scheduler().upcoming();
+    for (std::size_t i = 0; i < std::min(kSteps, upcoming.size()); ++i) {
+        const Host* host = targetHost(upcoming[i]);
         if (host != nullptr) {
-            host->fetch(kSteps - 1 - i, soon[i].what == What::Deadline);
+            host->prefetch(kSteps - 1 - i, upcoming[i].kind == ScheduledKind::Deadline);
         }
     }
 }
@@ -110,43 +110,43 @@ swim::CommandId Cluster::command(HostId host, swim::Command command) {
     return id;
 }
 
-HostId Cluster::speakerAt(const base::Endpoint& from) const {
+HostId Cluster::findSender(const base::Endpoint& from) const {
     const HostId host = network().at({from.ip, kSimPort});
-    return isOutside(host) ? kNoHost : host;
+    return isAttached(host) ? kNoHost : host;
 }
 
 void Cluster::deliver(HostId to, Input input) {
-    if (isOutside(to)) {
-        return m_outside.deliver(to, std::move(input));
+    if (isAttached(to)) {
+        return m_attached.deliver(to, std::move(input));
     }
     const auto* stream = std::get_if<StreamInput>(&input);
-    const bool unread = stream != nullptr && stream->kind == StreamInput::Kind::Accepted &&
-                        host(to).disabled == Disable::Part::Streams;
-    if (!unread) {
+    const bool ignored = stream != nullptr && stream->kind == StreamInput::Kind::Accepted &&
+                         host(to).disabled == Disable::Part::Streams;
+    if (!ignored) {
         m_hosts.runner().deliver(m_hosts.at(to), std::move(input));
     }
 }
 
-std::uint32_t Cluster::lifeOf(HostId id) const {
-    return isOutside(id) ? 1 : m_hosts.lifeOf(id);
+std::uint32_t Cluster::generationOf(HostId id) const {
+    return isAttached(id) ? 1 : m_hosts.generationOf(id);
 }
 
 machine::ExchangeId Cluster::nextAccepted(HostId id) {
-    return isOutside(id) ? m_outside.nextAccepted(id) : m_hosts.at(id).nextAccepted();
+    return isAttached(id) ? m_attached.nextAccepted(id) : m_hosts.at(id).nextAccepted();
 }
 
 const base::Endpoint& Cluster::addressOf(HostId id) const {
-    return isOutside(id) ? m_outside.addressOf(id) : host(id).address();
+    return isAttached(id) ? m_attached.addressOf(id) : host(id).address();
 }
 
-bool Cluster::manages(HostId from, const machine::Action& action) const {
-    return isOutside(from) || host(from).disabled == Disable::Part::Nothing ||
-           sim::manages(host(from), action);
+bool Cluster::canPerform(HostId from, const machine::Action& action) const {
+    return isAttached(from) || host(from).disabled == Disable::Part::None ||
+           sim::canPerform(host(from), action);
 }
 
 void Cluster::datagramFailed(HostId from, const base::Endpoint& to,
                              const machine::NetworkError& error) {
-    m_outside.datagramFailed(from, to, error);
+    m_attached.datagramFailed(from, to, error);
 }
 
 }  // namespace swimscope::sim

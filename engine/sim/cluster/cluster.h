@@ -25,7 +25,7 @@ namespace swimscope::sim {
 ///
 /// It is one class because whoever makes a simulation, drives it and looks at it holds one thing;
 /// its parts do the work: the clock, the hosts, the wires, the witnesses.
-class Cluster final : public LabWorld, private WireEnds {
+class Cluster final : public LabWorld, private TransportHandler {
 public:
     explicit Cluster(ClusterOptions options);
     ~Cluster() override;
@@ -42,17 +42,17 @@ public:
     void runUntil(base::Instant end);
     void runFor(base::Duration duration) { runUntil(now() + duration); }
     /// True when `done` came to hold, checked after every event, within `ceiling`.
-    bool runUntil(const std::function<bool()>& done, base::Duration ceiling);
+    bool runUntil(const std::function<bool()>& done, base::Duration timeout);
     /// Events handled so far.
     std::uint64_t steps() const override { return m_clock.steps(); }
 
     /// Now. An error is one sentence, and nothing has been done.
     base::Status apply(const Fault& fault) { return m_faults.apply(fault); }
-    base::Status intervene(const Intervention& intervention) {
-        return m_faults.intervene(intervention);
-    }
+    base::Status applyAction(const LabAction& action) { return m_faults.applyAction(action); }
     /// Calls `what` when the time has come; it may do anything, run() and step() excepted.
-    void at(base::Instant when, std::function<void()> what) { m_clock.at(when, std::move(what)); }
+    void at(base::Instant when, std::function<void()> callback) {
+        m_clock.at(when, std::move(callback));
+    }
     /// Outcomes carry the id that it returns.
     swim::CommandId command(HostId host, swim::Command command);
 
@@ -63,63 +63,63 @@ public:
         return host(id).running() ? &host(id).node() : nullptr;
     }
     const base::Endpoint& addressOf(HostId id) const override;
-    HostId speakerAt(const base::Endpoint& from) const override;
-    bool isLate(HostId id) const override { return host(id).slow() || host(id).blocked(); }
-    const Truth& truth() const override { return m_truth; }
-    const Network& network() const override { return m_wires.network(); }
-    const Agreement& agreement() const { return m_witnesses.agreement(); }
-    const Statistics& statistics() const override { return m_witnesses.statistics(); }
-    Traffic traffic() const override { return m_wires.traffic(); }
+    HostId findSender(const base::Endpoint& from) const override;
+    bool isDelayed(HostId id) const override { return host(id).slow() || host(id).blocked(); }
+    const GroundTruth& truth() const override { return m_truth; }
+    const Network& network() const override { return m_transport.network(); }
+    const Agreement& agreement() const { return m_monitor.agreement(); }
+    const Statistics& statistics() const override { return m_monitor.statistics(); }
+    Traffic traffic() const override { return m_transport.traffic(); }
     /// Fingerprint of everything reported so far.
-    std::uint64_t traceHash() const { return m_witnesses.trace().value(); }
-    std::uint64_t eventsReported() const { return m_witnesses.trace().events(); }
+    std::uint64_t traceHash() const { return m_monitor.trace().value(); }
+    std::uint64_t eventsReported() const { return m_monitor.trace().events(); }
     /// Messages in the air, in no order that means anything but always the same.
-    void forEachMessage(const std::function<void(const MessageView&)>& each) const override {
-        m_wires.forEachMessage(each);
+    void forEachMessage(const std::function<void(const MessageView&)>& visitor) const override {
+        m_transport.forEachMessage(visitor);
     }
 
     /// A machine that is no host: under the same clock and on the same wires, which are perfect
     /// unless a link is made otherwise, and beyond every partition. It changes nothing that chance
     /// decides among the hosts. `heard` is called whenever it may have something new to tell; it
     /// outlives the cluster. An address that a host could have may be given.
-    HostId attach(machine::Machine& machine, const base::Endpoint& address,
-                  std::function<void()> heard = {}) {
-        return m_outside.add(machine, address, std::move(heard));
+    HostId attach(machine::StateMachine& machine, const base::Endpoint& address,
+                  std::function<void()> onOutput = {}) {
+        return m_attached.add(machine, address, std::move(onOutput));
     }
     /// Whoever dials `at` gets to the host, as through a TCP port forward. Datagrams do not.
-    void forward(const base::Endpoint& at, HostId to) { m_wires.network().attach(to, at); }
+    void forward(const base::Endpoint& at, HostId to) { m_transport.network().attach(to, at); }
     /// To be called after an outside machine was spoken to by anybody but the cluster.
-    void attend(HostId outside) { m_outside.attend(outside); }
+    void drainActions(HostId id) { m_attached.drainActions(id); }
 
     /// Watchers and the judge outlive the cluster or are taken off before.
-    void watch(RunListener* watcher) { m_witnesses.watch(watcher); }
-    void unwatch(RunListener* watcher) { m_witnesses.unwatch(watcher); }
-    void judgeBy(Judge* judge) { m_witnesses.judgeBy(judge); }
+    void addListener(RunListener* listener) { m_monitor.addListener(listener); }
+    void removeListener(RunListener* listener) { m_monitor.removeListener(listener); }
+    void setChecker(RunChecker* checker) { m_monitor.setChecker(checker); }
 
 private:
-    void happen(const Moment& moment);
-    void landed(const Moment& moment);
+    void dispatch(const ScheduledEvent& event);
+    void handleArrival(const ScheduledEvent& event);
     /// Fetches the nodes of the next moments from memory, each a step further than in the last
     /// event.
-    void lookAhead() const;
-    const Host* hostOf(const Moment& moment) const;
+    void prefetchUpcoming() const;
+    const Host* targetHost(const ScheduledEvent& event) const;
 
-    // WireEnds: hosts, and machines that are none.
+    // TransportHandler: hosts, and machines that are none.
     void deliver(HostId to, Input input) override;
-    std::uint32_t lifeOf(HostId host) const override;
+    std::uint32_t generationOf(HostId host) const override;
     machine::ExchangeId nextAccepted(HostId host) override;
-    bool manages(HostId from, const machine::Action& action) const override;
+    bool canPerform(HostId from, const machine::Action& action) const override;
     void datagramFailed(HostId from, const base::Endpoint& to,
                         const machine::NetworkError& error) override;
 
     ClusterOptions m_options;
     base::Random m_random;
-    Truth m_truth;
+    GroundTruth m_truth;
     VirtualClock m_clock;
-    Witnesses m_witnesses;
-    Wires m_wires;
-    OutsideMachines m_outside;
-    Hosts m_hosts;
+    RunMonitor m_monitor;
+    VirtualTransport m_transport;
+    AttachedMachines m_attached;
+    HostManager m_hosts;
     FaultApplier m_faults;
     swim::CommandId m_lastCommand = 0;
 };

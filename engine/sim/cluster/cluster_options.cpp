@@ -4,14 +4,14 @@
 
 namespace swimscope::sim {
 
-std::string usualHostName(HostId id) {
+std::string defaultHostName(HostId id) {
     char text[16];
     std::snprintf(text, sizeof text, "n-%04u", static_cast<unsigned>(id));
     return text;
 }
 
-swim::Options ClusterOptions::simulated(swim::Timing timing) {
-    swim::Options options = swim::Options::of(timing);
+swim::Options ClusterOptions::defaultNodeOptions(swim::Timing timing) {
+    swim::Options options = swim::Options::preset(timing);
     options.enableCompression = false;
     return options;
 }

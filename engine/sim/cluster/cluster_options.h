@@ -12,7 +12,7 @@
 namespace swimscope::sim {
 
 /// "n-0003" for 3.
-std::string usualHostName(HostId id);
+std::string defaultHostName(HostId id);
 
 struct ClusterOptions {
     std::size_t nodes = 50;
@@ -20,9 +20,9 @@ struct ClusterOptions {
     std::uint64_t seed = 1;
     /// Of every node; name and addresses are filled in. Compression is off by default: it costs
     /// simulation time and changes nothing but byte counts.
-    swim::Options node = simulated(swim::Timing::Lan);
+    swim::Options node = defaultNodeOptions(swim::Timing::Lan);
     /// Instead of `node` for single hosts.
-    std::map<HostId, swim::Options> nodeOf;
+    std::map<HostId, swim::Options> nodeOverrides;
     Secrets secrets;
     Link link;
     /// All nodes know all from the start; else the others join the first, one after the other
@@ -37,11 +37,11 @@ struct ClusterOptions {
     /// What each host announces from the start; nothing where it is not set.
     std::function<base::Bytes(HostId)> meta;
 
-    const swim::Options& of(HostId host) const {
-        const auto special = nodeOf.find(host);
-        return special == nodeOf.end() ? node : special->second;
+    const swim::Options& optionsFor(HostId host) const {
+        const auto special = nodeOverrides.find(host);
+        return special == nodeOverrides.end() ? node : special->second;
     }
-    static swim::Options simulated(swim::Timing timing);
+    static swim::Options defaultNodeOptions(swim::Timing timing);
 };
 
 }  // namespace swimscope::sim

@@ -39,24 +39,24 @@ struct Restart {
     /// by its own name.
     std::string nodeName = {};
     /// It announces this address instead of the one that it has.
-    std::optional<base::Endpoint> advertises = std::nullopt;
+    std::optional<base::Endpoint> advertiseAddress = std::nullopt;
 };
 /// A polite goodbye, after which the process ends. (One that stayed would be a nuisance: whoever
 /// missed the goodbye still pings it, is answered, and tells the others that it lives.)
-struct Leave {
+struct LeaveGracefully {
     HostId host = kNoHost;
     /// Be that nuisance.
-    bool stays = false;
+    bool keepRunning = false;
 };
 /// Every input is handled late by `by`, one after the other; nothing ends it.
 struct Slow {
     HostId host = kNoHost;
-    Latency by;
+    Latency delay;
 };
 /// A part of a process that fails while the rest goes on.
 struct Disable {
     enum class Part : std::uint8_t {
-        Nothing,  ///< all works again
+        None,  ///< all works again
         /// Out of file handles: the kernel takes streams, nobody reads them, and none is opened.
         Streams,
         /// A callback that never returns: only pings by stream are answered, and timers stand
@@ -64,7 +64,7 @@ struct Disable {
         Gossip,
     };
     HostId host = kNoHost;
-    Part part = Part::Nothing;
+    Part part = Part::None;
 };
 /// Messages neither leave nor come in for `blocked`, then flow for `open`, and again: Lifeguard's
 /// experiment. Timers go on. `blocked` of 0 ends it.
@@ -80,7 +80,7 @@ struct Cut {
     bool oneWay = false;
 };
 /// Takes a cut back.
-struct Mend {
+struct RestoreLink {
     HostId from = kNoHost;
     HostId to = kNoHost;
 };
@@ -94,37 +94,37 @@ struct Heal {};
 
 /// A property of links: of one host (all it sends and receives), of one pair in both directions, or
 /// of all when both are kNoHost.
-struct Between {
+struct LinkSelector {
     HostId from = kNoHost;
     HostId to = kNoHost;
 };
 /// A firewall that drops all that travels so. May also name an outside machine (see
 /// Cluster::attach).
 struct Block {
-    Between where;
-    Transport what = Transport::Datagram;
+    LinkSelector links;
+    Transport transport = Transport::Datagram;
     /// False takes it away again.
-    bool on = true;
+    bool enabled = true;
     /// It is the firewall of where.from itself, which refuses all that its programs send, by
     /// whatever transport, and tells them.
-    bool own = false;
+    bool rejectLocally = false;
 };
 struct SetLoss {
-    Between where;
-    double share = 0;
+    LinkSelector links;
+    double probability = 0;
 };
 struct SetLatency {
-    Between where;
+    LinkSelector links;
     Latency latency;
 };
 struct SetDuplicate {
-    Between where;
-    double share = 0;
+    LinkSelector links;
+    double probability = 0;
 };
 struct SetReorder {
-    Between where;
-    double share = 0;
-    base::Duration by = std::chrono::milliseconds(20);
+    LinkSelector links;
+    double probability = 0;
+    base::Duration maxDelay = std::chrono::milliseconds(20);
 };
 
 /// One more host, with a node that joins through any host that runs.
@@ -133,12 +133,12 @@ struct AddHost {
     std::string name;
     /// Its node takes the name of this host's, which makes a name conflict. A simulation still
     /// calls the host by its own.
-    HostId namesake = kNoHost;
+    HostId duplicateNameOf = kNoHost;
 };
 /// Push/pull with each of the others in turn; none named: with every host that runs.
 struct JoinHosts {
     HostId host = kNoHost;
-    std::vector<HostId> through;
+    std::vector<HostId> seeds;
 };
 /// A user message for everybody. memberlist gossips it from its sender only and leaves the rest to
 /// the application; this one tells on what it hears for the first time.
@@ -168,8 +168,9 @@ struct RotateKey {
     base::Bytes key;
 };
 
-using Fault = std::variant<Kill, Pause, Resume, Restart, Leave, Slow, Stutter, Cut, Mend, Partition,
-                           Heal, Block, Disable, SetLoss, SetLatency, SetDuplicate, SetReorder,
-                           AddHost, JoinHosts, BroadcastText, SendText, SetMeta, RotateKey>;
+using Fault =
+    std::variant<Kill, Pause, Resume, Restart, LeaveGracefully, Slow, Stutter, Cut, RestoreLink,
+                 Partition, Heal, Block, Disable, SetLoss, SetLatency, SetDuplicate, SetReorder,
+                 AddHost, JoinHosts, BroadcastText, SendText, SetMeta, RotateKey>;
 
 }  // namespace swimscope::sim

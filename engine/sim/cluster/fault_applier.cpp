@@ -6,77 +6,77 @@
 namespace swimscope::sim {
 
 base::Status FaultApplier::apply(const Fault& fault) {
-    if (auto status = m_hosts.allows(fault); !status) {
+    if (auto status = m_hosts.checkSupported(fault); !status) {
         return status;
     }
-    base::Status status = std::visit([this](const auto& one) { return (*this)(one); }, fault);
+    base::Status status = std::visit([this](const auto& item) { return (*this)(item); }, fault);
     if (status) {
-        m_hosts.applied(fault);
+        m_hosts.onFaultApplied(fault);
     }
     return status;
 }
 
-base::Status FaultApplier::intervene(const Intervention& intervention) {
-    if (const auto* fault = std::get_if<Fault>(&intervention)) {
+base::Status FaultApplier::applyAction(const LabAction& action) {
+    if (const auto* fault = std::get_if<Fault>(&action)) {
         return apply(*fault);
     }
-    if (const auto* drop = std::get_if<DropMessage>(&intervention)) {
+    if (const auto* drop = std::get_if<DropMessage>(&action)) {
         return m_hosts.dropMessage(drop->serial);
     }
-    const auto& delay = std::get<DelayMessage>(intervention);
-    if (delay.by <= base::Duration{}) {
-        return base::Error{base::sentence("a message can only be delayed by more than nothing")};
+    const auto& delay = std::get<DelayMessage>(action);
+    if (delay.delay <= base::Duration{}) {
+        return base::Error{base::phrase("a message can only be delayed by more than nothing")};
     }
-    return m_hosts.delayMessage(delay.serial, delay.by);
+    return m_hosts.delayMessage(delay.serial, delay.delay);
 }
 
 base::Status FaultApplier::checkKnown(HostId id) const {
     if (id == kNoHost || id > m_truth.size()) {
-        return base::Error{base::sentence("there is no node {0}", id)};
+        return base::Error{base::phrase("there is no node {0}", id)};
     }
     return {};
 }
 
-base::Status FaultApplier::checkOurs(HostId id) const {
+base::Status FaultApplier::checkManaged(HostId id) const {
     if (auto status = checkKnown(id); !status) {
         return status;
     }
-    if (m_truth.host(id).outside) {
+    if (m_truth.host(id).external) {
         return base::Error{
-            base::sentence("{0} is a program from outside: only whoever started it can stop it or "
-                           "tell it what to do; its traffic with the lab's nodes can be cut",
-                           m_truth.host(id).name)};
+            base::phrase("{0} is a program from outside: only whoever started it can stop it or "
+                         "tell it what to do; its traffic with the lab's nodes can be cut",
+                         m_truth.host(id).name)};
     }
     return {};
 }
 
 base::Status FaultApplier::checkRunning(HostId id) const {
-    if (auto status = checkOurs(id); !status) {
+    if (auto status = checkManaged(id); !status) {
         return status;
     }
     if (!m_truth.host(id).running) {
-        return base::Error{base::sentence("{0} does not run", m_truth.host(id).name)};
+        return base::Error{base::phrase("{0} does not run", m_truth.host(id).name)};
     }
     return {};
 }
 
-base::Status FaultApplier::checkAwake(HostId id) const {
+base::Status FaultApplier::checkNotPaused(HostId id) const {
     if (auto status = checkRunning(id); !status) {
         return status;
     }
     if (m_truth.host(id).paused) {
-        return base::Error{base::sentence("{0} is stopped", m_truth.host(id).name)};
+        return base::Error{base::phrase("{0} is stopped", m_truth.host(id).name)};
     }
     return {};
 }
 
-void FaultApplier::touch(HostId id) {
-    m_truth.host(id).touched = true;
+void FaultApplier::markAffected(HostId id) {
+    m_truth.host(id).affected = true;
 }
 
-void FaultApplier::touchAll() {
+void FaultApplier::markAllAffected() {
     for (std::size_t i = 0; i < m_truth.size(); ++i) {
-        touch(static_cast<HostId>(i + 1));
+        markAffected(static_cast<HostId>(i + 1));
     }
 }
 
@@ -84,8 +84,8 @@ base::Status FaultApplier::operator()(const Kill& fault) {
     if (auto status = checkRunning(fault.host); !status) {
         return status;
     }
-    touch(fault.host);
-    m_hosts.end(fault.host);
+    markAffected(fault.host);
+    m_hosts.terminate(fault.host);
     return {};
 }
 
@@ -93,8 +93,8 @@ base::Status FaultApplier::operator()(const Pause& fault) {
     if (auto status = checkRunning(fault.host); !status) {
         return status;
     }
-    touch(fault.host);
-    m_truth.distorted = true;
+    markAffected(fault.host);
+    m_truth.degraded = true;
     m_hosts.setPaused(fault.host, true);
     return {};
 }
@@ -108,64 +108,66 @@ base::Status FaultApplier::operator()(const Resume& fault) {
 }
 
 base::Status FaultApplier::operator()(const Restart& fault) {
-    if (auto status = checkOurs(fault.host); !status) {
+    if (auto status = checkManaged(fault.host); !status) {
         return status;
     }
-    touch(fault.host);
+    markAffected(fault.host);
     if (m_truth.host(fault.host).running) {
-        m_hosts.end(fault.host);
+        m_hosts.terminate(fault.host);
     }
-    if (auto status = m_hosts.renew(fault); !status) {
+    if (auto status = m_hosts.prepareRestart(fault); !status) {
         return status;
     }
     m_hosts.boot(fault.host);
-    m_hosts.joinSomebody(fault.host);
+    m_hosts.joinAnyPeer(fault.host);
     return {};
 }
 
-base::Status FaultApplier::operator()(const Leave& fault) {
-    if (auto status = checkAwake(fault.host); !status) {
+base::Status FaultApplier::operator()(const LeaveGracefully& fault) {
+    if (auto status = checkNotPaused(fault.host); !status) {
         return status;
     }
-    touch(fault.host);
+    markAffected(fault.host);
     m_hosts.setLeaving(fault.host);
-    m_hosts.command(fault.host, swim::Leave{}, fault.stays ? kOwnIds : kOwnLeave);
+    m_hosts.command(fault.host, swim::Leave{},
+                    fault.keepRunning ? kInternalCommandId : kInternalLeaveId);
     return {};
 }
 
 base::Status FaultApplier::operator()(const Slow& fault) {
-    if (auto status = checkOurs(fault.host); !status) {
+    if (auto status = checkManaged(fault.host); !status) {
         return status;
     }
-    touch(fault.host);
-    m_truth.distorted = true;
-    m_hosts.setLate(fault.host, fault.by);
+    markAffected(fault.host);
+    m_truth.degraded = true;
+    m_hosts.setInputDelay(fault.host, fault.delay);
     return {};
 }
 
 base::Status FaultApplier::operator()(const Stutter& fault) {
-    if (auto status = checkOurs(fault.host); !status) {
+    if (auto status = checkManaged(fault.host); !status) {
         return status;
     }
-    touch(fault.host);
-    m_truth.distorted = true;
-    const std::uint64_t run = ++m_stutters[fault.host];
+    markAffected(fault.host);
+    m_truth.degraded = true;
+    const std::uint64_t run = ++m_stutterRuns[fault.host];
     m_hosts.setBlocked(fault.host, false);
     if (fault.blocked > base::Duration{}) {
-        stutter(fault, run, /*blocked=*/true);
+        advanceStutter(fault, run, /*blocked=*/true);
     }
     return {};
 }
 
 /// Goes on as long as it could be begun.
-void FaultApplier::stutter(const Stutter& how, std::uint64_t run, bool blocked) {
-    if (m_stutters[how.host] != run || !m_hosts.allows(how)) {
+void FaultApplier::advanceStutter(const Stutter& fault, std::uint64_t run, bool blocked) {
+    if (m_stutterRuns[fault.host] != run || !m_hosts.checkSupported(fault)) {
         return;
     }
-    m_hosts.setBlocked(how.host, blocked);
-    const base::Duration wait = blocked ? how.blocked : how.open;
+    m_hosts.setBlocked(fault.host, blocked);
+    const base::Duration wait = blocked ? fault.blocked : fault.open;
     if (wait > base::Duration{}) {
-        m_hosts.later(wait, [this, how, run, blocked] { stutter(how, run, !blocked); });
+        m_hosts.schedule(wait,
+                         [this, fault, run, blocked] { advanceStutter(fault, run, !blocked); });
     }
 }
 
@@ -175,14 +177,14 @@ base::Status FaultApplier::operator()(const Cut& fault) {
             return status;
         }
     }
-    if (m_truth.host(fault.from).outside && m_truth.host(fault.to).outside) {
+    if (m_truth.host(fault.from).external && m_truth.host(fault.to).external) {
         return base::Error{
-            base::sentence("what {0} and {1} say to each other does not pass through this program",
-                           m_truth.host(fault.from).name, m_truth.host(fault.to).name)};
+            base::phrase("what {0} and {1} say to each other does not pass through this program",
+                         m_truth.host(fault.from).name, m_truth.host(fault.to).name)};
     }
-    touch(fault.from);
-    touch(fault.to);
-    m_truth.distorted = true;
+    markAffected(fault.from);
+    markAffected(fault.to);
+    m_truth.degraded = true;
     m_network.cut(fault.from, fault.to);
     if (!fault.oneWay) {
         m_network.cut(fault.to, fault.from);
@@ -190,7 +192,7 @@ base::Status FaultApplier::operator()(const Cut& fault) {
     return {};
 }
 
-base::Status FaultApplier::operator()(const Mend& fault) {
+base::Status FaultApplier::operator()(const RestoreLink& fault) {
     m_network.heal(fault.from, fault.to);
     m_network.heal(fault.to, fault.from);
     return {};
@@ -204,171 +206,171 @@ base::Status FaultApplier::operator()(const Partition& fault) {
             }
         }
     }
-    touchAll();
-    m_truth.distorted = true;
+    markAllAffected();
+    m_truth.degraded = true;
     m_network.partition(fault.groups);
     return {};
 }
 
 base::Status FaultApplier::operator()(const Block& fault) {
-    for (const HostId id : {fault.where.from, fault.where.to}) {
-        if (id == kNoHost || isOutside(id)) {
+    for (const HostId id : {fault.links.from, fault.links.to}) {
+        if (id == kNoHost || isAttached(id)) {
             continue;
         }
         if (auto status = checkKnown(id); !status) {
             return status;
         }
-        touch(id);
+        markAffected(id);
     }
-    m_truth.distorted = true;
-    if (fault.own) {
-        m_network.forbid(fault.where.from, fault.on);
+    m_truth.degraded = true;
+    if (fault.rejectLocally) {
+        m_network.setSendRejected(fault.links.from, fault.enabled);
     } else {
-        m_network.block(fault.what, fault.where.from, fault.where.to, fault.on);
+        m_network.block(fault.transport, fault.links.from, fault.links.to, fault.enabled);
     }
     return {};
 }
 
 base::Status FaultApplier::operator()(const Disable& fault) {
-    if (auto status = checkAwake(fault.host); !status) {
+    if (auto status = checkNotPaused(fault.host); !status) {
         return status;
     }
-    touch(fault.host);
-    m_truth.distorted = true;
+    markAffected(fault.host);
+    m_truth.degraded = true;
     m_hosts.disable(fault.host, fault.part);
     return {};
 }
 
 base::Status FaultApplier::operator()(const Heal&) {
-    const Link& usual = m_world.options().link;
+    const Link& initial = m_world.options().link;
     m_network.healAll();
-    m_network.forgetLinks();
-    m_network.setEverywhere(usual);
-    m_truth.lossy = usual.loss > 0;
+    m_network.resetLinks();
+    m_network.setDefaultLink(initial);
+    m_truth.lossy = initial.loss > 0;
     for (std::size_t i = 0; i < m_truth.size(); ++i) {
         const auto id = static_cast<HostId>(i + 1);
-        if (!m_truth.host(id).outside) {
-            ++m_stutters[id];
+        if (!m_truth.host(id).external) {
+            ++m_stutterRuns[id];
             m_hosts.heal(id);
         }
     }
     return {};
 }
 
-base::Status FaultApplier::changeLinks(const Between& where,
+base::Status FaultApplier::changeLinks(const LinkSelector& where,
                                        const std::function<void(Link&)>& change) {
-    m_truth.distorted = true;
+    m_truth.degraded = true;
     if (where.from == kNoHost && where.to == kNoHost) {
-        touchAll();
-        Link link = m_network.everywhere();
+        markAllAffected();
+        Link link = m_network.defaultLink();
         change(link);
-        m_network.setEverywhere(link);
+        m_network.setDefaultLink(link);
         m_truth.lossy = link.loss > 0;
         return {};
     }
     if (auto status = checkKnown(where.from); !status) {
         return status;
     }
-    touch(where.from);
+    markAffected(where.from);
     if (where.to == kNoHost) {
-        Link link = m_network.ownLink(where.from);
+        Link link = m_network.hostLink(where.from);
         change(link);
-        m_network.setOf(where.from, link);
+        m_network.setHostLink(where.from, link);
         return {};
     }
     if (auto status = checkKnown(where.to); !status) {
         return status;
     }
-    touch(where.to);
+    markAffected(where.to);
     for (const auto& [from, to] :
          {std::pair(where.from, where.to), std::pair(where.to, where.from)}) {
         Link link = m_network.link(from, to);
         change(link);
-        m_network.setBetween(from, to, link);
+        m_network.setPairLink(from, to, link);
     }
     return {};
 }
 
 base::Status FaultApplier::operator()(const SetLoss& fault) {
-    return changeLinks(fault.where, [&fault](Link& link) { link.loss = fault.share; });
+    return changeLinks(fault.links, [&fault](Link& link) { link.loss = fault.probability; });
 }
 
 base::Status FaultApplier::operator()(const SetLatency& fault) {
-    return changeLinks(fault.where, [&fault](Link& link) { link.latency = fault.latency; });
+    return changeLinks(fault.links, [&fault](Link& link) { link.latency = fault.latency; });
 }
 
 base::Status FaultApplier::operator()(const SetDuplicate& fault) {
-    return changeLinks(fault.where, [&fault](Link& link) { link.duplicate = fault.share; });
+    return changeLinks(fault.links, [&fault](Link& link) { link.duplicate = fault.probability; });
 }
 
 base::Status FaultApplier::operator()(const SetReorder& fault) {
-    return changeLinks(fault.where, [&fault](Link& link) {
-        link.reorder = fault.share;
-        link.reorderBy = fault.by;
+    return changeLinks(fault.links, [&fault](Link& link) {
+        link.reorder = fault.probability;
+        link.reorderBy = fault.maxDelay;
     });
 }
 
 base::Status FaultApplier::operator()(const AddHost& fault) {
     if (!fault.name.empty() && m_truth.find(fault.name) != kNoHost) {
-        return base::Error{base::sentence("there is a node named {0} already", fault.name)};
+        return base::Error{base::phrase("there is a node named {0} already", fault.name)};
     }
     std::string nodeName;
-    if (fault.namesake != kNoHost) {
-        if (auto status = checkKnown(fault.namesake); !status) {
+    if (fault.duplicateNameOf != kNoHost) {
+        if (auto status = checkKnown(fault.duplicateNameOf); !status) {
             return status;
         }
-        nodeName = m_truth.host(fault.namesake).name;
-        touch(fault.namesake);
+        nodeName = m_truth.host(fault.duplicateNameOf).name;
+        markAffected(fault.duplicateNameOf);
     }
     const auto added = m_hosts.addHost(fault.name, nodeName);
     if (!added) {
         return base::Error{added.error()};
     }
-    if (m_truth.distorted || !nodeName.empty()) {
+    if (m_truth.degraded || !nodeName.empty()) {
         // Its links may be as bad as those of the others.
-        touch(*added);
+        markAffected(*added);
     }
     m_hosts.boot(*added);
-    m_hosts.joinSomebody(*added);
+    m_hosts.joinAnyPeer(*added);
     return {};
 }
 
 base::Status FaultApplier::operator()(const JoinHosts& fault) {
-    if (auto status = checkAwake(fault.host); !status) {
+    if (auto status = checkNotPaused(fault.host); !status) {
         return status;
     }
     swim::Join join;
-    for (const HostId through : fault.through) {
-        if (auto status = checkKnown(through); !status) {
+    for (const HostId seed : fault.seeds) {
+        if (auto status = checkKnown(seed); !status) {
             return status;
         }
-        join.seeds.push_back(m_world.addressOf(through).toString());
+        join.seeds.push_back(m_world.addressOf(seed).toString());
     }
-    for (std::size_t i = 0; fault.through.empty() && i < m_truth.size(); ++i) {
+    for (std::size_t i = 0; fault.seeds.empty() && i < m_truth.size(); ++i) {
         const auto other = static_cast<HostId>(i + 1);
         const HostTruth& truth = m_truth.host(other);
         if (other != fault.host && truth.running && !truth.leaving) {
             join.seeds.push_back(m_world.addressOf(other).toString());
         }
     }
-    m_hosts.command(fault.host, std::move(join), kOwnIds);
+    m_hosts.command(fault.host, std::move(join), kInternalCommandId);
     return {};
 }
 
 base::Status FaultApplier::operator()(const BroadcastText& fault) {
-    if (auto status = checkAwake(fault.host); !status) {
+    if (auto status = checkNotPaused(fault.host); !status) {
         return status;
     }
     auto broadcast = m_hosts.encodeBroadcast(fault);
     if (!broadcast) {
         return base::Error{broadcast.error()};
     }
-    m_hosts.command(fault.host, *std::move(broadcast), kOwnIds);
+    m_hosts.command(fault.host, *std::move(broadcast), kInternalCommandId);
     return {};
 }
 
 base::Status FaultApplier::operator()(const SendText& fault) {
-    if (auto status = checkAwake(fault.host); !status) {
+    if (auto status = checkNotPaused(fault.host); !status) {
         return status;
     }
     if (auto status = checkKnown(fault.to); !status) {
@@ -380,57 +382,58 @@ base::Status FaultApplier::operator()(const SendText& fault) {
     }
     const std::string& to = m_truth.host(fault.to).name;
     if (fault.reliable) {
-        m_hosts.command(fault.host, swim::SendReliable{to, *std::move(bytes)}, kOwnIds);
+        m_hosts.command(fault.host, swim::SendReliable{to, *std::move(bytes)}, kInternalCommandId);
     } else {
-        m_hosts.command(fault.host, swim::SendBestEffort{to, *std::move(bytes)}, kOwnIds);
+        m_hosts.command(fault.host, swim::SendBestEffort{to, *std::move(bytes)},
+                        kInternalCommandId);
     }
     return {};
 }
 
 base::Status FaultApplier::operator()(const SetMeta& fault) {
-    if (auto status = checkAwake(fault.host); !status) {
+    if (auto status = checkNotPaused(fault.host); !status) {
         return status;
     }
     if (auto status = m_hosts.setMeta(fault.host, fault.meta); !status) {
         return status;
     }
-    m_hosts.command(fault.host, swim::UpdateNode{}, kOwnIds);
+    m_hosts.command(fault.host, swim::UpdateNode{}, kInternalCommandId);
     return {};
 }
 
 base::Status FaultApplier::operator()(const RotateKey& fault) {
-    if (auto status = checkAwake(fault.host); !status) {
+    if (auto status = checkNotPaused(fault.host); !status) {
         return status;
     }
     switch (fault.step) {
         case RotateKey::Step::Add:
-            m_hosts.command(fault.host, swim::KeyAdd{fault.key}, kOwnIds);
+            m_hosts.command(fault.host, swim::KeyAdd{fault.key}, kInternalCommandId);
             break;
         case RotateKey::Step::Use:
-            m_hosts.command(fault.host, swim::KeyUse{fault.key}, kOwnIds);
+            m_hosts.command(fault.host, swim::KeyUse{fault.key}, kInternalCommandId);
             break;
         case RotateKey::Step::Remove:
-            m_hosts.command(fault.host, swim::KeyRemove{fault.key}, kOwnIds);
+            m_hosts.command(fault.host, swim::KeyRemove{fault.key}, kInternalCommandId);
             break;
     }
-    noteSilence(fault.host);
+    checkKeyMismatch(fault.host);
     return {};
 }
 
-void FaultApplier::noteSilence(HostId id) {
-    const auto reads = [](const swim::Node& node, base::BytesView key) {
+void FaultApplier::checkKeyMismatch(HostId id) {
+    const auto hasKey = [](const swim::Node& node, base::BytesView key) {
         const auto keys = node.security().keyring.keys();
-        return std::any_of(keys.begin(), keys.end(), [key](const base::Bytes& one) {
-            return std::equal(one.begin(), one.end(), key.begin(), key.end());
+        return std::any_of(keys.begin(), keys.end(), [key](const base::Bytes& item) {
+            return std::equal(item.begin(), item.end(), key.begin(), key.end());
         });
     };
     const swim::Node& changed = *m_world.node(id);
     for (std::size_t i = 0; i < m_truth.size(); ++i) {
         const swim::Node* other = m_world.node(static_cast<HostId>(i + 1));
-        if (other != nullptr && (!reads(*other, changed.security().keyring.primary()) ||
-                                 !reads(changed, other->security().keyring.primary()))) {
-            touch(id);
-            m_truth.distorted = true;
+        if (other != nullptr && (!hasKey(*other, changed.security().keyring.primary()) ||
+                                 !hasKey(changed, other->security().keyring.primary()))) {
+            markAffected(id);
+            m_truth.degraded = true;
             return;
         }
     }

@@ -16,23 +16,23 @@ namespace swimscope::sim {
 class FaultApplier {
 public:
     /// All of them outlive it. Network and truth are the world's.
-    FaultApplier(const LabWorld& world, HostControl& hosts, Network& network, Truth& truth)
+    FaultApplier(const LabWorld& world, HostControl& hosts, Network& network, GroundTruth& truth)
         : m_world(world), m_hosts(hosts), m_network(network), m_truth(truth) {}
 
     /// An error is one sentence, and nothing has been done.
     base::Status apply(const Fault& fault);
-    base::Status intervene(const Intervention& intervention);
+    base::Status applyAction(const LabAction& action);
 
 private:
     base::Status operator()(const Kill& fault);
     base::Status operator()(const Pause& fault);
     base::Status operator()(const Resume& fault);
     base::Status operator()(const Restart& fault);
-    base::Status operator()(const Leave& fault);
+    base::Status operator()(const LeaveGracefully& fault);
     base::Status operator()(const Slow& fault);
     base::Status operator()(const Stutter& fault);
     base::Status operator()(const Cut& fault);
-    base::Status operator()(const Mend& fault);
+    base::Status operator()(const RestoreLink& fault);
     base::Status operator()(const Partition& fault);
     base::Status operator()(const Heal& fault);
     base::Status operator()(const Block& fault);
@@ -50,25 +50,25 @@ private:
 
     base::Status checkKnown(HostId id) const;
     /// A program from outside does not do what it is told.
-    base::Status checkOurs(HostId id) const;
+    base::Status checkManaged(HostId id) const;
     base::Status checkRunning(HostId id) const;
     /// A stopped process takes no commands either.
-    base::Status checkAwake(HostId id) const;
+    base::Status checkNotPaused(HostId id) const;
 
-    void touch(HostId id);
-    void touchAll();
-    base::Status changeLinks(const Between& where, const std::function<void(Link&)>& change);
-    void stutter(const Stutter& how, std::uint64_t run, bool blocked);
+    void markAffected(HostId id);
+    void markAllAffected();
+    base::Status changeLinks(const LinkSelector& where, const std::function<void(Link&)>& change);
+    void advanceStutter(const Stutter& fault, std::uint64_t run, bool blocked);
     /// Two that cannot read each other are as good as cut off; a rotation in the right order never
     /// comes to that.
-    void noteSilence(HostId id);
+    void checkKeyMismatch(HostId id);
 
     const LabWorld& m_world;
     HostControl& m_hosts;
     Network& m_network;
-    Truth& m_truth;
+    GroundTruth& m_truth;
     /// Which Stutter of a host is the last one; older ones end when they notice.
-    std::map<HostId, std::uint64_t> m_stutters;
+    std::map<HostId, std::uint64_t> m_stutterRuns;
 };
 
 }  // namespace swimscope::sim

@@ -7,29 +7,29 @@
 
 namespace swimscope::sim {
 
-std::uint32_t Flights::launch(Flight flight) {
-    flight.serial = ++m_serial;
+std::uint32_t PacketPool::insert(InFlightPacket packet) {
+    packet.serial = ++m_serial;
     if (m_free.empty()) {
-        m_slots.push_back(std::move(flight));
+        m_slots.push_back(std::move(packet));
         return static_cast<std::uint32_t>(m_slots.size() - 1);
     }
     const std::uint32_t slot = m_free.back();
     m_free.pop_back();
-    m_slots[slot] = std::move(flight);
+    m_slots[slot] = std::move(packet);
     return slot;
 }
 
-Flight Flights::land(std::uint32_t slot) {
-    Flight flight = std::move(m_slots[slot]);
+InFlightPacket PacketPool::take(std::uint32_t slot) {
+    InFlightPacket packet = std::move(m_slots[slot]);
     m_slots[slot].serial = 0;
     m_free.push_back(slot);
-    return flight;
+    return packet;
 }
 
-const Flight* Flights::find(std::uint64_t serial) const {
-    for (const Flight& flight : m_slots) {
-        if (flight.serial == serial && serial != 0) {
-            return &flight;
+const InFlightPacket* PacketPool::find(std::uint64_t serial) const {
+    for (const InFlightPacket& packet : m_slots) {
+        if (packet.serial == serial && serial != 0) {
+            return &packet;
         }
     }
     return nullptr;
@@ -63,7 +63,7 @@ const char* messageKindName(MessageKind kind) {
     return "opaque";
 }
 
-MessageKind kindOfDatagram(base::BytesView bytes) {
+MessageKind classifyPacket(base::BytesView bytes) {
     using wire::MessageType;
     constexpr std::size_t kCrcHeader = 5;
     constexpr std::size_t kLabelHeader = 2;
@@ -100,7 +100,7 @@ MessageKind kindOfDatagram(base::BytesView bytes) {
             // A ping or an ack with news behind it is a ping or an ack to whoever looks.
             const std::size_t first = 2 + 2 * static_cast<std::size_t>(bytes[1]);
             if (first + 1 < bytes.size() && bytes[first] <= 2 && isMap(bytes[first + 1])) {
-                return kindOfDatagram(bytes.subspan(first));
+                return classifyPacket(bytes.subspan(first));
             }
             return MessageKind::Gossip;
         }

@@ -11,7 +11,7 @@
 namespace swimscope::sim {
 
 /// A datagram between two hosts.
-struct Flight {
+struct InFlightPacket {
     /// Never used twice in a run; 0 for a free slot.
     std::uint64_t serial = 0;
     HostId from = kNoHost;
@@ -26,24 +26,24 @@ struct Flight {
 };
 
 /// All datagrams in the air, in slots that are used again.
-class Flights {
+class PacketPool {
 public:
     /// The flight must have its arrival and its hosts; returns its slot.
-    std::uint32_t launch(Flight flight);
-    Flight& at(std::uint32_t slot) { return m_slots[slot]; }
+    std::uint32_t insert(InFlightPacket packet);
+    InFlightPacket& at(std::uint32_t slot) { return m_slots[slot]; }
     /// Empties a slot.
-    Flight land(std::uint32_t slot);
+    InFlightPacket take(std::uint32_t slot);
     /// The slot of a serial number, or none: walks, for people who click.
-    const Flight* find(std::uint64_t serial) const;
-    std::uint32_t slotOf(const Flight& flight) const {
-        return static_cast<std::uint32_t>(&flight - m_slots.data());
+    const InFlightPacket* find(std::uint64_t serial) const;
+    std::uint32_t slotOf(const InFlightPacket& packet) const {
+        return static_cast<std::uint32_t>(&packet - m_slots.data());
     }
     /// Slots; those with serial 0 are free.
-    const std::vector<Flight>& slots() const { return m_slots; }
-    std::size_t inTheAir() const { return m_slots.size() - m_free.size(); }
+    const std::vector<InFlightPacket>& slots() const { return m_slots; }
+    std::size_t inFlightCount() const { return m_slots.size() - m_free.size(); }
 
 private:
-    std::vector<Flight> m_slots;
+    std::vector<InFlightPacket> m_slots;
     std::vector<std::uint32_t> m_free;
     std::uint64_t m_serial = 0;
 };
@@ -66,6 +66,6 @@ enum class MessageKind : std::uint8_t {
     Opaque,
 };
 const char* messageKindName(MessageKind kind);
-MessageKind kindOfDatagram(base::BytesView bytes);
+MessageKind classifyPacket(base::BytesView bytes);
 
 }  // namespace swimscope::sim

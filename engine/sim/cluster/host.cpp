@@ -14,11 +14,11 @@ std::size_t datagramBytes(const Input& input) {
     return datagram == nullptr ? 0 : datagram->bytes.size();
 }
 
-void give(machine::Machine& machine, base::Instant now, DatagramInput& input) {
+void dispatchInput(machine::StateMachine& machine, base::Instant now, DatagramInput& input) {
     machine.datagram(now, input.from, input.bytes);
 }
 
-void give(machine::Machine& machine, base::Instant now, StreamInput& input) {
+void dispatchInput(machine::StateMachine& machine, base::Instant now, StreamInput& input) {
     switch (input.kind) {
         case StreamInput::Kind::Accepted:
             return machine.streamAccepted(now, input.id, input.from);
@@ -36,21 +36,21 @@ void give(machine::Machine& machine, base::Instant now, StreamInput& input) {
     }
 }
 
-void give(machine::Machine& machine, base::Instant now, ResolvedInput& input) {
+void dispatchInput(machine::StateMachine& machine, base::Instant now, ResolvedInput& input) {
     machine.resolved(now, input.id, input.addresses,
-                     input.addresses.empty() ? base::sentence("host not found") : base::Sentence());
+                     input.addresses.empty() ? base::phrase("host not found") : base::Phrase());
 }
 
 }  // namespace
 
-void give(machine::Machine& machine, base::Instant now, Input& input) {
-    std::visit([&](auto& one) { give(machine, now, one); }, input);
+void dispatchInput(machine::StateMachine& machine, base::Instant now, Input& input) {
+    std::visit([&](auto& item) { dispatchInput(machine, now, item); }, input);
 }
 
 wire::Security Secrets::security() const {
     wire::Security security;
     security.label = label;
-    security.verifyIncoming = !takesPlaintext;
+    security.verifyIncoming = !acceptsPlaintext;
     for (const base::Bytes& key : keys) {
         if (security.keyring.empty()) {
             if (auto ring = wire::Keyring::create({&key, 1}, key)) {
@@ -63,23 +63,23 @@ wire::Security Secrets::security() const {
     return security;
 }
 
-Host::Host(HostId id, HostPlan plan, base::Endpoint address)
-    : m_id(id), m_plan(std::move(plan)), m_address(address) {
-    m_application->meta = m_plan.meta;
+Host::Host(HostId id, HostConfig config, base::Endpoint address)
+    : m_id(id), m_config(std::move(config)), m_address(address) {
+    m_application->meta = m_config.meta;
 }
 
 void Host::boot(std::uint64_t seed, std::shared_ptr<swim::SharedPools> pools) {
-    ++m_life;
+    ++m_generation;
     m_leaving = false;
     m_application->agent.reset();
-    if (m_plan.agent) {
+    if (m_config.agent) {
         m_application->agent.emplace();
     }
-    swim::Options options = m_plan.options;
-    options.name = m_plan.nodeName.empty() ? m_plan.name : m_plan.nodeName;
-    options.advertise = m_plan.advertised.value_or(m_address);
+    swim::Options options = m_config.options;
+    options.name = m_config.nodeName.empty() ? m_config.name : m_config.nodeName;
+    options.advertise = m_config.advertised.value_or(m_address);
     options.bindPort = m_address.port;
-    m_node = std::make_unique<swim::Node>(std::move(options), m_plan.secrets.security(),
+    m_node = std::make_unique<swim::Node>(std::move(options), m_config.secrets.security(),
                                           *m_application, seed, std::move(pools));
 }
 
@@ -89,41 +89,42 @@ void Host::halt() {
     m_inboxBytes = 0;
     m_outbox.clear();
     m_paused = false;
-    disabled = Disable::Part::Nothing;
+    disabled = Disable::Part::None;
     armedSequence = 0;
 }
 
-void Host::announce(const std::string& nodeName, std::optional<base::Endpoint> address) {
+void Host::setIdentity(const std::string& nodeName, std::optional<base::Endpoint> address) {
     if (!nodeName.empty()) {
-        m_plan.nodeName = nodeName;
+        m_config.nodeName = nodeName;
     }
-    m_plan.advertised = address;
+    m_config.advertised = address;
 }
 
-void Host::setLate(Latency late) {
-    m_late = late;
+void Host::setInputDelay(Latency delay) {
+    m_inputDelay = delay;
     if (slow()) {
         return;
     }
     m_lastReady = base::Instant{};
-    for (Held& held : m_inbox) {
-        held.readyAt = base::Instant{};
+    for (QueuedInput& queued : m_inbox) {
+        queued.readyAt = base::Instant{};
     }
 }
 
-std::optional<base::Instant> Host::hold(base::Instant now, Input input, base::Random& random) {
+std::optional<base::Instant> Host::queueInput(base::Instant now, Input input,
+                                              base::Random& random) {
     const std::size_t bytes = datagramBytes(input);
     if (bytes > 0 && m_inboxBytes + bytes > kSocketBuffer) {
         return std::nullopt;
     }
     m_inboxBytes += bytes;
     // In order: a late input holds up those behind it.
-    m_lastReady = std::max(m_lastReady, now + m_late.draw(random));
+    m_lastReady = std::max(m_lastReady, now + m_inputDelay.draw(random));
     m_inbox.push_back({m_lastReady, std::move(input)});
     return m_lastReady;
 }
 
-std::optional<Input> Host::release(base::Instant now) {
+std::optional<Input> Host::takeReadyInput(base::Instant now) {
     if (m_paused || m_blocked || m_inbox.empty() || m_inbox.front().readyAt > now) {
         return std::nullopt;
     }
@@ -133,24 +134,24 @@ std::optional<Input> Host::release(base::Instant now) {
     return input;
 }
 
-void Host::fetch(std::size_t step, bool toExpire) const {
+void Host::prefetch(std::size_t step, bool toExpire) const {
     if (step == 0) {
         base::prefetch(this);
         base::prefetch(&m_address);
         base::prefetch(&m_inbox);
-        base::prefetch(&m_late);
+        base::prefetch(&m_inputDelay);
     } else if (step == 1) {
         base::prefetch(m_node.get());
     } else if (m_node != nullptr) {
-        m_node->fetch(step - 2, toExpire);
+        m_node->prefetch(step - 2, toExpire);
     }
 }
 
 void Host::handle(base::Instant now, Input input) {
-    give(*m_node, now, input);
+    dispatchInput(*m_node, now, input);
 }
 
-bool manages(const Host& host, const machine::Action& action) {
+bool canPerform(const Host& host, const machine::Action& action) {
     if (host.disabled == Disable::Part::Streams) {
         return !std::holds_alternative<machine::OpenStream>(action);
     }
@@ -158,9 +159,9 @@ bool manages(const Host& host, const machine::Action& action) {
         return true;
     }
     // An answered ping is that short, and no table is.
-    constexpr std::size_t kLongestAck = 96;
+    constexpr std::size_t kMaxAckSize = 96;
     const auto* written = std::get_if<machine::SendOnStream>(&action);
-    return written != nullptr && sizeOf(*written) <= kLongestAck;
+    return written != nullptr && sizeOf(*written) <= kMaxAckSize;
 }
 
 }  // namespace swimscope::sim

@@ -31,10 +31,10 @@ public:
     base::Bytes localState(bool) override { return agent ? agent->encoded() : base::Bytes(); }
     void mergeRemoteState(base::BytesView, bool) override {}
     std::optional<base::Bytes> ackPayload() override { return std::nullopt; }
-    std::optional<std::string> vetoMerge(std::span<const swim::PeerClaim>) override {
+    std::optional<std::string> vetoMerge(std::span<const swim::PeerInfo>) override {
         return std::nullopt;
     }
-    std::optional<std::string> vetoAlive(const swim::PeerClaim&) override { return std::nullopt; }
+    std::optional<std::string> vetoAlive(const swim::PeerInfo&) override { return std::nullopt; }
 };
 
 struct DatagramInput {
@@ -47,21 +47,21 @@ struct ResolvedInput {
 };
 /// Anything that reaches a node from outside.
 using Input = std::variant<DatagramInput, StreamInput, ResolvedInput>;
-void give(machine::Machine& machine, base::Instant now, Input& input);
+void dispatchInput(machine::StateMachine& machine, base::Instant now, Input& input);
 
 /// What a cluster shares: keys (the first encrypts; none: no encryption) and a label.
 struct Secrets {
     std::vector<base::Bytes> keys;
     std::string label;
     /// Plaintext is accepted in spite of keys, as while a cluster begins to encrypt.
-    bool takesPlaintext = false;
+    bool acceptsPlaintext = false;
 
     /// Keys of a wrong length are left out.
     wire::Security security() const;
 };
 
 /// What is decided before a host exists.
-struct HostPlan {
+struct HostConfig {
     std::string name;
     /// What its node is called, where that is not the name of the host.
     std::string nodeName;
@@ -78,12 +78,12 @@ struct HostPlan {
 /// it: stopped, reading late, or cut off from its own network card for a while.
 class Host {
 public:
-    Host(HostId id, HostPlan plan, base::Endpoint address);
+    Host(HostId id, HostConfig config, base::Endpoint address);
 
     HostId id() const { return m_id; }
-    const std::string& name() const { return m_plan.name; }
+    const std::string& name() const { return m_config.name; }
     const base::Endpoint& address() const { return m_address; }
-    const HostPlan& plan() const { return m_plan; }
+    const HostConfig& config() const { return m_config; }
     /// Only while the process runs.
     const swim::Node& node() const { return *m_node; }
     swim::Node& node() { return *m_node; }
@@ -91,9 +91,9 @@ public:
     bool running() const { return m_node != nullptr; }
     bool paused() const { return m_paused; }
     bool blocked() const { return m_blocked; }
-    bool slow() const { return m_late != Latency{}; }
+    bool slow() const { return m_inputDelay != Latency{}; }
     /// Counts the processes that ran here; 0 before the first.
-    std::uint32_t life() const { return m_life; }
+    std::uint32_t generation() const { return m_generation; }
     /// Told to leave in this life.
     bool leaving() const { return m_leaving; }
 
@@ -107,25 +107,25 @@ public:
     void setPaused(bool paused) { m_paused = paused; }
     void setBlocked(bool blocked) { m_blocked = blocked; }
     /// No latency ends it: what still waits may be handled at once.
-    void setLate(Latency late);
+    void setInputDelay(Latency delay);
     /// The next process calls itself so, unless that is empty, and announces this address instead
     /// of its own.
-    void announce(const std::string& nodeName, std::optional<base::Endpoint> address);
+    void setIdentity(const std::string& nodeName, std::optional<base::Endpoint> address);
     void setLeaving() { m_leaving = true; }
     /// Begins to fetch from memory what the next input needs: the host, the node, and then what
-    /// swim::Node::fetch says.
-    void fetch(std::size_t step, bool toExpire) const;
+    /// swim::Node::prefetch says.
+    void prefetch(std::size_t step, bool toExpire) const;
 
     machine::ExchangeId nextAccepted() { return {m_nextAccepted += 2}; }
 
     /// True when an input has to wait behind others or for the process.
-    bool holds() const { return m_paused || m_blocked || slow() || !m_inbox.empty(); }
+    bool mustQueueInput() const { return m_paused || m_blocked || slow() || !m_inbox.empty(); }
     /// Keeps an input; returns when it may be handled, or nothing when the buffer is full and a
     /// datagram was dropped.
-    std::optional<base::Instant> hold(base::Instant now, Input input, base::Random& random);
+    std::optional<base::Instant> queueInput(base::Instant now, Input input, base::Random& random);
     /// The next input that may be handled at `now`.
-    std::optional<Input> release(base::Instant now);
-    std::size_t waiting() const { return m_inbox.size(); }
+    std::optional<Input> takeReadyInput(base::Instant now);
+    std::size_t queuedCount() const { return m_inbox.size(); }
     void handle(base::Instant now, Input input);
 
     /// Actions that a blocked host could not perform.
@@ -135,38 +135,38 @@ public:
     std::uint64_t armedSequence = 0;
     base::Instant armedAt{};
     /// What the node's deadline was after its last input.
-    std::optional<base::Instant> due;
+    std::optional<base::Instant> nextDeadline;
     /// The part of its process that does not work.
-    Disable::Part disabled = Disable::Part::Nothing;
+    Disable::Part disabled = Disable::Part::None;
 
 private:
-    struct Held {
+    struct QueuedInput {
         base::Instant readyAt{};
         Input input;
     };
 
     HostId m_id;
-    HostPlan m_plan;
+    HostConfig m_config;
     base::Endpoint m_address;
     std::unique_ptr<PlainApplication> m_application = std::make_unique<PlainApplication>();
     std::unique_ptr<swim::Node> m_node;
-    std::deque<Held> m_inbox;
+    std::deque<QueuedInput> m_inbox;
     std::size_t m_inboxBytes = 0;
     base::Instant m_lastReady{};
     std::vector<machine::Action> m_outbox;
-    Latency m_late;
+    Latency m_inputDelay;
     std::uint64_t m_nextAccepted = 0;
-    std::uint32_t m_life = 0;
+    std::uint32_t m_generation = 0;
     bool m_paused = false;
     bool m_blocked = false;
     bool m_leaving = false;
 };
 
 /// Its timers stand still.
-inline bool standsStill(const Host& host) {
+inline bool areTimersStalled(const Host& host) {
     return host.paused() || host.disabled == Disable::Part::Gossip;
 }
 /// Whether the part of its process that works can do this.
-bool manages(const Host& host, const machine::Action& action);
+bool canPerform(const Host& host, const machine::Action& action);
 
 }  // namespace swimscope::sim

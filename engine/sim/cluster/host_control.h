@@ -11,9 +11,9 @@
 namespace swimscope::sim {
 
 /// Ids of commands that a lab gives by itself; outcomes from kOwnIds on are not reported.
-inline constexpr swim::CommandId kOwnIds = swim::CommandId{1} << 63;
-inline constexpr swim::CommandId kOwnJoin = kOwnIds + 1;
-inline constexpr swim::CommandId kOwnLeave = kOwnIds + 2;
+inline constexpr swim::CommandId kInternalCommandId = swim::CommandId{1} << 63;
+inline constexpr swim::CommandId kInternalJoinId = kInternalCommandId + 1;
+inline constexpr swim::CommandId kInternalLeaveId = kInternalCommandId + 2;
 
 /// How the hosts of a LabWorld are controlled: what a FaultApplier does things with. Whoever is
 /// named exists and is ours. Each call keeps the truth in step. An error is one sentence.
@@ -22,24 +22,24 @@ public:
     virtual ~HostControl() = default;
 
     /// Whether this world can do such a thing at all.
-    virtual base::Status allows(const Fault&) const { return {}; }
+    virtual base::Status checkSupported(const Fault&) const { return {}; }
     /// Tells whoever watches that it was done.
-    virtual void applied(const Fault& fault) = 0;
+    virtual void onFaultApplied(const Fault& fault) = 0;
 
-    /// One more host, on which nothing runs yet. `nodeName` as in HostPlan.
+    /// One more host, on which nothing runs yet. `nodeName` as in HostConfig.
     virtual base::Result<HostId> addHost(const std::string& name, const std::string& nodeName) = 0;
     /// What the next process on a host that has none is to be.
-    virtual base::Status renew(const Restart& how) = 0;
+    virtual base::Status prepareRestart(const Restart& restart) = 0;
     /// A new process.
     virtual void boot(HostId host) = 0;
     /// The process is gone at once, with everything that waited for it.
-    virtual void end(HostId host) = 0;
+    virtual void terminate(HostId host) = 0;
     /// Lets it join through one of the others, and again until one has answered.
-    virtual void joinSomebody(HostId host) = 0;
+    virtual void joinAnyPeer(HostId host) = 0;
     virtual void command(HostId host, swim::Command command, swim::CommandId id) = 0;
 
     virtual void setPaused(HostId host, bool paused) = 0;
-    virtual void setLate(HostId host, const Latency& late) = 0;
+    virtual void setInputDelay(HostId host, const Latency& delay) = 0;
     virtual void setBlocked(HostId host, bool blocked) = 0;
     virtual void setLeaving(HostId host) = 0;
     virtual void disable(HostId, Disable::Part) {}
@@ -54,10 +54,10 @@ public:
 
     /// A datagram in the air that shall not arrive, or later.
     virtual base::Status dropMessage(std::uint64_t serial) = 0;
-    virtual base::Status delayMessage(std::uint64_t serial, base::Duration by) = 0;
+    virtual base::Status delayMessage(std::uint64_t serial, base::Duration delay) = 0;
 
     /// Does something that much later, unless the world is gone by then.
-    virtual void later(base::Duration delay, std::function<void()> what) = 0;
+    virtual void schedule(base::Duration delay, std::function<void()> callback) = 0;
 };
 
 }  // namespace swimscope::sim

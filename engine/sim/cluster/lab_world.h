@@ -29,15 +29,15 @@ public:
     /// How it was made.
     virtual const ClusterOptions& options() const = 0;
     /// Its hosts, in the order in which they came, and how they really are.
-    virtual const Truth& truth() const = 0;
+    virtual const GroundTruth& truth() const = 0;
     /// Null unless a process that is ours runs on the host.
     virtual const swim::Node* node(HostId host) const = 0;
     virtual const base::Endpoint& addressOf(HostId host) const = 0;
     /// Whoever speaks from that address, kNoHost for a stranger. Streams come from ports of their
     /// own.
-    virtual HostId speakerAt(const base::Endpoint& from) const = 0;
+    virtual HostId findSender(const base::Endpoint& from) const = 0;
     /// What the host reads or sends comes late.
-    virtual bool isLate(HostId host) const = 0;
+    virtual bool isDelayed(HostId host) const = 0;
     /// Datagrams that the host's computer had no room for.
     virtual std::uint64_t datagramsLost(HostId) const { return 0; }
 
@@ -45,7 +45,7 @@ public:
     virtual const Network& network() const = 0;
     virtual Traffic traffic() const = 0;
     /// What is in the air, in no order that means anything.
-    virtual void forEachMessage(const std::function<void(const MessageView&)>& each) const = 0;
+    virtual void forEachMessage(const std::function<void(const MessageView&)>& visitor) const = 0;
 
     virtual const Statistics& statistics() const = 0;
 };

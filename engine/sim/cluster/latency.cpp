@@ -5,9 +5,9 @@
 
 namespace swimscope::sim {
 
-Latency Latency::constant(base::Duration always) {
+Latency Latency::constant(base::Duration value) {
     Latency latency;
-    latency.m_low = latency.m_high = always;
+    latency.m_low = latency.m_high = value;
     return latency;
 }
 

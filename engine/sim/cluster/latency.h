@@ -17,7 +17,7 @@ public:
 
     /// Nothing at all.
     Latency() = default;
-    static Latency constant(base::Duration always);
+    static Latency constant(base::Duration value);
     /// Both ends included; swapped when in the wrong order.
     static Latency uniform(base::Duration from, base::Duration to);
     /// `sigmaPercent` is the standard deviation of the logarithm, in hundredths (0 to 300).

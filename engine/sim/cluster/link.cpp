@@ -6,7 +6,7 @@ namespace {
 
 base::Duration drawDelay(const Link& link, base::Random& random) {
     base::Duration delay = link.latency.draw(random);
-    if (happens(link.reorder, random)) {
+    if (drawChance(link.reorder, random)) {
         delay += Latency::uniform({}, link.reorderBy).draw(random);
     }
     return delay;
@@ -14,22 +14,22 @@ base::Duration drawDelay(const Link& link, base::Random& random) {
 
 }  // namespace
 
-bool happens(double share, base::Random& random) {
-    return share > 0 && (share >= 1 || random.unit() < share);
+bool drawChance(double probability, base::Random& random) {
+    return probability > 0 && (probability >= 1 || random.unit() < probability);
 }
 
-DatagramFate passDatagram(const Link& link, base::Random& random) {
-    DatagramFate passage;
-    if (happens(link.loss, random)) {
-        passage.lost = true;
-        return passage;
+PacketDelivery drawDelivery(const Link& link, base::Random& random) {
+    PacketDelivery delivery;
+    if (drawChance(link.loss, random)) {
+        delivery.lost = true;
+        return delivery;
     }
-    passage.delay = drawDelay(link, random);
-    if (happens(link.duplicate, random)) {
-        passage.twice = true;
-        passage.secondDelay = drawDelay(link, random);
+    delivery.delay = drawDelay(link, random);
+    if (drawChance(link.duplicate, random)) {
+        delivery.duplicated = true;
+        delivery.secondDelay = drawDelay(link, random);
     }
-    return passage;
+    return delivery;
 }
 
 }  // namespace swimscope::sim

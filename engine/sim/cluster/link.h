@@ -23,16 +23,16 @@ struct Link {
 
 /// True with the probability `share`; draws nothing for 0 and 1, so that a perfect link costs no
 /// random numbers.
-bool happens(double share, base::Random& random);
+bool drawChance(double probability, base::Random& random);
 
 /// What becomes of one datagram.
-struct DatagramFate {
+struct PacketDelivery {
     bool lost = false;
-    bool twice = false;
+    bool duplicated = false;
     base::Duration delay{};
     /// Of the second copy.
     base::Duration secondDelay{};
 };
-DatagramFate passDatagram(const Link& link, base::Random& random);
+PacketDelivery drawDelivery(const Link& link, base::Random& random);
 
 }  // namespace swimscope::sim

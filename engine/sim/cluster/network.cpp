@@ -7,8 +7,8 @@ namespace swimscope::sim {
 
 namespace {
 
-/// The number of a usual address (see addressNumber).
-std::optional<std::uint32_t> numberOf(const base::Endpoint& address) {
+/// The number of a usual address (see makeSimAddress).
+std::optional<std::uint32_t> simAddressNumber(const base::Endpoint& address) {
     const base::BytesView bytes = address.ip.bytes();
     if (address.port != kSimPort || bytes.size() != 4 || bytes[0] != 10) {
         return std::nullopt;
@@ -19,7 +19,7 @@ std::optional<std::uint32_t> numberOf(const base::Endpoint& address) {
 
 }  // namespace
 
-base::Endpoint addressNumber(std::uint32_t number) {
+base::Endpoint makeSimAddress(std::uint32_t number) {
     return {base::IpAddress::v4(10, static_cast<std::uint8_t>(number >> 16),
                                 static_cast<std::uint8_t>(number >> 8),
                                 static_cast<std::uint8_t>(number)),
@@ -27,75 +27,75 @@ base::Endpoint addressNumber(std::uint32_t number) {
 }
 
 void Network::attach(HostId host, const base::Endpoint& address) {
-    const auto number = numberOf(address);
+    const auto number = simAddressNumber(address);
     if (!number) {
-        m_unusual[address] = host;
+        m_byAddress[address] = host;
         return;
     }
-    if (m_usual.size() <= *number) {
-        m_usual.resize(*number + 1, kNoHost);
+    if (m_byNumber.size() <= *number) {
+        m_byNumber.resize(*number + 1, kNoHost);
     }
-    m_usual[*number] = host;
+    m_byNumber[*number] = host;
 }
 
 void Network::detach(const base::Endpoint& address) {
-    const auto number = numberOf(address);
+    const auto number = simAddressNumber(address);
     if (!number) {
-        m_unusual.erase(address);
-    } else if (*number < m_usual.size()) {
-        m_usual[*number] = kNoHost;
+        m_byAddress.erase(address);
+    } else if (*number < m_byNumber.size()) {
+        m_byNumber[*number] = kNoHost;
     }
 }
 
 HostId Network::at(const base::Endpoint& address) const {
-    if (const auto number = numberOf(address)) {
-        return *number < m_usual.size() ? m_usual[*number] : kNoHost;
+    if (const auto number = simAddressNumber(address)) {
+        return *number < m_byNumber.size() ? m_byNumber[*number] : kNoHost;
     }
-    const auto found = m_unusual.find(address);
-    return found == m_unusual.end() ? kNoHost : found->second;
+    const auto found = m_byAddress.find(address);
+    return found == m_byAddress.end() ? kNoHost : found->second;
 }
 
 const Link& Network::link(HostId from, HostId to) const {
-    if (!m_between.empty()) {
-        if (const auto found = m_between.find({from, to}); found != m_between.end()) {
+    if (!m_pairLinks.empty()) {
+        if (const auto found = m_pairLinks.find({from, to}); found != m_pairLinks.end()) {
             return found->second;
         }
     }
-    if (!m_ofHost.empty()) {
-        const auto sender = m_ofHost.find(from);
-        const auto receiver = m_ofHost.find(to);
-        if (sender != m_ofHost.end() && receiver != m_ofHost.end()) {
+    if (!m_hostLinks.empty()) {
+        const auto sender = m_hostLinks.find(from);
+        const auto receiver = m_hostLinks.find(to);
+        if (sender != m_hostLinks.end() && receiver != m_hostLinks.end()) {
             const bool slower = receiver->second.latency.high() > sender->second.latency.high();
             return slower ? receiver->second : sender->second;
         }
-        if (sender != m_ofHost.end()) {
+        if (sender != m_hostLinks.end()) {
             return sender->second;
         }
-        if (receiver != m_ofHost.end()) {
+        if (receiver != m_hostLinks.end()) {
             return receiver->second;
         }
     }
-    return m_everywhere;
+    return m_defaultLink;
 }
 
-void Network::setOf(HostId host, Link link) {
-    m_ofHost[host] = link;
+void Network::setHostLink(HostId host, Link link) {
+    m_hostLinks[host] = link;
 }
 
-void Network::setBetween(HostId from, HostId to, Link link) {
-    m_between[{from, to}] = link;
+void Network::setPairLink(HostId from, HostId to, Link link) {
+    m_pairLinks[{from, to}] = link;
 }
 
-void Network::forgetLink(HostId host) {
-    m_ofHost.erase(host);
-    std::erase_if(m_between, [host](const auto& entry) {
+void Network::resetLinksOf(HostId host) {
+    m_hostLinks.erase(host);
+    std::erase_if(m_pairLinks, [host](const auto& entry) {
         return entry.first.first == host || entry.first.second == host;
     });
 }
 
-void Network::forgetLinks() {
-    m_ofHost.clear();
-    m_between.clear();
+void Network::resetLinks() {
+    m_hostLinks.clear();
+    m_pairLinks.clear();
 }
 
 void Network::cut(HostId from, HostId to) {
@@ -120,8 +120,8 @@ void Network::partition(const std::vector<std::vector<HostId>>& groups) {
     }
 }
 
-void Network::block(Transport what, HostId one, HostId other, bool on) {
-    const std::pair entry(what, Pair(std::minmax(one, other)));
+void Network::block(Transport transport, HostId host, HostId other, bool on) {
+    const std::pair entry(transport, Pair(std::minmax(host, other)));
     if (on) {
         m_blocks.insert(entry);
     } else {
@@ -129,24 +129,25 @@ void Network::block(Transport what, HostId one, HostId other, bool on) {
     }
 }
 
-void Network::forbid(HostId sender, bool on) {
+void Network::setSendRejected(HostId sender, bool on) {
     if (on) {
-        m_forbidden.insert(sender);
+        m_rejectedSenders.insert(sender);
     } else {
-        m_forbidden.erase(sender);
+        m_rejectedSenders.erase(sender);
     }
 }
 
-bool Network::blocked(HostId from, HostId to, Transport what) const {
-    return m_blocks.contains({what, {kNoHost, kNoHost}}) ||
-           m_blocks.contains({what, {kNoHost, from}}) || m_blocks.contains({what, {kNoHost, to}}) ||
-           m_blocks.contains({what, std::minmax(from, to)});
+bool Network::isBlocked(HostId from, HostId to, Transport transport) const {
+    return m_blocks.contains({transport, {kNoHost, kNoHost}}) ||
+           m_blocks.contains({transport, {kNoHost, from}}) ||
+           m_blocks.contains({transport, {kNoHost, to}}) ||
+           m_blocks.contains({transport, std::minmax(from, to)});
 }
 
 void Network::healAll() {
     m_cuts.clear();
     m_blocks.clear();
-    m_forbidden.clear();
+    m_rejectedSenders.clear();
     m_groups.clear();
 }
 

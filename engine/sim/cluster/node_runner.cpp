@@ -8,18 +8,18 @@
 
 namespace swimscope::sim {
 
-void NodeRunner::landed(Host& host, Flight flight) {
-    if (flight.dropped || !host.running() ||
-        (host.address() != flight.target && host.plan().advertised != flight.target) ||
+void NodeRunner::handleArrival(Host& host, InFlightPacket packet) {
+    if (packet.dropped || !host.running() ||
+        (host.address() != packet.target && host.config().advertised != packet.target) ||
         host.disabled == Disable::Part::Gossip) {
-        return m_wires.noteLost(flight);
+        return m_transport.recordLoss(packet);
     }
-    m_wires.noteArrived(flight);
-    if (host.holds()) {
-        return deliver(host, DatagramInput{flight.source, std::move(flight.bytes)});
+    m_transport.recordArrival(packet);
+    if (host.mustQueueInput()) {
+        return deliver(host, DatagramInput{packet.source, std::move(packet.bytes)});
     }
-    host.node().datagram(m_clock.now(), flight.source, flight.bytes);
-    m_pools.buffers.spare.give(std::move(flight.bytes));
+    host.node().datagram(m_clock.now(), packet.source, packet.bytes);
+    m_pools.buffers.spare.recycle(std::move(packet.bytes));
     drain(host);
 }
 
@@ -27,21 +27,21 @@ void NodeRunner::deliver(Host& host, Input input) {
     if (!host.running()) {
         return;
     }
-    if (!host.holds()) {
+    if (!host.mustQueueInput()) {
         host.handle(m_clock.now(), std::move(input));
         return drain(host);
     }
-    const auto ready = host.hold(m_clock.now(), std::move(input), m_random);
+    const auto ready = host.queueInput(m_clock.now(), std::move(input), m_random);
     if (!ready) {
-        m_wires.noteOverflow();
+        m_transport.recordOverflow();
     } else if (*ready > m_clock.now() || !host.paused()) {
-        m_clock.planned().plan(*ready, What::Inbox, host.id());
+        m_clock.scheduler().schedule(*ready, ScheduledKind::Inbox, host.id());
     }
 }
 
-void NodeRunner::serveInbox(Host& host) {
+void NodeRunner::processInbox(Host& host) {
     while (host.running()) {
-        auto input = host.release(m_clock.now());
+        auto input = host.takeReadyInput(m_clock.now());
         if (!input) {
             return;
         }
@@ -50,16 +50,16 @@ void NodeRunner::serveInbox(Host& host) {
     }
 }
 
-void NodeRunner::deadline(Host& host, std::uint64_t sequence) {
+void NodeRunner::handleDeadline(Host& host, std::uint64_t sequence) {
     if (host.armedSequence != sequence) {
         return;
     }
     host.armedSequence = 0;
-    if (!host.running() || standsStill(host)) {
+    if (!host.running() || areTimersStalled(host)) {
         return;
     }
-    if (host.due && *host.due > m_clock.now()) {
-        return arm(host);
+    if (host.nextDeadline && *host.nextDeadline > m_clock.now()) {
+        return scheduleDeadline(host);
     }
     expire(host);
 }
@@ -67,7 +67,7 @@ void NodeRunner::deadline(Host& host, std::uint64_t sequence) {
 void NodeRunner::expire(Host& host) {
     host.node().expire(m_clock.now());
     drain(host);
-    m_witnesses.expired(m_clock.now(), m_clock.steps(), host);
+    m_monitor.onTimersExpired(m_clock.now(), m_clock.steps(), host);
 }
 
 void NodeRunner::drain(Host& host) {
@@ -76,25 +76,27 @@ void NodeRunner::drain(Host& host) {
         std::move(m_actions.begin(), m_actions.end(), std::back_inserter(host.outbox()));
     } else {
         for (machine::Action& action : m_actions) {
-            m_wires.perform(host.id(), action);
+            m_transport.perform(host.id(), action);
         }
     }
     m_actions.clear();
     host.node().takeEvents(m_events);
     for (swim::Event& event : m_events) {
-        m_listener.told(host, event);
+        m_listener.onNodeEvent(host, event);
     }
     m_events.clear();
-    host.due = host.node().deadline();
-    arm(host);
+    host.nextDeadline = host.node().deadline();
+    scheduleDeadline(host);
 }
 
-void NodeRunner::arm(Host& host) {
-    if (!host.due || standsStill(host) || (host.armedSequence != 0 && host.armedAt <= *host.due)) {
+void NodeRunner::scheduleDeadline(Host& host) {
+    if (!host.nextDeadline || areTimersStalled(host) ||
+        (host.armedSequence != 0 && host.armedAt <= *host.nextDeadline)) {
         return;
     }
-    host.armedAt = std::max(*host.due, m_clock.now());
-    host.armedSequence = m_clock.planned().plan(host.armedAt, What::Deadline, host.id());
+    host.armedAt = std::max(*host.nextDeadline, m_clock.now());
+    host.armedSequence =
+        m_clock.scheduler().schedule(host.armedAt, ScheduledKind::Deadline, host.id());
 }
 
 }  // namespace swimscope::sim

@@ -15,7 +15,7 @@ namespace swimscope::sim {
 class NodeListener {
 public:
     virtual ~NodeListener() = default;
-    virtual void told(Host& host, swim::Event& event) = 0;
+    virtual void onNodeEvent(Host& host, swim::Event& event) = 0;
 };
 
 /// Lets the nodes of hosts run: hands them what arrives, at once or when their process gets to it,
@@ -23,33 +23,33 @@ public:
 class NodeRunner {
 public:
     /// All of them outlive it.
-    NodeRunner(VirtualClock& clock, Wires& wires, Witnesses& witnesses, base::Random& random,
-               swim::SharedPools& pools, NodeListener& listener)
+    NodeRunner(VirtualClock& clock, VirtualTransport& transport, RunMonitor& monitor,
+               base::Random& random, swim::SharedPools& pools, NodeListener& listener)
         : m_clock(clock),
-          m_wires(wires),
-          m_witnesses(witnesses),
+          m_transport(transport),
+          m_monitor(monitor),
           m_random(random),
           m_pools(pools),
           m_listener(listener) {}
 
     /// A datagram has come to the host's address.
-    void landed(Host& host, Flight flight);
+    void handleArrival(Host& host, InFlightPacket packet);
     void deliver(Host& host, Input input);
     /// Whatever waits for a process that may go on.
-    void serveInbox(Host& host);
+    void processInbox(Host& host);
     /// The moment of that sequence number has come.
-    void deadline(Host& host, std::uint64_t sequence);
+    void handleDeadline(Host& host, std::uint64_t sequence);
     /// Lets the node look at its timers.
     void expire(Host& host);
     /// What the node did and said: after everything that spoke to it.
     void drain(Host& host);
 
 private:
-    void arm(Host& host);
+    void scheduleDeadline(Host& host);
 
     VirtualClock& m_clock;
-    Wires& m_wires;
-    Witnesses& m_witnesses;
+    VirtualTransport& m_transport;
+    RunMonitor& m_monitor;
     base::Random& m_random;
     swim::SharedPools& m_pools;
     NodeListener& m_listener;

@@ -5,55 +5,56 @@
 
 namespace swimscope::sim {
 
-HostId OutsideMachines::add(machine::Machine& machine, const base::Endpoint& address,
-                            std::function<void()> heard) {
-    const auto id = static_cast<HostId>(kFirstOutside + m_outside.size());
-    Outside made;
-    made.machine = &machine;
-    made.address = address;
-    made.heard = std::move(heard);
-    m_outside.push_back(std::move(made));
-    m_wires.network().attach(id, address);
-    attend(id);
+HostId AttachedMachines::add(machine::StateMachine& machine, const base::Endpoint& address,
+                             std::function<void()> onOutput) {
+    const auto id = static_cast<HostId>(kFirstAttachedId + m_attachments.size());
+    Attachment attachment;
+    attachment.machine = &machine;
+    attachment.address = address;
+    attachment.onOutput = std::move(onOutput);
+    m_attachments.push_back(std::move(attachment));
+    m_transport.network().attach(id, address);
+    drainActions(id);
     return id;
 }
 
-void OutsideMachines::attend(HostId id) {
-    machine::Machine& machine = *at(id).machine;
+void AttachedMachines::drainActions(HostId id) {
+    machine::StateMachine& machine = *at(id).machine;
     std::vector<machine::Action> actions;
     machine.takeActions(actions);
     for (machine::Action& action : actions) {
-        m_wires.perform(id, action);
+        m_transport.perform(id, action);
     }
-    Outside& one = at(id);
+    Attachment& attachment = at(id);
     const auto due = machine.deadline();
-    if (due && (one.armedSequence == 0 || *due < one.armedAt)) {
-        one.armedAt = std::max(*due, m_clock.now());
-        one.armedSequence = m_clock.planned().plan(one.armedAt, What::Deadline, id);
+    if (due && (attachment.armedSequence == 0 || *due < attachment.armedAt)) {
+        attachment.armedAt = std::max(*due, m_clock.now());
+        attachment.armedSequence =
+            m_clock.scheduler().schedule(attachment.armedAt, ScheduledKind::Deadline, id);
     }
-    if (one.heard) {
-        const auto heard = one.heard;
-        heard();
+    if (attachment.onOutput) {
+        const auto onOutput = attachment.onOutput;
+        onOutput();
     }
 }
 
-void OutsideMachines::deliver(HostId id, Input input) {
-    give(*at(id).machine, m_clock.now(), input);
-    attend(id);
+void AttachedMachines::deliver(HostId id, Input input) {
+    dispatchInput(*at(id).machine, m_clock.now(), input);
+    drainActions(id);
 }
 
-void OutsideMachines::datagramFailed(HostId id, const base::Endpoint& to,
-                                     const machine::NetworkError& error) {
+void AttachedMachines::datagramFailed(HostId id, const base::Endpoint& to,
+                                      const machine::NetworkError& error) {
     at(id).machine->datagramFailed(m_clock.now(), to, error);
-    attend(id);
+    drainActions(id);
 }
 
-void OutsideMachines::expire(HostId id, std::uint64_t sequence) {
-    Outside& one = at(id);
-    if (one.armedSequence == sequence) {
-        one.armedSequence = 0;
-        one.machine->expire(m_clock.now());
-        attend(id);
+void AttachedMachines::expire(HostId id, std::uint64_t sequence) {
+    Attachment& attachment = at(id);
+    if (attachment.armedSequence == sequence) {
+        attachment.armedSequence = 0;
+        attachment.machine->expire(m_clock.now());
+        drainActions(id);
     }
 }
 

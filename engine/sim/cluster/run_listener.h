@@ -32,15 +32,15 @@ struct MessageView {
 class RunListener {
 public:
     virtual ~RunListener() = default;
-    virtual void reported(const observe::Report&) {}
-    virtual void sent(const MessageView&) {}
-    virtual void lost(const MessageView&) {}
-    virtual void arrived(const MessageView&) {}
-    virtual void applied(base::Instant, const Fault&) {}
+    virtual void onEvent(const observe::EventRecord&) {}
+    virtual void onMessageSent(const MessageView&) {}
+    virtual void onMessageLost(const MessageView&) {}
+    virtual void onMessageArrived(const MessageView&) {}
+    virtual void onFaultApplied(base::Instant, const Fault&) {}
 };
 
 /// What a node looks like from outside after an input; for judges.
-struct Pulse {
+struct NodeSample {
     base::Instant now{};
     /// The input was expire().
     bool expired = false;
@@ -51,14 +51,15 @@ struct Pulse {
 
 /// Judges a run while it happens (see invariant_checker.h). As a watcher, it must not change the
 /// cluster.
-class Judge {
+class RunChecker {
 public:
-    virtual ~Judge() = default;
-    virtual void event(const Truth& truth, HostId observer, base::Instant now,
-                       const swim::Event& event) = 0;
-    virtual void pulse(const Truth& truth, HostId observer, const Pulse& pulse) = 0;
-    virtual void booted(const Truth& truth, HostId host, base::Instant now) = 0;
-    virtual void applied(const Truth& truth, base::Instant now, const Fault& fault) = 0;
+    virtual ~RunChecker() = default;
+    virtual void onNodeEvent(const GroundTruth& truth, HostId observer, base::Instant now,
+                             const swim::Event& onNodeEvent) = 0;
+    virtual void onSample(const GroundTruth& truth, HostId observer, const NodeSample& sample) = 0;
+    virtual void onBoot(const GroundTruth& truth, HostId host, base::Instant now) = 0;
+    virtual void onFaultApplied(const GroundTruth& truth, base::Instant now,
+                                const Fault& fault) = 0;
 };
 
 }  // namespace swimscope::sim

@@ -8,58 +8,58 @@ namespace {
 
 constexpr std::size_t kChildren = 4;
 
-bool sooner(const Moment& a, const Moment& b) {
+bool isEarlier(const ScheduledEvent& a, const ScheduledEvent& b) {
     return a.at != b.at ? a.at < b.at : a.sequence < b.sequence;
 }
 
 }  // namespace
 
-std::uint64_t Scheduler::plan(base::Instant at, What what, std::uint32_t index,
-                              std::uint32_t detail) {
-    const Moment moment{at, ++m_sequence, what, index, detail};
-    if (m_inOrder > 0 && !sooner(moment, m_next[m_inOrder - 1])) {
-        push(moment);
-        return moment.sequence;
+std::uint64_t Scheduler::schedule(base::Instant at, ScheduledKind kind, std::uint32_t index,
+                                  std::uint32_t detail) {
+    const ScheduledEvent event{at, ++m_sequence, kind, index, detail};
+    if (m_sortedCount > 0 && !isEarlier(event, m_next[m_sortedCount - 1])) {
+        push(event);
+        return event.sequence;
     }
-    if (m_inOrder == kAhead) {
-        push(m_next[--m_inOrder]);
+    if (m_sortedCount == kLookahead) {
+        push(m_next[--m_sortedCount]);
     }
-    std::size_t place = m_inOrder++;
-    for (; place > 0 && sooner(moment, m_next[place - 1]); --place) {
-        m_next[place] = m_next[place - 1];
+    std::size_t position = m_sortedCount++;
+    for (; position > 0 && isEarlier(event, m_next[position - 1]); --position) {
+        m_next[position] = m_next[position - 1];
     }
-    m_next[place] = moment;
-    return moment.sequence;
+    m_next[position] = event;
+    return event.sequence;
 }
 
-Moment Scheduler::take() {
-    const Moment first = m_next[0];
-    std::copy(m_next.begin() + 1, m_next.begin() + static_cast<std::ptrdiff_t>(m_inOrder),
+ScheduledEvent Scheduler::take() {
+    const ScheduledEvent first = m_next[0];
+    std::copy(m_next.begin() + 1, m_next.begin() + static_cast<std::ptrdiff_t>(m_sortedCount),
               m_next.begin());
-    --m_inOrder;
-    while (m_inOrder < kAhead && !m_heap.empty()) {
-        m_next[m_inOrder++] = pop();
+    --m_sortedCount;
+    while (m_sortedCount < kLookahead && !m_heap.empty()) {
+        m_next[m_sortedCount++] = pop();
     }
     return first;
 }
 
-void Scheduler::push(const Moment& moment) {
+void Scheduler::push(const ScheduledEvent& event) {
     std::size_t hole = m_heap.size();
-    m_heap.push_back(moment);
+    m_heap.push_back(event);
     while (hole > 0) {
         const std::size_t parent = (hole - 1) / kChildren;
-        if (!sooner(moment, m_heap[parent])) {
+        if (!isEarlier(event, m_heap[parent])) {
             break;
         }
         m_heap[hole] = m_heap[parent];
         hole = parent;
     }
-    m_heap[hole] = moment;
+    m_heap[hole] = event;
 }
 
-Moment Scheduler::pop() {
-    const Moment first = m_heap.front();
-    const Moment last = m_heap.back();
+ScheduledEvent Scheduler::pop() {
+    const ScheduledEvent first = m_heap.front();
+    const ScheduledEvent last = m_heap.back();
     m_heap.pop_back();
     const std::size_t size = m_heap.size();
     if (size == 0) {
@@ -74,11 +74,11 @@ Moment Scheduler::pop() {
         const std::size_t end = std::min(begin + kChildren, size);
         std::size_t best = begin;
         for (std::size_t child = begin + 1; child < end; ++child) {
-            if (sooner(m_heap[child], m_heap[best])) {
+            if (isEarlier(m_heap[child], m_heap[best])) {
                 best = child;
             }
         }
-        if (!sooner(m_heap[best], last)) {
+        if (!isEarlier(m_heap[best], last)) {
             break;
         }
         m_heap[hole] = m_heap[best];

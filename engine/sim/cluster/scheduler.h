@@ -11,7 +11,7 @@
 namespace swimscope::sim {
 
 /// What a planned moment is about; the index of the moment leads to the rest in a pool.
-enum class What : std::uint8_t {
+enum class ScheduledKind : std::uint8_t {
     /// A node's deadline; the index is its host.
     Deadline,
     /// A datagram arrives; the index is its flight.
@@ -23,14 +23,14 @@ enum class What : std::uint8_t {
     /// A host that reads late gets to its next input; the index is the host.
     Inbox,
     /// Something rare with its own function; the index is its place in the list of chores.
-    Chore,
+    Callback,
 };
 
 /// One moment of the future. `detail` tells an outdated moment from a valid one, or says more.
-struct Moment {
+struct ScheduledEvent {
     base::Instant at{};
     std::uint64_t sequence = 0;
-    What what = What::Chore;
+    ScheduledKind kind = ScheduledKind::Callback;
     std::uint32_t index = 0;
     std::uint32_t detail = 0;
 };
@@ -44,27 +44,28 @@ struct Moment {
 class Scheduler {
 public:
     /// Returns the sequence number of the moment.
-    std::uint64_t plan(base::Instant at, What what, std::uint32_t index, std::uint32_t detail = 0);
+    std::uint64_t schedule(base::Instant at, ScheduledKind kind, std::uint32_t index,
+                           std::uint32_t detail = 0);
 
-    bool empty() const { return m_inOrder == 0; }
-    std::size_t size() const { return m_inOrder + m_heap.size(); }
+    bool empty() const { return m_sortedCount == 0; }
+    std::size_t size() const { return m_sortedCount + m_heap.size(); }
     /// Only when not empty.
-    const Moment& first() const { return m_next[0]; }
+    const ScheduledEvent& first() const { return m_next[0]; }
     /// The next ones in order, as far as known: at most kAhead, and the first whenever there is
     /// one.
-    std::span<const Moment> soon() const { return {m_next.data(), m_inOrder}; }
-    static constexpr std::size_t kAhead = 8;
+    std::span<const ScheduledEvent> upcoming() const { return {m_next.data(), m_sortedCount}; }
+    static constexpr std::size_t kLookahead = 8;
     /// Removes the first moment; only when not empty.
-    Moment take();
+    ScheduledEvent take();
 
 private:
-    void push(const Moment& moment);
-    Moment pop();
+    void push(const ScheduledEvent& event);
+    ScheduledEvent pop();
 
     /// Sooner than all in the heap.
-    std::array<Moment, kAhead> m_next;
-    std::size_t m_inOrder = 0;
-    std::vector<Moment> m_heap;
+    std::array<ScheduledEvent, kLookahead> m_next;
+    std::size_t m_sortedCount = 0;
+    std::vector<ScheduledEvent> m_heap;
     std::uint64_t m_sequence = 0;
 };
 

@@ -5,8 +5,8 @@
 
 namespace swimscope::sim {
 
-void Statistics::report(const Truth& truth, HostId observer, base::Instant now,
-                        const swim::Event& event) {
+void Statistics::handleEvent(const GroundTruth& truth, HostId observer, base::Instant now,
+                             const swim::Event& event) {
     if (std::holds_alternative<swim::Suspected>(event)) {
         ++m_suspicions;
         return;
@@ -32,18 +32,18 @@ void Statistics::report(const Truth& truth, HostId observer, base::Instant now,
         return;
     }
     ++m_falseDeaths;
-    m_falseDeathsOfHealthy += host.touched ? 0 : 1;
-    m_falseDeathsFirstHand += died->from == truth.host(observer).name ? 1 : 0;
+    m_falseDeathsOfHealthy += host.affected ? 0 : 1;
+    m_directFalseDeaths += died->from == truth.host(observer).name ? 1 : 0;
 }
 
-std::optional<base::Duration> Statistics::detection(double quantile) const {
+std::optional<base::Duration> Statistics::detectionQuantile(double quantile) const {
     if (m_detections.empty()) {
         return std::nullopt;
     }
     std::vector<base::Duration> times;
     times.reserve(m_detections.size());
-    for (const Detection& detection : m_detections) {
-        times.push_back(detection.after);
+    for (const Detection& detectionQuantile : m_detections) {
+        times.push_back(detectionQuantile.delay);
     }
     std::sort(times.begin(), times.end());
     const auto rank = static_cast<std::size_t>(quantile * static_cast<double>(times.size()));
@@ -54,7 +54,7 @@ Traffic Traffic::operator-(const Traffic& other) const {
     return {datagrams - other.datagrams,
             datagramBytes - other.datagramBytes,
             datagramsLost - other.datagramsLost,
-            datagramsDoubled - other.datagramsDoubled,
+            datagramsDuplicated - other.datagramsDuplicated,
             streams - other.streams,
             streamMessages - other.streamMessages,
             streamBytes - other.streamBytes};

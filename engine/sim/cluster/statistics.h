@@ -15,26 +15,27 @@ namespace swimscope::sim {
 struct Detection {
     HostId dead = kNoHost;
     HostId observer = kNoHost;
-    base::Duration after{};
+    base::Duration delay{};
 };
 
 /// Figures of a run, gathered from what the nodes report.
 class Statistics {
 public:
-    void report(const Truth& truth, HostId observer, base::Instant now, const swim::Event& event);
+    void handleEvent(const GroundTruth& truth, HostId observer, base::Instant now,
+                     const swim::Event& event);
     /// Forgets everything, for a measurement that starts after a preparation.
     void clear() { *this = Statistics{}; }
 
     /// Deaths of hosts whose process had ended, as each observer learned of them.
     const std::vector<Detection>& detections() const { return m_detections; }
     /// The share `quantile` (0 to 1) of detections took at most this long; nothing without any.
-    std::optional<base::Duration> detection(double quantile) const;
+    std::optional<base::Duration> detectionQuantile(double quantile) const;
     /// Deaths declared although the process ran: slow, stopped or cut off hosts included.
     std::uint64_t falseDeaths() const { return m_falseDeaths; }
     /// Those of them about hosts to which, and to whose links, nothing was ever done.
     std::uint64_t falseDeathsOfHealthy() const { return m_falseDeathsOfHealthy; }
     /// Those of them that a host declared by itself, not at second hand.
-    std::uint64_t falseDeathsFirstHand() const { return m_falseDeathsFirstHand; }
+    std::uint64_t directFalseDeaths() const { return m_directFalseDeaths; }
     std::uint64_t suspicions() const { return m_suspicions; }
     std::uint64_t refutations() const { return m_refutations; }
 
@@ -42,7 +43,7 @@ private:
     std::vector<Detection> m_detections;
     std::uint64_t m_falseDeaths = 0;
     std::uint64_t m_falseDeathsOfHealthy = 0;
-    std::uint64_t m_falseDeathsFirstHand = 0;
+    std::uint64_t m_directFalseDeaths = 0;
     std::uint64_t m_suspicions = 0;
     std::uint64_t m_refutations = 0;
 };
@@ -52,7 +53,7 @@ struct Traffic {
     std::uint64_t datagrams = 0;
     std::uint64_t datagramBytes = 0;
     std::uint64_t datagramsLost = 0;
-    std::uint64_t datagramsDoubled = 0;
+    std::uint64_t datagramsDuplicated = 0;
     std::uint64_t streams = 0;
     std::uint64_t streamMessages = 0;
     std::uint64_t streamBytes = 0;

@@ -11,29 +11,29 @@ machine::NetworkError networkError(machine::Failure failure) {
     using machine::Failure;
     switch (failure) {
         case Failure::Refused:
-            return {failure, base::sentence("connection refused")};
+            return {failure, base::phrase("connection refused")};
         case Failure::TimedOut:
-            return {failure, base::sentence("connection timed out")};
+            return {failure, base::phrase("connection timed out")};
         case Failure::Reset:
-            return {failure, base::sentence("connection reset by peer")};
+            return {failure, base::phrase("connection reset by peer")};
         case Failure::Unreachable:
-            return {failure, base::sentence("No route to host")};
+            return {failure, base::phrase("No route to host")};
         case Failure::NoNetwork:
-            return {failure, base::sentence("Network is unreachable")};
+            return {failure, base::phrase("Network is unreachable")};
         case Failure::Forbidden:
-            return {failure, base::sentence("Operation not permitted")};
-        case Failure::AddressGone:
+            return {failure, base::phrase("Operation not permitted")};
+        case Failure::AddressUnavailable:
         case Failure::Other:
             break;
     }
-    return {failure, base::sentence("the network fails")};
+    return {failure, base::phrase("the network fails")};
 }
 
 std::size_t sizeOf(const machine::SendOnStream& data) {
     return data.payload == nullptr ? data.bytes.size() : data.payload->size();
 }
 
-std::uint32_t Streams::allocate() {
+std::uint32_t TcpSimulator::allocate() {
     if (!m_free.empty()) {
         const std::uint32_t index = m_free.back();
         m_free.pop_back();
@@ -45,24 +45,24 @@ std::uint32_t Streams::allocate() {
     return static_cast<std::uint32_t>(m_connections.size() - 1);
 }
 
-void Streams::releaseIfOver(std::uint32_t index) {
+void TcpSimulator::releaseIfDone(std::uint32_t index) {
     Connection& connection = m_connections[index];
-    if (!connection.used || connection.planned > 0) {
+    if (!connection.used || connection.scheduledEvents > 0) {
         return;
     }
     for (const End& end : connection.ends) {
-        if ((end.live && processRuns(end)) || (end.up && !end.waiting.empty())) {
+        if ((end.live && isProcessRunning(end)) || (end.established && !end.sendQueue.empty())) {
             return;
         }
     }
     for (End& end : connection.ends) {
-        forgetEnd(end);
+        detachEnd(end);
     }
     connection.used = false;
     m_free.push_back(index);
 }
 
-void Streams::forgetEnd(End& end) {
+void TcpSimulator::detachEnd(End& end) {
     end.live = false;
     if (const auto found = m_byId.find({end.host, end.id});
         found != m_byId.end() &&
@@ -71,189 +71,191 @@ void Streams::forgetEnd(End& end) {
     }
 }
 
-void Streams::plan(std::uint32_t index, base::Instant at, Step step) {
-    ++m_connections[index].planned;
-    m_scheduler.plan(at, What::Connection, index, step);
+void TcpSimulator::scheduleStep(std::uint32_t index, base::Instant at, Step step) {
+    ++m_connections[index].scheduledEvents;
+    m_scheduler.schedule(at, ScheduledKind::Connection, index, step);
 }
 
-base::Random& Streams::dice(HostId from, HostId to) {
-    return isOutside(from) || isOutside(to) ? m_outsideRandom : m_random;
+base::Random& TcpSimulator::randomFor(HostId from, HostId to) {
+    return isAttached(from) || isAttached(to) ? m_attachedRandom : m_random;
 }
 
-bool Streams::carries(HostId from, HostId to) {
-    return m_network.passes(from, to, Transport::Stream) &&
-           !happens(m_network.link(from, to).loss, dice(from, to));
+bool TcpSimulator::drawDelivered(HostId from, HostId to) {
+    return m_network.canReach(from, to, Transport::Stream) &&
+           !drawChance(m_network.link(from, to).loss, randomFor(from, to));
 }
 
-base::Duration Streams::latency(HostId from, HostId to) {
-    return m_network.link(from, to).latency.draw(dice(from, to));
+base::Duration TcpSimulator::latency(HostId from, HostId to) {
+    return m_network.link(from, to).latency.draw(randomFor(from, to));
 }
 
-void Streams::open(base::Instant now, HostId from, const machine::OpenStream& action) {
+void TcpSimulator::open(base::Instant now, HostId from, const machine::OpenStream& action) {
     const std::uint32_t index = allocate();
-    ++m_totals.dialled;
+    ++m_totals.dialed;
     Connection& connection = m_connections[index];
     connection.to = action.to;
-    connection.dialEnds = now + action.timeout;
+    connection.dialDeadline = now + action.timeout;
     End& end = connection.ends[0];
     end.host = from;
-    end.life = m_ends.lifeOf(from);
+    end.generation = m_handler.generationOf(from);
     end.id = action.id;
     end.live = true;
     m_byId[{from, action.id}] = {index, 0};
     dial(now, index);
 }
 
-void Streams::dial(base::Instant now, std::uint32_t index) {
+void TcpSimulator::dial(base::Instant now, std::uint32_t index) {
     Connection& connection = m_connections[index];
     const HostId from = connection.ends[0].host;
     const HostId to = m_network.at(connection.to);
-    if (to != kNoHost && carries(from, to) && carries(to, from)) {
-        return plan(index, now + latency(from, to), SynArrives);
+    if (to != kNoHost && drawDelivered(from, to) && drawDelivered(to, from)) {
+        return scheduleStep(index, now + latency(from, to), SynArrives);
     }
     const base::Instant next = now + kFirstRedial * (std::int64_t{1} << connection.dialTries++);
-    if (next < connection.dialEnds) {
-        plan(index, next, DialAgain);
+    if (next < connection.dialDeadline) {
+        scheduleStep(index, next, Redial);
     } else {
-        plan(index, std::max(now, connection.dialEnds), DialTimeout);
+        scheduleStep(index, std::max(now, connection.dialDeadline), DialTimeout);
     }
 }
 
-void Streams::synArrives(base::Instant now, std::uint32_t index) {
+void TcpSimulator::handleSyn(base::Instant now, std::uint32_t index) {
     Connection& connection = m_connections[index];
     const HostId from = connection.ends[0].host;
     const HostId to = m_network.at(connection.to);
     const base::Duration back = latency(to == kNoHost ? from : to, from);
-    if (to == kNoHost || m_ends.lifeOf(to) == 0) {
-        return plan(index, now + back, Refused);
+    if (to == kNoHost || m_handler.generationOf(to) == 0) {
+        return scheduleStep(index, now + back, Refused);
     }
     End& end = connection.ends[1];
     end.host = to;
-    end.life = m_ends.lifeOf(to);
-    end.id = m_ends.nextAccepted(to);
+    end.generation = m_handler.generationOf(to);
+    end.id = m_handler.nextAccepted(to);
     end.live = true;
-    end.up = true;
+    end.established = true;
     m_byId[{to, end.id}] = {index, 1};
-    plan(index, now + back, Opened);
+    scheduleStep(index, now + back, Opened);
     StreamInput input;
     input.kind = StreamInput::Kind::Accepted;
     input.id = end.id;
     // Which port a system dials from means nothing to memberlist.
-    input.from = {m_ends.addressOf(from).ip, 40000};
-    m_ends.streamInput(to, std::move(input));
+    input.from = {m_handler.addressOf(from).ip, 40000};
+    m_handler.streamInput(to, std::move(input));
 }
 
-void Streams::opened(base::Instant now, std::uint32_t index) {
+void TcpSimulator::handleOpened(base::Instant now, std::uint32_t index) {
     End& end = m_connections[index].ends[0];
-    end.up = true;
-    if (!processRuns(end)) {
+    end.established = true;
+    if (!isProcessRunning(end)) {
         return reset(now, index, 0);
     }
     if (end.live) {
         StreamInput input;
         input.kind = StreamInput::Kind::Opened;
         input.id = end.id;
-        m_ends.streamInput(end.host, std::move(input));
+        m_handler.streamInput(end.host, std::move(input));
     }
     transmit(now, index, 0);
 }
 
-void Streams::fail(std::uint32_t index, std::uint8_t side, machine::Failure failure) {
+void TcpSimulator::fail(std::uint32_t index, std::uint8_t side, machine::Failure failure) {
     End& end = m_connections[index].ends[side];
-    end.waiting.clear();
+    end.sendQueue.clear();
     if (!end.live) {
         return;
     }
-    const bool runs = processRuns(end);
+    const bool runs = isProcessRunning(end);
     StreamInput input;
     input.kind = StreamInput::Kind::Failed;
     input.id = end.id;
     input.failure = failure;
     const HostId host = end.host;
-    forgetEnd(end);
+    detachEnd(end);
     if (runs) {
-        m_ends.streamInput(host, std::move(input));
+        m_handler.streamInput(host, std::move(input));
     }
 }
 
-void Streams::send(base::Instant now, HostId from, machine::SendOnStream action) {
+void TcpSimulator::send(base::Instant now, HostId from, machine::SendOnStream action) {
     const auto found = m_byId.find({from, action.id});
     if (found == m_byId.end()) {
         return;
     }
-    const RunPosition place = found->second;
-    End& end = m_connections[place.connection].ends[place.side];
-    end.waiting.push_back(Piece{std::move(action), false, false});
-    transmit(now, place.connection, place.side);
+    const EndRef position = found->second;
+    End& end = m_connections[position.connection].ends[position.side];
+    end.sendQueue.push_back(PendingSegment{std::move(action), false, false});
+    transmit(now, position.connection, position.side);
 }
 
-void Streams::close(base::Instant now, HostId from, machine::ExchangeId id) {
+void TcpSimulator::close(base::Instant now, HostId from, machine::ExchangeId id) {
     const auto found = m_byId.find({from, id});
     if (found == m_byId.end()) {
         return;
     }
-    const RunPosition place = found->second;
-    End& end = m_connections[place.connection].ends[place.side];
-    end.waiting.push_back(Piece{{}, true, false});
-    forgetEnd(end);
-    transmit(now, place.connection, place.side);
-    releaseIfOver(place.connection);
+    const EndRef position = found->second;
+    End& end = m_connections[position.connection].ends[position.side];
+    end.sendQueue.push_back(PendingSegment{{}, true, false});
+    detachEnd(end);
+    transmit(now, position.connection, position.side);
+    releaseIfDone(position.connection);
 }
 
-void Streams::processEnded(base::Instant now, HostId host) {
-    std::vector<RunPosition> places;
+void TcpSimulator::processEnded(base::Instant now, HostId host) {
+    std::vector<EndRef> positions;
     for (auto it = m_byId.lower_bound({host, machine::ExchangeId{0}});
          it != m_byId.end() && it->first.first == host; ++it) {
-        places.push_back(it->second);
+        positions.push_back(it->second);
     }
-    for (const RunPosition& place : places) {
-        reset(now, place.connection, place.side);
-        releaseIfOver(place.connection);
+    for (const EndRef& position : positions) {
+        reset(now, position.connection, position.side);
+        releaseIfDone(position.connection);
     }
 }
 
-void Streams::reset(base::Instant now, std::uint32_t index, std::uint8_t side) {
+void TcpSimulator::reset(base::Instant now, std::uint32_t index, std::uint8_t side) {
     End& end = m_connections[index].ends[side];
-    forgetEnd(end);
-    end.waiting.clear();
+    detachEnd(end);
+    end.sendQueue.clear();
     end.stalled = false;
     const HostId to = m_connections[index].ends[1u - side].host;
     // A reset is said once; when it gets lost the other side finds out when it writes.
-    if (end.up && to != kNoHost && carries(end.host, to)) {
-        launch(now, index, side, Piece{{}, false, true});
+    if (end.established && to != kNoHost && drawDelivered(end.host, to)) {
+        sendSegment(now, index, side, PendingSegment{{}, false, true});
     }
 }
 
-void Streams::transmit(base::Instant now, std::uint32_t index, std::uint8_t side) {
+void TcpSimulator::transmit(base::Instant now, std::uint32_t index, std::uint8_t side) {
     End& end = m_connections[index].ends[side];
-    while (end.up && !end.stalled && !end.waiting.empty()) {
-        if (!carries(end.host, m_connections[index].ends[1u - side].host)) {
+    while (end.established && !end.stalled && !end.sendQueue.empty()) {
+        if (!drawDelivered(end.host, m_connections[index].ends[1u - side].host)) {
             return stall(now, index, side);
         }
         end.tries = 0;
-        Piece piece = std::move(end.waiting.front());
-        end.waiting.pop_front();
-        launch(now, index, side, std::move(piece));
+        PendingSegment pending = std::move(end.sendQueue.front());
+        end.sendQueue.pop_front();
+        sendSegment(now, index, side, std::move(pending));
     }
 }
 
-void Streams::stall(base::Instant now, std::uint32_t index, std::uint8_t side) {
+void TcpSimulator::stall(base::Instant now, std::uint32_t index, std::uint8_t side) {
     End& end = m_connections[index].ends[side];
     if (end.tries >= kMaxTries) {
         return fail(index, side, machine::Failure::TimedOut);
     }
     end.stalled = true;
-    plan(index, now + kFirstRetry * (std::int64_t{1} << end.tries++), side == 0 ? AgainA : AgainB);
+    scheduleStep(index, now + kFirstRetry * (std::int64_t{1} << end.tries++),
+                 side == 0 ? RetransmitDialer : RetransmitAcceptor);
 }
 
-void Streams::launch(base::Instant now, std::uint32_t index, std::uint8_t side, Piece piece) {
+void TcpSimulator::sendSegment(base::Instant now, std::uint32_t index, std::uint8_t side,
+                               PendingSegment pending) {
     Connection& connection = m_connections[index];
     End& end = connection.ends[side];
     const HostId to = connection.ends[1u - side].host;
     const base::Instant arrival = std::max(now + latency(end.host, to), end.lastArrival);
     end.lastArrival = arrival;
     ++m_totals.segments;
-    m_totals.bytes += sizeOf(piece.data);
+    m_totals.bytes += sizeOf(pending.data);
     std::uint32_t slot = 0;
     if (m_freeSegments.empty()) {
         slot = static_cast<std::uint32_t>(m_segments.size());
@@ -262,13 +264,13 @@ void Streams::launch(base::Instant now, std::uint32_t index, std::uint8_t side, 
         slot = m_freeSegments.back();
         m_freeSegments.pop_back();
     }
-    m_segments[slot] = Segment{index,         side, piece.end, piece.reset,
-                               /*used=*/true, now,  arrival,   std::move(piece.data)};
-    ++connection.planned;
-    m_scheduler.plan(arrival, What::Segment, slot);
+    m_segments[slot] = Segment{index,         side, pending.end, pending.reset,
+                               /*used=*/true, now,  arrival,     std::move(pending.data)};
+    ++connection.scheduledEvents;
+    m_scheduler.schedule(arrival, ScheduledKind::Segment, slot);
 }
 
-void Streams::segmentArrives(base::Instant now, std::uint32_t slot) {
+void TcpSimulator::handleSegment(base::Instant now, std::uint32_t slot) {
     Segment segment = std::move(m_segments[slot]);
     m_segments[slot] = Segment{};
     m_freeSegments.push_back(slot);
@@ -277,7 +279,7 @@ void Streams::segmentArrives(base::Instant now, std::uint32_t slot) {
     End& end = m_connections[index].ends[side];
     if (segment.reset) {
         fail(index, side, machine::Failure::Reset);
-    } else if (!end.live || !processRuns(end)) {
+    } else if (!end.live || !isProcessRunning(end)) {
         if (!segment.end) {
             reset(now, index, side);
         }
@@ -286,43 +288,44 @@ void Streams::segmentArrives(base::Instant now, std::uint32_t slot) {
         input.kind = segment.end ? StreamInput::Kind::Ended : StreamInput::Kind::Data;
         input.id = end.id;
         input.data = std::move(segment.data);
-        m_ends.streamInput(end.host, std::move(input));
+        m_handler.streamInput(end.host, std::move(input));
     }
     // Only now: a node that closes meanwhile must not free the slot that is being used.
-    --m_connections[index].planned;
-    releaseIfOver(index);
+    --m_connections[index].scheduledEvents;
+    releaseIfDone(index);
 }
 
-void Streams::connectionGoesOn(base::Instant now, std::uint32_t index, std::uint32_t step) {
-    const bool dialling = step <= SynArrives;
-    const End& dialler = m_connections[index].ends[0];
-    if (!dialling || (dialler.live && processRuns(dialler))) {
-        goOn(now, index, static_cast<Step>(step));
+void TcpSimulator::handleConnectionTimer(base::Instant now, std::uint32_t index,
+                                         std::uint32_t step) {
+    const bool dialing = step <= SynArrives;
+    const End& dialer = m_connections[index].ends[0];
+    if (!dialing || (dialer.live && isProcessRunning(dialer))) {
+        runStep(now, index, static_cast<Step>(step));
     }
-    --m_connections[index].planned;
-    releaseIfOver(index);
+    --m_connections[index].scheduledEvents;
+    releaseIfDone(index);
 }
 
-void Streams::goOn(base::Instant now, std::uint32_t index, Step step) {
+void TcpSimulator::runStep(base::Instant now, std::uint32_t index, Step step) {
     switch (step) {
-        case DialAgain:
+        case Redial:
             dial(now, index);
             break;
         case DialTimeout:
             fail(index, 0, machine::Failure::TimedOut);
             break;
         case SynArrives:
-            synArrives(now, index);
+            handleSyn(now, index);
             break;
         case Opened:
-            opened(now, index);
+            handleOpened(now, index);
             break;
         case Refused:
             fail(index, 0, machine::Failure::Refused);
             break;
-        case AgainA:
-        case AgainB: {
-            const std::uint8_t side = step == AgainA ? 0 : 1;
+        case RetransmitDialer:
+        case RetransmitAcceptor: {
+            const std::uint8_t side = step == RetransmitDialer ? 0 : 1;
             m_connections[index].ends[side].stalled = false;
             transmit(now, index, side);
             break;

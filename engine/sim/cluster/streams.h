@@ -37,12 +37,12 @@ struct StreamInput {
 };
 
 /// Where streams deliver, and whom they ask about processes.
-class StreamEnds {
+class StreamHandler {
 public:
-    virtual ~StreamEnds() = default;
+    virtual ~StreamHandler() = default;
     virtual void streamInput(HostId host, StreamInput input) = 0;
     /// The process that runs on a host; 0 when none does.
-    virtual std::uint32_t lifeOf(HostId host) const = 0;
+    virtual std::uint32_t generationOf(HostId host) const = 0;
     virtual machine::ExchangeId nextAccepted(HostId host) = 0;
     virtual const base::Endpoint& addressOf(HostId host) const = 0;
 };
@@ -52,10 +52,10 @@ public:
 /// what follows, a cut stalls until it heals or the system gives up, a process that dies resets its
 /// connections, and whoever writes to a closed end is reset. A stopped process still gets
 /// connections: its kernel takes them.
-class Streams {
+class TcpSimulator {
 public:
     struct Totals {
-        std::uint64_t dialled = 0;
+        std::uint64_t dialed = 0;
         std::uint64_t segments = 0;
         std::uint64_t bytes = 0;
     };
@@ -71,8 +71,9 @@ public:
         machine::SendOnStream data;
     };
 
-    Streams(Scheduler& scheduler, const Network& network, base::Random& random, StreamEnds& ends)
-        : m_scheduler(scheduler), m_network(network), m_random(random), m_ends(ends) {}
+    TcpSimulator(Scheduler& scheduler, const Network& network, base::Random& random,
+                 StreamHandler& handler)
+        : m_scheduler(scheduler), m_network(network), m_random(random), m_handler(handler) {}
 
     void open(base::Instant now, HostId from, const machine::OpenStream& action);
     void send(base::Instant now, HostId from, machine::SendOnStream action);
@@ -81,8 +82,8 @@ public:
     void processEnded(base::Instant now, HostId host);
 
     /// Moments of kind Segment and Connection.
-    void segmentArrives(base::Instant now, std::uint32_t index);
-    void connectionGoesOn(base::Instant now, std::uint32_t index, std::uint32_t step);
+    void handleSegment(base::Instant now, std::uint32_t index);
+    void handleConnectionTimer(base::Instant now, std::uint32_t index, std::uint32_t step);
 
     const Totals& totals() const { return m_totals; }
     /// Slots of the pool; those not `used` are free.
@@ -98,75 +99,78 @@ public:
 
 private:
     enum Step : std::uint32_t {
-        DialAgain,
+        Redial,
         DialTimeout,
         SynArrives,
         Opened,
         Refused,
-        AgainA,
-        AgainB
+        RetransmitDialer,
+        RetransmitAcceptor
     };
-    struct Piece {
+    struct PendingSegment {
         machine::SendOnStream data;
         bool end = false;
         bool reset = false;
     };
     struct End {
         HostId host = kNoHost;
-        std::uint32_t life = 0;
+        std::uint32_t generation = 0;
         machine::ExchangeId id;
         /// The node may still be told something.
         bool live = false;
-        bool up = false;
+        bool established = false;
         bool stalled = false;
         std::uint32_t tries = 0;
         base::Instant lastArrival{};
-        std::deque<Piece> waiting;
+        std::deque<PendingSegment> sendQueue;
     };
     struct Connection {
         std::array<End, 2> ends;
         base::Endpoint to;
-        base::Instant dialEnds{};
+        base::Instant dialDeadline{};
         std::uint32_t dialTries = 0;
         /// Planned moments that refer to this connection; the slot lives as long as there are any.
-        std::uint32_t planned = 0;
+        std::uint32_t scheduledEvents = 0;
         bool used = false;
     };
     using Key = std::pair<HostId, machine::ExchangeId>;
-    struct RunPosition {
+    struct EndRef {
         std::uint32_t connection = 0;
         std::uint8_t side = 0;
     };
 
     std::uint32_t allocate();
-    void releaseIfOver(std::uint32_t index);
-    void plan(std::uint32_t index, base::Instant at, Step step);
-    base::Random& dice(HostId from, HostId to);
-    bool carries(HostId from, HostId to);
+    void releaseIfDone(std::uint32_t index);
+    void scheduleStep(std::uint32_t index, base::Instant at, Step step);
+    base::Random& randomFor(HostId from, HostId to);
+    bool drawDelivered(HostId from, HostId to);
     base::Duration latency(HostId from, HostId to);
-    void goOn(base::Instant now, std::uint32_t index, Step step);
+    void runStep(base::Instant now, std::uint32_t index, Step step);
     void dial(base::Instant now, std::uint32_t index);
-    void synArrives(base::Instant now, std::uint32_t index);
-    void opened(base::Instant now, std::uint32_t index);
+    void handleSyn(base::Instant now, std::uint32_t index);
+    void handleOpened(base::Instant now, std::uint32_t index);
     void fail(std::uint32_t index, std::uint8_t side, machine::Failure failure);
     void transmit(base::Instant now, std::uint32_t index, std::uint8_t side);
     void stall(base::Instant now, std::uint32_t index, std::uint8_t side);
-    void launch(base::Instant now, std::uint32_t index, std::uint8_t side, Piece piece);
+    void sendSegment(base::Instant now, std::uint32_t index, std::uint8_t side,
+                     PendingSegment pending);
     void reset(base::Instant now, std::uint32_t index, std::uint8_t side);
-    void forgetEnd(End& end);
-    bool processRuns(const End& end) const { return m_ends.lifeOf(end.host) == end.life; }
+    void detachEnd(End& end);
+    bool isProcessRunning(const End& end) const {
+        return m_handler.generationOf(end.host) == end.generation;
+    }
 
     Scheduler& m_scheduler;
     const Network& m_network;
     base::Random& m_random;
     /// Whoever looks from outside must not change what chance does to the hosts.
-    base::Random m_outsideRandom{0x0075};
-    StreamEnds& m_ends;
+    base::Random m_attachedRandom{0x0075};
+    StreamHandler& m_handler;
     std::vector<Connection> m_connections;
     std::vector<std::uint32_t> m_free;
     std::vector<Segment> m_segments;
     std::vector<std::uint32_t> m_freeSegments;
-    std::map<Key, RunPosition> m_byId;
+    std::map<Key, EndRef> m_byId;
     Totals m_totals;
 };
 

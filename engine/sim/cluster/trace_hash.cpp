@@ -8,7 +8,7 @@ namespace swimscope::sim {
 
 namespace {
 
-std::uint64_t mixed(std::uint64_t state, std::uint64_t word) {
+std::uint64_t mix(std::uint64_t state, std::uint64_t word) {
     state = (state ^ word) * 0x9e3779b97f4a7c15u;
     return state ^ (state >> 32);
 }
@@ -33,24 +33,24 @@ std::uint64_t littleEndian(const std::uint8_t* data, std::size_t size) {
     return word;
 }
 
-std::uint64_t mixedBytes(std::uint64_t state, const std::uint8_t* data, std::size_t size) {
+std::uint64_t mixBytes(std::uint64_t state, const std::uint8_t* data, std::size_t size) {
     std::size_t i = 0;
     for (; i + 8 <= size; i += 8) {
-        state = mixed(state, littleEndian(data + i, 8));
+        state = mix(state, littleEndian(data + i, 8));
     }
-    return mixed(mixed(state, littleEndian(data + i, size - i)), size);
+    return mix(mix(state, littleEndian(data + i, size - i)), size);
 }
 
 /// Feeds the fields of events; one overload a kind, each with a number of its own that never
 /// changes.
-class Feeder {
+class EventHasher {
 public:
-    explicit Feeder(std::uint64_t state) : m_state(state) {}
+    explicit EventHasher(std::uint64_t state) : m_state(state) {}
     std::uint64_t state() const { return m_state; }
 
-    void word(std::uint64_t value) { m_state = mixed(m_state, value); }
+    void word(std::uint64_t value) { m_state = mix(m_state, value); }
     void time(base::Duration value) { word(static_cast<std::uint64_t>(value.count())); }
-    void bytes(base::BytesView value) { m_state = mixedBytes(m_state, value.data(), value.size()); }
+    void bytes(base::BytesView value) { m_state = mixBytes(m_state, value.data(), value.size()); }
     void text(std::string_view value) { bytes(base::asBytes(value)); }
     void endpoint(const base::Endpoint& value) {
         bytes(value.ip.bytes());
@@ -61,20 +61,20 @@ public:
         word(value.incarnation);
         word(static_cast<std::uint64_t>(value.state));
     }
-    void newcomer(const swim::Member& value) {
+    void memberWithIdentity(const swim::Member& value) {
         member(value);
         endpoint(value.identity->address());
         bytes(value.identity->meta());
     }
 
-    void operator()(const swim::Arrived& event) {
+    void operator()(const swim::JoinedBatch& event) {
         for (const swim::Member& member : event.members) {
             (*this)(swim::Joined{member});
         }
     }
     void operator()(const swim::Joined& event) {
         word(1);
-        newcomer(event.member);
+        memberWithIdentity(event.member);
     }
     void operator()(const swim::Suspected& event) {
         word(2);
@@ -104,7 +104,7 @@ public:
     }
     void operator()(const swim::Updated& event) {
         word(7);
-        newcomer(event.member);
+        memberWithIdentity(event.member);
     }
     void operator()(const swim::Conflict& event) {
         word(8);
@@ -118,7 +118,7 @@ public:
     void operator()(const swim::SelfRefuted& event) {
         word(10);
         word(event.incarnation);
-        text(event.accuser);
+        text(event.suspectedBy);
     }
     void operator()(const swim::NameTaken& event) {
         word(11);
@@ -161,7 +161,7 @@ public:
         word(18);
         endpoint(event.from);
     }
-    void operator()(const swim::Outcome& event) {
+    void operator()(const swim::CommandResult& event) {
         word(19);
         word(event.id);
         word(static_cast<std::uint64_t>(event.final) << 1 | (event.ok ? 1u : 0u));
@@ -174,7 +174,7 @@ private:
 }  // namespace
 
 std::uint64_t stableHash(base::BytesView bytes) {
-    return mixedBytes(0x736d616c6c776f72u, bytes.data(), bytes.size());
+    return mixBytes(0x736d616c6c776f72u, bytes.data(), bytes.size());
 }
 
 std::uint64_t stableHash(std::string_view text) {
@@ -183,11 +183,11 @@ std::uint64_t stableHash(std::string_view text) {
 
 void TraceHash::add(base::Instant instant, HostId observer, const swim::Event& event) {
     ++m_events;
-    Feeder feeder(m_state);
-    feeder.time(instant.time_since_epoch());
-    feeder.word(observer);
-    std::visit(feeder, event);
-    m_state = feeder.state();
+    EventHasher hasher(m_state);
+    hasher.time(instant.time_since_epoch());
+    hasher.word(observer);
+    std::visit(hasher, event);
+    m_state = hasher.state();
 }
 
 }  // namespace swimscope::sim

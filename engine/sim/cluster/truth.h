@@ -22,22 +22,22 @@ struct HostTruth {
     /// Told to leave, in this life.
     bool leaving = false;
     /// A fault has ever been done to the host or to one of its links.
-    bool touched = false;
+    bool affected = false;
     /// Counts processes.
-    std::uint32_t life = 0;
+    std::uint32_t generation = 0;
     /// A program from outside a live lab, which nobody here can control or look into.
-    bool outside = false;
+    bool external = false;
     /// When the process was killed; meaningful while it does not run.
     base::Instant diedAt{};
 
     /// A new process.
-    void begin() {
+    void markStarted() {
         running = true;
         paused = false;
         leaving = false;
-        ++life;
+        ++generation;
     }
-    void end(base::Instant now) {
+    void markStopped(base::Instant now) {
         running = false;
         paused = false;
         diedAt = now;
@@ -45,7 +45,7 @@ struct HostTruth {
 };
 
 /// What is really so. Invariants and statistics compare it with what nodes say.
-class Truth {
+class GroundTruth {
 public:
     HostId add(std::string name) {
         m_hosts.push_back(HostTruth{});
@@ -59,25 +59,26 @@ public:
     std::size_t size() const { return m_hosts.size(); }
     /// kNoHost when nobody has this name.
     HostId find(std::string_view name) const {
-        const HostId usual = usualNumber(name);
-        if (usual != kNoHost && usual <= m_hosts.size() && m_hosts[indexOf(usual)].name == name) {
-            return usual;
+        const HostId parsed = parseDefaultName(name);
+        if (parsed != kNoHost && parsed <= m_hosts.size() &&
+            m_hosts[indexOf(parsed)].name == name) {
+            return parsed;
         }
         const auto found = m_byName.find(name);
         return found == m_byName.end() ? kNoHost : found->second;
     }
 
     /// Some node is not called by the name of its host, so that two may go by one name.
-    bool renamed = false;
+    bool hasRenamedNodes = false;
     /// Some links lose packets at random, so that anybody may be suspected.
     bool lossy = false;
     /// Some process or link was once stopped, slowed, cut or made worse, so that wrong beliefs may
     /// go round. Never taken back.
-    bool distorted = false;
+    bool degraded = false;
 
 private:
     /// 17 for "n-0017": nearly all names can be looked up without a search.
-    static HostId usualNumber(std::string_view name) {
+    static HostId parseDefaultName(std::string_view name) {
         if (name.size() < 3 || name[0] != 'n' || name[1] != '-' || name.size() > 9) {
             return kNoHost;
         }

@@ -5,31 +5,31 @@
 
 namespace swimscope::sim {
 
-Moment VirtualClock::take() {
-    const Moment moment = m_planned.take();
-    m_now = moment.at;
+ScheduledEvent VirtualClock::take() {
+    const ScheduledEvent event = m_scheduler.take();
+    m_now = event.at;
     ++m_steps;
-    return moment;
+    return event;
 }
 
-void VirtualClock::at(base::Instant when, std::function<void()> what) {
-    std::uint32_t chore = 0;
-    if (m_freeChores.empty()) {
-        chore = static_cast<std::uint32_t>(m_chores.size());
-        m_chores.emplace_back();
+void VirtualClock::at(base::Instant when, std::function<void()> callback) {
+    std::uint32_t slot = 0;
+    if (m_freeSlots.empty()) {
+        slot = static_cast<std::uint32_t>(m_callbacks.size());
+        m_callbacks.emplace_back();
     } else {
-        chore = m_freeChores.back();
-        m_freeChores.pop_back();
+        slot = m_freeSlots.back();
+        m_freeSlots.pop_back();
     }
-    m_chores[chore] = std::move(what);
-    m_planned.plan(std::max(when, m_now), What::Chore, chore);
+    m_callbacks[slot] = std::move(callback);
+    m_scheduler.schedule(std::max(when, m_now), ScheduledKind::Callback, slot);
 }
 
-void VirtualClock::carryOut(std::uint32_t chore) {
-    const std::function<void()> what = std::move(m_chores[chore]);
-    m_chores[chore] = nullptr;
-    m_freeChores.push_back(chore);
-    what();
+void VirtualClock::runCallback(std::uint32_t slot) {
+    const std::function<void()> callback = std::move(m_callbacks[slot]);
+    m_callbacks[slot] = nullptr;
+    m_freeSlots.push_back(slot);
+    callback();
 }
 
 }  // namespace swimscope::sim

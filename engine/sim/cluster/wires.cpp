@@ -8,128 +8,129 @@ namespace {
 
 constexpr base::Duration kResolveTime = std::chrono::milliseconds(1);
 
-MessageView view(const Flight& flight) {
-    return {flight.serial,  kindOfDatagram(flight.bytes), flight.from, flight.to, flight.sent,
-            flight.arrival, flight.bytes.size(),          flight.bytes};
+MessageView makeView(const InFlightPacket& packet) {
+    return {packet.serial,  classifyPacket(packet.bytes), packet.from, packet.to, packet.sent,
+            packet.arrival, packet.bytes.size(),          packet.bytes};
 }
 
-base::Error notInTheAir(std::uint64_t serial) {
-    return {base::sentence("message {0} is not in the air any more", serial)};
+base::Error notInFlightError(std::uint64_t serial) {
+    return {base::phrase("message {0} is not in the air any more", serial)};
 }
 
 }  // namespace
 
-Wires::Wires(VirtualClock& clock, const Truth& truth, const Link& everywhere, base::Random& random,
-             Witnesses& witnesses, WireEnds& ends)
+VirtualTransport::VirtualTransport(VirtualClock& clock, const GroundTruth& truth,
+                                   const Link& defaultLink, base::Random& random,
+                                   RunMonitor& monitor, TransportHandler& handler)
     : m_clock(clock),
       m_truth(truth),
       m_random(random),
-      m_witnesses(witnesses),
-      m_ends(ends),
-      m_network(everywhere),
-      m_streams(clock.planned(), m_network, random, ends) {}
+      m_monitor(monitor),
+      m_handler(handler),
+      m_network(defaultLink),
+      m_streams(clock.scheduler(), m_network, random, handler) {}
 
-void Wires::perform(HostId from, machine::Action& action) {
-    if (getsOut(from, action)) {
-        std::visit([this, from](auto& one) { (*this)(from, one); }, action);
+void VirtualTransport::perform(HostId from, machine::Action& action) {
+    if (checkCanSend(from, action)) {
+        std::visit([this, from](auto& item) { (*this)(from, item); }, action);
     }
 }
 
-void Wires::operator()(HostId from, machine::SendDatagram& action) {
+void VirtualTransport::operator()(HostId from, machine::SendDatagram& action) {
     ++m_traffic.datagrams;
     m_traffic.datagramBytes += action.bytes.size();
-    Flight flight;
-    flight.from = from;
-    flight.to = m_network.at(action.to);
-    flight.target = action.to;
-    flight.source = m_ends.addressOf(from);
-    flight.sent = m_clock.now();
-    flight.bytes = std::move(action.bytes);
-    if (flight.to == kNoHost || !m_network.passes(flight.from, flight.to, Transport::Datagram)) {
-        return noteLost(flight);
+    InFlightPacket packet;
+    packet.from = from;
+    packet.to = m_network.at(action.to);
+    packet.target = action.to;
+    packet.source = m_handler.addressOf(from);
+    packet.sent = m_clock.now();
+    packet.bytes = std::move(action.bytes);
+    if (packet.to == kNoHost || !m_network.canReach(packet.from, packet.to, Transport::Datagram)) {
+        return recordLoss(packet);
     }
-    base::Random& dice = isOutside(from) || isOutside(flight.to) ? m_outsideRandom : m_random;
-    const DatagramFate passage = passDatagram(m_network.link(flight.from, flight.to), dice);
-    if (passage.lost) {
-        return noteLost(flight);
+    base::Random& random = isAttached(from) || isAttached(packet.to) ? m_attachedRandom : m_random;
+    const PacketDelivery delivery = drawDelivery(m_network.link(packet.from, packet.to), random);
+    if (delivery.lost) {
+        return recordLoss(packet);
     }
-    flight.arrival = m_clock.now() + passage.delay;
-    if (passage.twice) {
-        ++m_traffic.datagramsDoubled;
-        Flight second = flight;
-        second.arrival = m_clock.now() + passage.secondDelay;
-        launch(std::move(flight));
-        return launch(std::move(second));
+    packet.arrival = m_clock.now() + delivery.delay;
+    if (delivery.duplicated) {
+        ++m_traffic.datagramsDuplicated;
+        InFlightPacket second = packet;
+        second.arrival = m_clock.now() + delivery.secondDelay;
+        schedulePacket(std::move(packet));
+        return schedulePacket(std::move(second));
     }
-    launch(std::move(flight));
+    schedulePacket(std::move(packet));
 }
 
-void Wires::launch(Flight flight) {
-    const base::Instant arrival = flight.arrival;
-    const std::uint32_t slot = m_flights.launch(std::move(flight));
-    const Flight& launched = m_flights.at(slot);
-    m_clock.planned().plan(arrival, What::Datagram, slot,
-                           static_cast<std::uint32_t>(launched.serial));
-    for (RunListener* watcher : m_witnesses.watchers()) {
-        watcher->sent(view(launched));
+void VirtualTransport::schedulePacket(InFlightPacket packet) {
+    const base::Instant arrival = packet.arrival;
+    const std::uint32_t slot = m_packets.insert(std::move(packet));
+    const InFlightPacket& launched = m_packets.at(slot);
+    m_clock.scheduler().schedule(arrival, ScheduledKind::Datagram, slot,
+                                 static_cast<std::uint32_t>(launched.serial));
+    for (RunListener* listener : m_monitor.listeners()) {
+        listener->onMessageSent(makeView(launched));
     }
 }
 
-std::optional<Flight> Wires::land(const Moment& moment) {
-    const Flight& waiting = m_flights.at(moment.index);
+std::optional<InFlightPacket> VirtualTransport::takeArrivedPacket(const ScheduledEvent& event) {
+    const InFlightPacket& waiting = m_packets.at(event.index);
     // A delayed flight has an older moment that came first; its slot may even carry another one.
-    if (static_cast<std::uint32_t>(waiting.serial) != moment.detail ||
+    if (static_cast<std::uint32_t>(waiting.serial) != event.detail ||
         waiting.arrival != m_clock.now()) {
         return std::nullopt;
     }
-    return m_flights.land(moment.index);
+    return m_packets.take(event.index);
 }
 
-void Wires::noteArrived(const Flight& flight) {
-    for (RunListener* watcher : m_witnesses.watchers()) {
-        watcher->arrived(view(flight));
+void VirtualTransport::recordArrival(const InFlightPacket& packet) {
+    for (RunListener* listener : m_monitor.listeners()) {
+        listener->onMessageArrived(makeView(packet));
     }
 }
 
-void Wires::noteLost(const Flight& flight) {
+void VirtualTransport::recordLoss(const InFlightPacket& packet) {
     ++m_traffic.datagramsLost;
-    for (RunListener* watcher : m_witnesses.watchers()) {
-        watcher->lost(view(flight));
+    for (RunListener* listener : m_monitor.listeners()) {
+        listener->onMessageLost(makeView(packet));
     }
 }
 
-void Wires::operator()(HostId from, machine::OpenStream& action) {
+void VirtualTransport::operator()(HostId from, machine::OpenStream& action) {
     m_streams.open(m_clock.now(), from, action);
 }
 
-void Wires::operator()(HostId from, machine::SendOnStream& action) {
+void VirtualTransport::operator()(HostId from, machine::SendOnStream& action) {
     m_streams.send(m_clock.now(), from, std::move(action));
 }
 
-void Wires::operator()(HostId from, machine::CloseStream& action) {
+void VirtualTransport::operator()(HostId from, machine::CloseStream& action) {
     m_streams.close(m_clock.now(), from, action.id);
 }
 
-void Wires::operator()(HostId from, machine::Resolve& action) {
+void VirtualTransport::operator()(HostId from, machine::Resolve& action) {
     ResolvedInput answer{action.id, {}};
     if (const HostId named = m_truth.find(action.host); named != kNoHost) {
-        answer.addresses.push_back({m_ends.addressOf(named).ip, action.port});
+        answer.addresses.push_back({m_handler.addressOf(named).ip, action.port});
     }
     deliverLater(from, kResolveTime, std::move(answer));
 }
 
-void Wires::deliverLater(HostId to, base::Duration after, Input input) {
-    m_clock.at(m_clock.now() + after,
-               [this, to, life = m_ends.lifeOf(to), input = std::move(input)] {
-                   if (m_ends.lifeOf(to) == life) {
-                       m_ends.deliver(to, input);
+void VirtualTransport::deliverLater(HostId to, base::Duration delay, Input input) {
+    m_clock.at(m_clock.now() + delay,
+               [this, to, generation = m_handler.generationOf(to), input = std::move(input)] {
+                   if (m_handler.generationOf(to) == generation) {
+                       m_handler.deliver(to, input);
                    }
                });
 }
 
-bool Wires::getsOut(HostId from, const machine::Action& action) {
-    const bool forbidden = m_network.forbids(from);
-    if (!forbidden && m_ends.manages(from, action)) {
+bool VirtualTransport::checkCanSend(HostId from, const machine::Action& action) {
+    const bool forbidden = m_network.isSendRejected(from);
+    if (!forbidden && m_handler.canPerform(from, action)) {
         return true;
     }
     const auto error =
@@ -139,57 +140,58 @@ bool Wires::getsOut(HostId from, const machine::Action& action) {
         StreamInput input;
         input.kind = StreamInput::Kind::Failed;
         input.id = dial->id;
-        input.failure = error.how;
+        input.failure = error.kind;
         deliverLater(from, {}, std::move(input));
-    } else if (datagram != nullptr && isOutside(from)) {
+    } else if (datagram != nullptr && isAttached(from)) {
         // A node of ours has no use for the news.
         m_clock.at(m_clock.now(), [this, from, error, to = datagram->to] {
-            m_ends.datagramFailed(from, to, error);
+            m_handler.datagramFailed(from, to, error);
         });
     }
     return false;
 }
 
-Traffic Wires::traffic() const {
+Traffic VirtualTransport::traffic() const {
     Traffic traffic = m_traffic;
-    traffic.streams += m_streams.totals().dialled;
+    traffic.streams += m_streams.totals().dialed;
     traffic.streamMessages += m_streams.totals().segments;
     traffic.streamBytes += m_streams.totals().bytes;
     return traffic;
 }
 
-void Wires::forEachMessage(const std::function<void(const MessageView&)>& each) const {
-    for (const Flight& flight : m_flights.slots()) {
-        if (flight.serial != 0 && !flight.dropped) {
-            each(view(flight));
+void VirtualTransport::forEachMessage(
+    const std::function<void(const MessageView&)>& visitor) const {
+    for (const InFlightPacket& packet : m_packets.slots()) {
+        if (packet.serial != 0 && !packet.dropped) {
+            visitor(makeView(packet));
         }
     }
-    for (const Streams::Segment& segment : m_streams.segments()) {
+    for (const TcpSimulator::Segment& segment : m_streams.segments()) {
         if (segment.used) {
-            each({0, MessageKind::Stream, m_streams.sender(segment), m_streams.receiver(segment),
-                  segment.sent, segment.arrival, sizeOf(segment.data), segment.data.bytes});
+            visitor({0, MessageKind::Stream, m_streams.sender(segment), m_streams.receiver(segment),
+                     segment.sent, segment.arrival, sizeOf(segment.data), segment.data.bytes});
         }
     }
 }
 
-base::Status Wires::dropMessage(std::uint64_t serial) {
-    const Flight* flight = m_flights.find(serial);
-    if (flight == nullptr || flight->dropped) {
-        return notInTheAir(serial);
+base::Status VirtualTransport::dropMessage(std::uint64_t serial) {
+    const InFlightPacket* packet = m_packets.find(serial);
+    if (packet == nullptr || packet->dropped) {
+        return notInFlightError(serial);
     }
-    m_flights.at(m_flights.slotOf(*flight)).dropped = true;
+    m_packets.at(m_packets.slotOf(*packet)).dropped = true;
     return {};
 }
 
-base::Status Wires::delayMessage(std::uint64_t serial, base::Duration by) {
-    const Flight* flight = m_flights.find(serial);
-    if (flight == nullptr || flight->dropped) {
-        return notInTheAir(serial);
+base::Status VirtualTransport::delayMessage(std::uint64_t serial, base::Duration delay) {
+    const InFlightPacket* packet = m_packets.find(serial);
+    if (packet == nullptr || packet->dropped) {
+        return notInFlightError(serial);
     }
-    const std::uint32_t slot = m_flights.slotOf(*flight);
-    m_flights.at(slot).arrival += by;
-    m_clock.planned().plan(flight->arrival, What::Datagram, slot,
-                           static_cast<std::uint32_t>(serial));
+    const std::uint32_t slot = m_packets.slotOf(*packet);
+    m_packets.at(slot).arrival += delay;
+    m_clock.scheduler().schedule(packet->arrival, ScheduledKind::Datagram, slot,
+                                 static_cast<std::uint32_t>(serial));
     return {};
 }
 

@@ -17,12 +17,12 @@
 namespace swimscope::sim {
 
 /// Whoever is at the ends of the wires: hosts, and machines that look from outside.
-class WireEnds : public StreamEnds {
+class TransportHandler : public StreamHandler {
 public:
     /// Something else than a datagram has come.
     virtual void deliver(HostId to, Input input) = 0;
     /// Whether the part of its process that works can do this.
-    virtual bool manages(HostId from, const machine::Action& action) const = 0;
+    virtual bool canPerform(HostId from, const machine::Action& action) const = 0;
     /// Its own system refused a datagram.
     virtual void datagramFailed(HostId from, const base::Endpoint& to,
                                 const machine::NetworkError& error) = 0;
@@ -32,33 +32,33 @@ public:
 
 /// Everything that is said in a simulation, from the machine that does it until it arrives:
 /// datagrams, streams, names that are looked up; and what a person does to a message on its way.
-class Wires {
+class VirtualTransport {
 public:
     /// All of them outlive it. `truth` knows the names.
-    Wires(VirtualClock& clock, const Truth& truth, const Link& everywhere, base::Random& random,
-          Witnesses& witnesses, WireEnds& ends);
+    VirtualTransport(VirtualClock& clock, const GroundTruth& truth, const Link& defaultLink,
+                     base::Random& random, RunMonitor& monitor, TransportHandler& handler);
 
     Network& network() { return m_network; }
     const Network& network() const { return m_network; }
-    Streams& streams() { return m_streams; }
+    TcpSimulator& streams() { return m_streams; }
     Traffic traffic() const;
 
     void perform(HostId from, machine::Action& action);
 
     /// The datagram of a moment; nothing when the moment does not count any more.
-    std::optional<Flight> land(const Moment& moment);
+    std::optional<InFlightPacket> takeArrivedPacket(const ScheduledEvent& event);
     /// Whom the datagram of a moment is for.
-    HostId receiver(const Moment& moment) const { return m_flights.slots()[moment.index].to; }
-    void noteArrived(const Flight& flight);
-    void noteLost(const Flight& flight);
+    HostId receiver(const ScheduledEvent& event) const { return m_packets.slots()[event.index].to; }
+    void recordArrival(const InFlightPacket& packet);
+    void recordLoss(const InFlightPacket& packet);
     /// There was no room for it at its receiver.
-    void noteOverflow() { ++m_traffic.datagramsLost; }
+    void recordOverflow() { ++m_traffic.datagramsLost; }
 
     /// What is in the air, in no order that means anything but always the same.
-    void forEachMessage(const std::function<void(const MessageView&)>& each) const;
+    void forEachMessage(const std::function<void(const MessageView&)>& visitor) const;
     /// An error when it is not in the air any more.
     base::Status dropMessage(std::uint64_t serial);
-    base::Status delayMessage(std::uint64_t serial, base::Duration by);
+    base::Status delayMessage(std::uint64_t serial, base::Duration delay);
 
 private:
     void operator()(HostId from, machine::SendDatagram& action);
@@ -67,21 +67,21 @@ private:
     void operator()(HostId from, machine::CloseStream& action);
     void operator()(HostId from, machine::Resolve& action);
     /// False when the sender, or its computer, does not get this far; it is told then.
-    bool getsOut(HostId from, const machine::Action& action);
+    bool checkCanSend(HostId from, const machine::Action& action);
     /// Tells it after a while, unless its process has ended by then.
-    void deliverLater(HostId to, base::Duration after, Input input);
-    void launch(Flight flight);
+    void deliverLater(HostId to, base::Duration delay, Input input);
+    void schedulePacket(InFlightPacket packet);
 
     VirtualClock& m_clock;
-    const Truth& m_truth;
+    const GroundTruth& m_truth;
     base::Random& m_random;
     /// Whoever looks from outside must not change what chance does to the hosts.
-    base::Random m_outsideRandom{0x0d06};
-    Witnesses& m_witnesses;
-    WireEnds& m_ends;
+    base::Random m_attachedRandom{0x0d06};
+    RunMonitor& m_monitor;
+    TransportHandler& m_handler;
     Network m_network;
-    Streams m_streams;
-    Flights m_flights;
+    TcpSimulator m_streams;
+    PacketPool m_packets;
     Traffic m_traffic;
 };
 

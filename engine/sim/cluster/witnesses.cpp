@@ -4,51 +4,51 @@
 
 namespace swimscope::sim {
 
-void Witnesses::booted(base::Instant now, HostId host) {
-    if (m_judge != nullptr) {
-        m_judge->booted(m_truth, host, now);
+void RunMonitor::onBoot(base::Instant now, HostId host) {
+    if (m_checker != nullptr) {
+        m_checker->onBoot(m_truth, host, now);
     }
 }
 
-void Witnesses::applied(base::Instant now, const Fault& fault) {
-    if (m_judge != nullptr) {
-        m_judge->applied(m_truth, now, fault);
+void RunMonitor::onFaultApplied(base::Instant now, const Fault& fault) {
+    if (m_checker != nullptr) {
+        m_checker->onFaultApplied(m_truth, now, fault);
     }
-    for (RunListener* watcher : m_watchers) {
-        watcher->applied(now, fault);
+    for (RunListener* listener : m_listeners) {
+        listener->onFaultApplied(now, fault);
     }
 }
 
-void Witnesses::said(base::Instant now, HostId host, const swim::Event& event) {
+void RunMonitor::recordEvent(base::Instant now, HostId host, const swim::Event& event) {
     m_trace.add(now, host, event);
-    m_agreement.report(host, now, event);
-    m_statistics.report(m_truth, host, now, event);
-    if (m_judge != nullptr) {
-        m_judge->event(m_truth, host, now, event);
+    m_agreement.handleEvent(host, now, event);
+    m_statistics.handleEvent(m_truth, host, now, event);
+    if (m_checker != nullptr) {
+        m_checker->onNodeEvent(m_truth, host, now, event);
     }
 }
 
-void Witnesses::report(base::Instant now, HostId host, swim::Event&& event) {
-    if (m_watchers.empty()) {
+void RunMonitor::publishEvent(base::Instant now, HostId host, swim::Event&& event) {
+    if (m_listeners.empty()) {
         return;
     }
-    observe::Report report;
-    report.observer = host;
-    report.instant = now;
-    report.event = std::move(event);
-    for (RunListener* watcher : m_watchers) {
-        watcher->reported(report);
+    observe::EventRecord record;
+    record.observer = host;
+    record.instant = now;
+    record.event = std::move(event);
+    for (RunListener* listener : m_listeners) {
+        listener->onEvent(record);
     }
 }
 
-void Witnesses::expired(base::Instant now, std::uint64_t steps, const Host& host) {
-    if (m_judge == nullptr) {
+void RunMonitor::onTimersExpired(base::Instant now, std::uint64_t steps, const Host& host) {
+    if (m_checker == nullptr) {
         return;
     }
     // Counting costs more than the rest of a quiet node's event: a sample is enough.
-    constexpr std::uint64_t kSample = 64;
-    const std::uint64_t queued = steps % kSample == 0 ? host.node().counters().queued : 0;
-    m_judge->pulse(m_truth, host.id(), {now, /*expired=*/true, host.due, queued});
+    constexpr std::uint64_t kSampleInterval = 64;
+    const std::uint64_t queued = steps % kSampleInterval == 0 ? host.node().counters().queued : 0;
+    m_checker->onSample(m_truth, host.id(), {now, /*expired=*/true, host.nextDeadline, queued});
 }
 
 }  // namespace swimscope::sim

@@ -14,9 +14,9 @@ namespace swimscope::sim {
 
 /// Everybody who hears what happens in a simulation: its fingerprint, its figures, a judge if there
 /// is one, and watchers.
-class Witnesses {
+class RunMonitor {
 public:
-    explicit Witnesses(const Truth& truth) : m_truth(truth) {}
+    explicit RunMonitor(const GroundTruth& truth) : m_truth(truth) {}
 
     Agreement& agreement() { return m_agreement; }
     const Agreement& agreement() const { return m_agreement; }
@@ -24,26 +24,26 @@ public:
     const TraceHash& trace() const { return m_trace; }
 
     /// They outlive the simulation or are taken off before.
-    const std::vector<RunListener*>& watchers() const { return m_watchers; }
-    void watch(RunListener* watcher) { m_watchers.push_back(watcher); }
-    void unwatch(RunListener* watcher) { std::erase(m_watchers, watcher); }
-    void judgeBy(Judge* judge) { m_judge = judge; }
+    const std::vector<RunListener*>& listeners() const { return m_listeners; }
+    void addListener(RunListener* listener) { m_listeners.push_back(listener); }
+    void removeListener(RunListener* listener) { std::erase(m_listeners, listener); }
+    void setChecker(RunChecker* checker) { m_checker = checker; }
 
-    void booted(base::Instant now, HostId host);
-    void applied(base::Instant now, const Fault& fault);
+    void onBoot(base::Instant now, HostId host);
+    void onFaultApplied(base::Instant now, const Fault& fault);
     /// A node said it. Watchers hear of it by report(), unless it is nobody's business.
-    void said(base::Instant now, HostId host, const swim::Event& event);
-    void report(base::Instant now, HostId host, swim::Event&& event);
+    void recordEvent(base::Instant now, HostId host, const swim::Event& event);
+    void publishEvent(base::Instant now, HostId host, swim::Event&& event);
     /// A node has looked at its timers, after so many events.
-    void expired(base::Instant now, std::uint64_t steps, const Host& host);
+    void onTimersExpired(base::Instant now, std::uint64_t steps, const Host& host);
 
 private:
-    const Truth& m_truth;
+    const GroundTruth& m_truth;
     Agreement m_agreement;
     Statistics m_statistics;
     TraceHash m_trace;
-    std::vector<RunListener*> m_watchers;
-    Judge* m_judge = nullptr;
+    std::vector<RunListener*> m_listeners;
+    RunChecker* m_checker = nullptr;
 };
 
 }  // namespace swimscope::sim

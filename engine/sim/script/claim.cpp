@@ -8,10 +8,10 @@ namespace swimscope::sim {
 
 namespace {
 
-using Refutation = std::optional<base::Sentence>;
+using AssertionFailure = std::optional<base::Phrase>;
 
-std::vector<HostId> observersOf(const Cluster& cluster, const std::vector<HostId>& named,
-                                HostId subject) {
+std::vector<HostId> resolveObservers(const Cluster& cluster, const std::vector<HostId>& named,
+                                     HostId subject) {
     if (!named.empty()) {
         return named;
     }
@@ -24,144 +24,156 @@ std::vector<HostId> observersOf(const Cluster& cluster, const std::vector<HostId
     return all;
 }
 
-base::Sentence stateWord(const std::optional<swim::State>& state) {
-    return state ? diagnosis::stateWord(*state) : base::sentence("gone");
+base::Phrase statePhrase(const std::optional<swim::State>& state) {
+    return state ? diagnosis::formatState(*state) : base::phrase("gone");
 }
 
-Refutation check(const Cluster& cluster, const Memory&, const Converged& claim) {
-    if (cluster.agreement().all() == claim.expected) {
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const Converged& assertion) {
+    if (cluster.agreement().isConverged() == assertion.expected) {
         return std::nullopt;
     }
-    return base::sentence("{0} of {1} nodes list exactly those that run",
-                          cluster.agreement().agreeing(), cluster.agreement().taking());
+    return base::phrase("{0} of {1} nodes list exactly those that run",
+                        cluster.agreement().agreeingCount(),
+                        cluster.agreement().participantCount());
 }
 
-Refutation check(const Cluster& cluster, const Memory&, const Believed& claim) {
-    const std::string& name = cluster.host(claim.subject).name();
-    for (const HostId id : observersOf(cluster, claim.observers, claim.subject)) {
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const StateReported& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    for (const HostId id : resolveObservers(cluster, assertion.observers, assertion.subject)) {
         if (!cluster.host(id).running()) {
-            return base::sentence("{0} does not run", cluster.host(id).name());
+            return base::phrase("{0} does not run", cluster.host(id).name());
         }
         const auto member = cluster.host(id).node().find(name);
         const auto state = member ? std::optional(member->state) : std::nullopt;
-        if (state != claim.state) {
-            return base::sentence("for {0} {1} is {2}, not {3}", cluster.host(id).name(), name,
-                                  stateWord(state), stateWord(claim.state));
+        if (state != assertion.state) {
+            return base::phrase("for {0} {1} is {2}, not {3}", cluster.host(id).name(), name,
+                                statePhrase(state), statePhrase(assertion.state));
         }
     }
     return std::nullopt;
 }
 
-Refutation check(const Cluster& cluster, const Memory& memory, const EverBelieved& claim) {
-    const std::string& name = cluster.host(claim.subject).name();
-    HostId believer = kNoHost;
-    for (const HostId id : observersOf(cluster, claim.observers, kNoHost)) {
-        if (believer == kNoHost && memory.everBelieved(id, name, claim.state)) {
-            believer = id;
+AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
+                       const StateEverReported& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    HostId reporter = kNoHost;
+    for (const HostId id : resolveObservers(cluster, assertion.observers, kNoHost)) {
+        if (reporter == kNoHost && history.wasEverReported(id, name, assertion.state)) {
+            reporter = id;
         }
     }
-    if ((believer != kNoHost) == claim.expected) {
+    if ((reporter != kNoHost) == assertion.expected) {
         return std::nullopt;
     }
-    return believer == kNoHost
-               ? base::sentence("nobody ever called {0} {1}", name, stateWord(claim.state))
-               : base::sentence("{0} called {1} {2}", cluster.host(believer).name(), name,
-                                stateWord(claim.state));
+    return reporter == kNoHost
+               ? base::phrase("nobody ever called {0} {1}", name, statePhrase(assertion.state))
+               : base::phrase("{0} called {1} {2}", cluster.host(reporter).name(), name,
+                              statePhrase(assertion.state));
 }
 
-Refutation check(const Cluster& cluster, const Memory&, const MetaKnown& claim) {
-    const std::string& name = cluster.host(claim.subject).name();
-    for (const HostId id : observersOf(cluster, claim.observers, kNoHost)) {
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const MetaKnown& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    for (const HostId id : resolveObservers(cluster, assertion.observers, kNoHost)) {
         if (!cluster.host(id).running()) {
-            return base::sentence("{0} does not run", cluster.host(id).name());
+            return base::phrase("{0} does not run", cluster.host(id).name());
         }
         const auto member = cluster.host(id).node().find(name);
-        if (!member || base::asText(member->identity->meta()) != claim.meta) {
-            return base::sentence("{0} knows other metadata of {1}", cluster.host(id).name(), name);
+        if (!member || base::asText(member->identity->meta()) != assertion.meta) {
+            return base::phrase("{0} knows other metadata of {1}", cluster.host(id).name(), name);
         }
     }
     return std::nullopt;
 }
 
-Refutation check(const Cluster& cluster, const Memory&, const FalseDeathsAtMost& claim) {
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const FalseDeathsAtMost& assertion) {
     const std::uint64_t count = cluster.statistics().falseDeaths();
-    if (count <= claim.count) {
+    if (count <= assertion.count) {
         return std::nullopt;
     }
     return base::counted(count, "{0} death of a running node was declared",
                          "{0} deaths of running nodes were declared");
 }
 
-Refutation check(const Cluster& cluster, const Memory&, const FalseDeathsAtLeast& claim) {
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const FalseDeathsAtLeast& assertion) {
     const std::uint64_t count = cluster.statistics().falseDeaths();
-    if (count >= claim.count) {
+    if (count >= assertion.count) {
         return std::nullopt;
     }
     return base::counted(count, "only {0} death of a running node was declared",
                          "only {0} deaths of running nodes were declared");
 }
 
-Refutation check(const Cluster& cluster, const Memory&, const IncarnationKnown& claim) {
-    const std::string& name = cluster.host(claim.subject).name();
-    for (const HostId id : observersOf(cluster, claim.observers, kNoHost)) {
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const IncarnationKnown& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    for (const HostId id : resolveObservers(cluster, assertion.observers, kNoHost)) {
         const Host& observer = cluster.host(id);
         const auto member = observer.running() ? observer.node().find(name) : std::nullopt;
         const std::uint32_t incarnation = member ? member->incarnation : 0;
-        if (incarnation != claim.incarnation) {
-            return base::sentence("{0} knows {1} at incarnation {2}, not {3}", observer.name(),
-                                  name, incarnation, claim.incarnation);
+        if (incarnation != assertion.incarnation) {
+            return base::phrase("{0} knows {1} at incarnation {2}, not {3}", observer.name(), name,
+                                incarnation, assertion.incarnation);
         }
     }
     return std::nullopt;
 }
 
-Refutation check(const Cluster& cluster, const Memory& memory, const FirstSuspectedBy& claim) {
-    const std::string& name = cluster.host(claim.subject).name();
-    const HostId first = memory.firstAccuser(name);
-    if (first == claim.by) {
+AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
+                       const FirstSuspectedBy& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    const HostId first = history.firstSuspecter(name);
+    if (first == assertion.by) {
         return std::nullopt;
     }
-    return first == kNoHost ? base::sentence("no probe of {0} ever failed", name)
-                            : base::sentence("{0} was the first to probe {1} in vain",
-                                             cluster.host(first).name(), name);
+    return first == kNoHost ? base::phrase("no probe of {0} ever failed", name)
+                            : base::phrase("{0} was the first to probe {1} in vain",
+                                           cluster.host(first).name(), name);
 }
 
-Refutation check(const Cluster& cluster, const Memory& memory, const NacksReceived& claim) {
-    const std::string& name = cluster.host(claim.subject).name();
-    const swim::ProbeFailed* last = memory.lastFailure(name);
+AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
+                       const NacksReceived& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    const swim::ProbeFailed* last = history.lastFailure(name);
     if (last == nullptr) {
-        return base::sentence("no probe of {0} ever failed", name);
+        return base::phrase("no probe of {0} ever failed", name);
     }
-    if (last->nacksReceived == claim.received && last->nacksExpected == claim.expected) {
+    if (last->nacksReceived == assertion.received && last->nacksExpected == assertion.expected) {
         return std::nullopt;
     }
-    return base::sentence("{0} of {1} helpers sent a nack about {2}", last->nacksReceived,
-                          last->nacksExpected, name);
+    return base::phrase("{0} of {1} helpers sent a nack about {2}", last->nacksReceived,
+                        last->nacksExpected, name);
 }
 
-Refutation check(const Cluster& cluster, const Memory&, const HealthWithin& claim) {
-    const Host& host = cluster.host(claim.subject);
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const HealthWithin& assertion) {
+    const Host& host = cluster.host(assertion.subject);
     if (!host.running()) {
-        return base::sentence("{0} does not run", host.name());
+        return base::phrase("{0} does not run", host.name());
     }
-    const std::uint32_t score = host.node().clockwork().health;
-    if (score >= claim.least && score <= claim.most) {
+    const std::uint32_t score = host.node().timerSnapshot().health;
+    if (score >= assertion.min && score <= assertion.max) {
         return std::nullopt;
     }
-    return base::sentence("the health score of {0} is {1}", host.name(), score);
+    return base::phrase("the health score of {0} is {1}", host.name(), score);
 }
 
-Refutation check(const Cluster& cluster, const Memory&, const Running& claim) {
-    const HostTruth& truth = cluster.truth().host(claim.subject);
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&, const Running& assertion) {
+    const HostTruth& truth = cluster.truth().host(assertion.subject);
     return truth.running && !truth.paused
                ? std::nullopt
-               : std::optional(base::sentence("{0} does not run", truth.name));
+               : std::optional(base::phrase("{0} does not run", truth.name));
 }
 
-Refutation check(const Cluster& cluster, const Memory& memory, const MessageReached& claim) {
-    for (const HostId id : observersOf(cluster, claim.hosts, kNoHost)) {
-        if (!memory.heard(id, claim.text)) {
-            return base::sentence("{0} did not get \"{1}\"", cluster.host(id).name(), claim.text);
+AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
+                       const MessageReached& assertion) {
+    for (const HostId id : resolveObservers(cluster, assertion.hosts, kNoHost)) {
+        if (!history.hasReceived(id, assertion.text)) {
+            return base::phrase("{0} did not get \"{1}\"", cluster.host(id).name(), assertion.text);
         }
     }
     return std::nullopt;
@@ -169,54 +181,54 @@ Refutation check(const Cluster& cluster, const Memory& memory, const MessageReac
 
 }  // namespace
 
-void Memory::reported(const observe::Report& report) {
+void AssertionHistory::onEvent(const observe::EventRecord& report) {
     const auto* event = std::get_if<swim::Event>(&report.event);
     if (event == nullptr) {
         return;
     }
     if (const auto* message = std::get_if<swim::MessageReceived>(event)) {
-        m_heard.emplace(report.observer, std::string(base::asText(message->bytes)));
+        m_received.emplace(report.observer, std::string(base::asText(message->bytes)));
     } else if (const auto* suspected = std::get_if<swim::Suspected>(event)) {
-        m_believed.emplace(report.observer, suspected->member.name(), swim::State::Suspect);
+        m_reportedStates.emplace(report.observer, suspected->member.name(), swim::State::Suspect);
     } else if (const auto* died = std::get_if<swim::Died>(event)) {
-        m_believed.emplace(report.observer, died->member.name(), swim::State::Dead);
+        m_reportedStates.emplace(report.observer, died->member.name(), swim::State::Dead);
     } else if (const auto* left = std::get_if<swim::Left>(event)) {
-        m_believed.emplace(report.observer, left->member.name(), swim::State::Left);
+        m_reportedStates.emplace(report.observer, left->member.name(), swim::State::Left);
     } else if (const auto* joined = std::get_if<swim::Joined>(event)) {
-        m_believed.emplace(report.observer, joined->member.name(), swim::State::Alive);
+        m_reportedStates.emplace(report.observer, joined->member.name(), swim::State::Alive);
     } else if (const auto* failed = std::get_if<swim::ProbeFailed>(event)) {
-        m_firstAccusers.emplace(failed->node, report.observer);
+        m_firstSuspecters.emplace(failed->node, report.observer);
         m_failures.insert_or_assign(failed->node, *failed);
     }
 }
 
-void Memory::forget() {
-    m_believed.clear();
-    m_heard.clear();
-    m_firstAccusers.clear();
+void AssertionHistory::clear() {
+    m_reportedStates.clear();
+    m_received.clear();
+    m_firstSuspecters.clear();
     m_failures.clear();
 }
 
-HostId Memory::firstAccuser(const std::string& subject) const {
-    const auto found = m_firstAccusers.find(subject);
-    return found == m_firstAccusers.end() ? kNoHost : found->second;
+HostId AssertionHistory::firstSuspecter(const std::string& subject) const {
+    const auto found = m_firstSuspecters.find(subject);
+    return found == m_firstSuspecters.end() ? kNoHost : found->second;
 }
 
-const swim::ProbeFailed* Memory::lastFailure(const std::string& subject) const {
+const swim::ProbeFailed* AssertionHistory::lastFailure(const std::string& subject) const {
     const auto found = m_failures.find(subject);
     return found == m_failures.end() ? nullptr : &found->second;
 }
 
-bool needsMemory(const Claim& claim) {
-    return std::holds_alternative<EverBelieved>(claim) ||
-           std::holds_alternative<FirstSuspectedBy>(claim) ||
-           std::holds_alternative<NacksReceived>(claim) ||
-           std::holds_alternative<MessageReached>(claim);
+bool needsHistory(const ScriptAssertion& assertion) {
+    return std::holds_alternative<StateEverReported>(assertion) ||
+           std::holds_alternative<FirstSuspectedBy>(assertion) ||
+           std::holds_alternative<NacksReceived>(assertion) ||
+           std::holds_alternative<MessageReached>(assertion);
 }
 
-std::optional<base::Sentence> refute(const Cluster& cluster, const Memory& memory,
-                                     const Claim& claim) {
-    return std::visit([&](const auto& one) { return check(cluster, memory, one); }, claim);
+std::optional<base::Phrase> checkAssertion(const Cluster& cluster, const AssertionHistory& history,
+                                           const ScriptAssertion& assertion) {
+    return std::visit([&](const auto& item) { return check(cluster, history, item); }, assertion);
 }
 
 }  // namespace swimscope::sim

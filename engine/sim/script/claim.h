@@ -20,13 +20,13 @@ struct Converged {
 };
 /// What the observers (none named: all that run, `subject` aside) believe of a host. Nothing as the
 /// state: they have no row of it.
-struct Believed {
+struct StateReported {
     HostId subject = kNoHost;
     std::optional<swim::State> state;
     std::vector<HostId> observers;
 };
 /// Whether any of the observers ever reported this of a host, up to now.
-struct EverBelieved {
+struct StateEverReported {
     HostId subject = kNoHost;
     swim::State state = swim::State::Suspect;
     bool expected = true;
@@ -65,8 +65,8 @@ struct NacksReceived {
 /// The host's own health score, which is 0 when it is well, is at least `least` and at most `most`.
 struct HealthWithin {
     HostId subject = kNoHost;
-    std::uint32_t least = 0;
-    std::uint32_t most = 0;
+    std::uint32_t min = 0;
+    std::uint32_t max = 0;
 };
 /// Its process runs, and is not stopped.
 struct Running {
@@ -78,41 +78,42 @@ struct MessageReached {
     std::vector<HostId> hosts;
 };
 
-using Claim = std::variant<Converged, Believed, EverBelieved, MetaKnown, FalseDeathsAtMost,
-                           FalseDeathsAtLeast, IncarnationKnown, FirstSuspectedBy, NacksReceived,
-                           HealthWithin, Running, MessageReached>;
+using ScriptAssertion =
+    std::variant<Converged, StateReported, StateEverReported, MetaKnown, FalseDeathsAtMost,
+                 FalseDeathsAtLeast, IncarnationKnown, FirstSuspectedBy, NacksReceived,
+                 HealthWithin, Running, MessageReached>;
 
 /// Whether it can only be checked by whoever remembered the run.
-bool needsMemory(const Claim& claim);
+bool needsHistory(const ScriptAssertion& assertion);
 
 /// Remembers what claims about the past need.
-class Memory : public RunListener {
+class AssertionHistory : public RunListener {
 public:
-    void reported(const observe::Report& report) override;
+    void onEvent(const observe::EventRecord& report) override;
 
-    void forget();
+    void clear();
 
-    bool everBelieved(HostId observer, const std::string& subject, swim::State state) const {
-        return m_believed.contains({observer, subject, state});
+    bool wasEverReported(HostId observer, const std::string& subject, swim::State state) const {
+        return m_reportedStates.contains({observer, subject, state});
     }
-    bool heard(HostId host, const std::string& text) const {
-        return m_heard.contains({host, text});
+    bool hasReceived(HostId host, const std::string& text) const {
+        return m_received.contains({host, text});
     }
     /// Whose own probe of the subject failed first; kNoHost when none did.
-    HostId firstAccuser(const std::string& subject) const;
+    HostId firstSuspecter(const std::string& subject) const;
     /// The last probe of the subject that failed; null when none did.
     const swim::ProbeFailed* lastFailure(const std::string& subject) const;
 
 private:
-    std::set<std::tuple<HostId, std::string, swim::State>> m_believed;
-    std::set<std::pair<HostId, std::string>> m_heard;
+    std::set<std::tuple<HostId, std::string, swim::State>> m_reportedStates;
+    std::set<std::pair<HostId, std::string>> m_received;
     /// By subject.
-    std::map<std::string, HostId> m_firstAccusers;
+    std::map<std::string, HostId> m_firstSuspecters;
     std::map<std::string, swim::ProbeFailed> m_failures;
 };
 
 /// Nothing when the claim holds; else one sentence that says what is so instead.
-std::optional<base::Sentence> refute(const Cluster& cluster, const Memory& memory,
-                                     const Claim& claim);
+std::optional<base::Phrase> checkAssertion(const Cluster& cluster, const AssertionHistory& history,
+                                           const ScriptAssertion& assertion);
 
 }  // namespace swimscope::sim

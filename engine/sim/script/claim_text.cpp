@@ -9,84 +9,85 @@ namespace swimscope::sim {
 
 namespace {
 
-std::vector<HostId> readObservers(LineReader& words) {
-    if (!words.take("for") || words.take("all")) {
+std::vector<HostId> readObservers(TokenReader& reader) {
+    if (!reader.take("for") || reader.take("all")) {
         return {};
     }
-    return words.hosts();
+    return reader.hosts();
 }
 
-std::uint32_t smallNumber(LineReader& words) {
+std::uint32_t readUint32(TokenReader& reader) {
     return static_cast<std::uint32_t>(
-        std::min<std::uint64_t>(words.number(base::sentence("a number")), UINT32_MAX));
+        std::min<std::uint64_t>(reader.number(base::phrase("a number")), UINT32_MAX));
 }
 
-Claim readBelief(LineReader& words) {
-    const HostId subject = words.host();
-    if (words.take("meta")) {
-        return MetaKnown{subject, std::string(words.word(base::sentence("metadata"))),
-                         readObservers(words)};
+ScriptAssertion readHostAssertion(TokenReader& reader) {
+    const HostId subject = reader.host();
+    if (reader.take("meta")) {
+        return MetaKnown{subject, std::string(reader.token(base::phrase("metadata"))),
+                         readObservers(reader)};
     }
-    if (words.take("runs")) {
+    if (reader.take("runs")) {
         return Running{subject};
     }
-    if (words.take("incarnation")) {
-        const std::uint32_t incarnation = smallNumber(words);
-        return IncarnationKnown{subject, incarnation, readObservers(words)};
+    if (reader.take("incarnation")) {
+        const std::uint32_t incarnation = readUint32(reader);
+        return IncarnationKnown{subject, incarnation, readObservers(reader)};
     }
-    if (words.take("nacks")) {
-        const std::uint32_t received = smallNumber(words);
-        if (!words.take("of")) {
-            words.fail(base::sentence("nacks are counted: nacks 3 of 3"));
+    if (reader.take("nacks")) {
+        const std::uint32_t received = readUint32(reader);
+        if (!reader.take("of")) {
+            reader.fail(base::phrase("nacks are counted: nacks 3 of 3"));
         }
-        return NacksReceived{subject, received, smallNumber(words)};
+        return NacksReceived{subject, received, readUint32(reader)};
     }
-    if (words.take("health")) {
-        const bool atLeast = words.take("at-least");
-        const std::uint32_t score = smallNumber(words);
+    if (reader.take("health")) {
+        const bool atLeast = reader.take("at-least");
+        const std::uint32_t score = readUint32(reader);
         return HealthWithin{subject, score, atLeast ? UINT32_MAX : score};
     }
-    if (words.take("first-suspected-by")) {
-        return FirstSuspectedBy{subject, words.host()};
+    if (reader.take("first-suspected-by")) {
+        return FirstSuspectedBy{subject, reader.host()};
     }
-    const bool was = words.take("was");
-    if (was || words.take("never")) {
-        const auto state = words.state();
+    const bool was = reader.take("was");
+    if (was || reader.take("never")) {
+        const auto state = reader.state();
         if (!state) {
-            words.fail(base::sentence("\"gone\" can only be claimed of the present"));
+            reader.fail(base::phrase("\"gone\" can only be claimed of the present"));
         }
-        return EverBelieved{subject, state.value_or(swim::State::Dead), was, readObservers(words)};
+        return StateEverReported{subject, state.value_or(swim::State::Dead), was,
+                                 readObservers(reader)};
     }
-    const auto state = words.state();
-    return Believed{subject, state, readObservers(words)};
+    const auto state = reader.state();
+    return StateReported{subject, state, readObservers(reader)};
 }
 
 }  // namespace
 
-Claim readClaim(LineReader& words) {
-    if (words.take("converged")) {
+ScriptAssertion readAssertion(TokenReader& reader) {
+    if (reader.take("converged")) {
         return Converged{true};
     }
-    if (words.take("apart")) {
+    if (reader.take("apart")) {
         return Converged{false};
     }
-    if (words.take("false-deaths")) {
-        if (words.take("at-least")) {
-            return FalseDeathsAtLeast{words.number(base::sentence("a number"))};
+    if (reader.take("false-deaths")) {
+        if (reader.take("at-least")) {
+            return FalseDeathsAtLeast{reader.number(base::phrase("a number"))};
         }
-        if (!words.take("at-most")) {
-            words.fail(base::sentence("false-deaths are limited: false-deaths at-most 0"));
+        if (!reader.take("at-most")) {
+            reader.fail(base::phrase("false-deaths are limited: false-deaths at-most 0"));
         }
-        return FalseDeathsAtMost{words.number(base::sentence("a number"))};
+        return FalseDeathsAtMost{reader.number(base::phrase("a number"))};
     }
-    if (words.take("heard")) {
+    if (reader.take("heard")) {
         std::vector<HostId> hosts;
-        if (!words.take("all")) {
-            hosts = words.hosts();
+        if (!reader.take("all")) {
+            hosts = reader.hosts();
         }
-        return MessageReached{words.rest(), std::move(hosts)};
+        return MessageReached{reader.rest(), std::move(hosts)};
     }
-    return readBelief(words);
+    return readHostAssertion(reader);
 }
 
 }  // namespace swimscope::sim

@@ -6,6 +6,6 @@
 namespace swimscope::sim {
 
 /// Reads what stands behind "expect" in a script. Errors stay with the words.
-Claim readClaim(LineReader& words);
+ScriptAssertion readAssertion(TokenReader& reader);
 
 }  // namespace swimscope::sim

@@ -11,35 +11,36 @@
 namespace swimscope::sim {
 
 /// Selects a node.
-struct LookAt {
+struct SelectNodeCue {
     HostId host = kNoHost;
 };
 /// Shows what this node believes; kNoHost: what all say together.
-struct SeenBy {
+struct ViewpointCue {
     HostId host = kNoHost;
 };
-struct ShowView {
-    enum class View : std::uint8_t { Map, SpaceTime, Compare, Dissemination, Beliefs };
+struct ShowViewCue {
+    enum class View : std::uint8_t { Map, SpaceTime, Compare, Dissemination, MemberViews };
     View view = View::Map;
 };
 /// Virtual seconds per second.
-struct PlayAt {
+struct SpeedCue {
     double speed = 1;
 };
 /// Stops the run until a person goes on.
-struct StopHere {};
+struct PauseCue {};
 /// Marks from now on who has heard the last news about this node.
-struct MarkKnowers {
-    HostId about = kNoHost;
+struct HighlightInformedCue {
+    HostId subject = kNoHost;
 };
-using Cue = std::variant<LookAt, SeenBy, ShowView, PlayAt, StopHere, MarkKnowers>;
+using Cue = std::variant<SelectNodeCue, ViewpointCue, ShowViewCue, SpeedCue, PauseCue,
+                         HighlightInformedCue>;
 
 /// The first time that somebody comes to hold a node for this state; alive: after a doubt.
-struct Occasion {
+struct CueTrigger {
     HostId host = kNoHost;
     swim::State state = swim::State::Suspect;
 
-    bool operator==(const Occasion&) const = default;
+    bool operator==(const CueTrigger&) const = default;
 };
 
 }  // namespace swimscope::sim

@@ -10,63 +10,63 @@ namespace swimscope::sim {
 
 namespace {
 
-ShowView::View readView(LineReader& words) {
-    using View = ShowView::View;
+ShowViewCue::View readView(TokenReader& reader) {
+    using View = ShowViewCue::View;
     static constexpr std::pair<std::string_view, View> kViews[] = {
         {"map", View::Map},
         {"space-time", View::SpaceTime},
         {"compare", View::Compare},
         {"dissemination", View::Dissemination},
-        {"beliefs", View::Beliefs}};
+        {"beliefs", View::MemberViews}};
     for (const auto& [word, view] : kViews) {
-        if (words.take(word)) {
+        if (reader.take(word)) {
             return view;
         }
     }
-    words.fail(base::sentence("the views are map, space-time, compare, dissemination and beliefs"));
+    reader.fail(base::phrase("the views are map, space-time, compare, dissemination and beliefs"));
     return View::Map;
 }
 
-double readSpeed(LineReader& words) {
-    const std::string_view text = words.word(base::sentence("a speed"));
+double readSpeed(TokenReader& reader) {
+    const std::string_view text = reader.token(base::phrase("a speed"));
     const auto thousandths = readDuration(std::string(text) + "s");
     const double speed = thousandths ? base::toSeconds(*thousandths) : 0;
     if (speed < 0.1 || speed > 100) {
-        words.fail(base::sentence("a speed is a number from 0.1 to 100"));
+        reader.fail(base::phrase("a speed is a number from 0.1 to 100"));
     }
     return speed;
 }
 
 }  // namespace
 
-std::optional<Cue> readCue(LineReader& words) {
-    if (words.take("look")) {
-        return LookAt{words.host()};
+std::optional<Cue> readCue(TokenReader& reader) {
+    if (reader.take("look")) {
+        return SelectNodeCue{reader.host()};
     }
-    if (words.take("seen-by")) {
-        return SeenBy{words.take("all") ? kNoHost : words.host()};
+    if (reader.take("seen-by")) {
+        return ViewpointCue{reader.take("all") ? kNoHost : reader.host()};
     }
-    if (words.take("view")) {
-        return ShowView{readView(words)};
+    if (reader.take("view")) {
+        return ShowViewCue{readView(reader)};
     }
-    if (words.take("speed")) {
-        return PlayAt{readSpeed(words)};
+    if (reader.take("speed")) {
+        return SpeedCue{readSpeed(reader)};
     }
-    if (words.take("mark")) {
-        return MarkKnowers{words.host()};
+    if (reader.take("mark")) {
+        return HighlightInformedCue{reader.host()};
     }
     // With nodes behind it, it is done to them.
-    if (words.left() == 1 && words.take("pause")) {
-        return StopHere{};
+    if (reader.remaining() == 1 && reader.take("pause")) {
+        return PauseCue{};
     }
     return std::nullopt;
 }
 
-Occasion readOccasion(LineReader& words) {
-    const HostId host = words.host();
-    const auto state = words.state();
+CueTrigger readTrigger(TokenReader& reader) {
+    const HostId host = reader.host();
+    const auto state = reader.state();
     if (!state) {
-        words.fail(base::sentence("an event is a node and alive, suspect, dead or left"));
+        reader.fail(base::phrase("an event is a node and alive, suspect, dead or left"));
     }
     return {host, state.value_or(swim::State::Suspect)};
 }

@@ -9,8 +9,8 @@ namespace swimscope::sim {
 
 /// Reads what is shown from behind "at TIME" in a script; nothing when the words are about
 /// something else. Errors stay with the words.
-std::optional<Cue> readCue(LineReader& words);
+std::optional<Cue> readCue(TokenReader& reader);
 /// "n-0003 suspect"
-Occasion readOccasion(LineReader& words);
+CueTrigger readTrigger(TokenReader& reader);
 
 }  // namespace swimscope::sim

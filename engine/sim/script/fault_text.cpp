@@ -11,61 +11,61 @@ using NameOf = std::function<std::string(HostId)>;
 using Faults = std::vector<Fault>;
 
 template <typename T>
-Faults forEach(LineReader& words) {
+Faults readPerHost(TokenReader& reader) {
     Faults faults;
-    for (const HostId host : words.hosts()) {
+    for (const HostId host : reader.hosts()) {
         faults.push_back(T{host});
     }
     return faults;
 }
 
-Faults readRestart(LineReader& words) {
+Faults readRestart(TokenReader& reader) {
     Restart restart;
-    restart.host = words.host();
-    if (words.take("elsewhere")) {
+    restart.host = reader.host();
+    if (reader.take("elsewhere")) {
         restart.newAddress = true;
     }
-    if (words.take("called")) {
-        restart.nodeName = words.word(base::sentence("a name"));
+    if (reader.take("called")) {
+        restart.nodeName = reader.token(base::phrase("a name"));
     }
-    if (words.take("advertising")) {
-        restart.advertises = base::Endpoint::parse(words.word(base::sentence("an address")));
-        if (!restart.advertises) {
-            words.fail(base::sentence("an address is written as 10.0.0.3:7946"));
+    if (reader.take("advertising")) {
+        restart.advertiseAddress = base::Endpoint::parse(reader.token(base::phrase("an address")));
+        if (!restart.advertiseAddress) {
+            reader.fail(base::phrase("an address is written as 10.0.0.3:7946"));
         }
     }
-    if (words.take("meta")) {
-        restart.meta = base::toBytes(words.rest());
+    if (reader.take("meta")) {
+        restart.meta = base::toBytes(reader.rest());
     }
     return {restart};
 }
 
-Faults readLeave(LineReader& words) {
-    const auto hosts = words.hosts();
-    const bool stays = words.take("staying");
+Faults readLeave(TokenReader& reader) {
+    const auto hosts = reader.hosts();
+    const bool stays = reader.take("staying");
     Faults faults;
     for (const HostId host : hosts) {
-        faults.push_back(Leave{host, stays});
+        faults.push_back(LeaveGracefully{host, stays});
     }
     return faults;
 }
 
-Faults readDisable(LineReader& words, Disable::Part part) {
-    if (part != Disable::Part::Nothing && words.take("gossip")) {
+Faults readDisable(TokenReader& reader, Disable::Part part) {
+    if (part != Disable::Part::None && reader.take("gossip")) {
         part = Disable::Part::Gossip;
-    } else if (part != Disable::Part::Nothing && !words.take("streams")) {
-        words.fail(base::sentence("streams or gossip can be disabled"));
+    } else if (part != Disable::Part::None && !reader.take("streams")) {
+        reader.fail(base::phrase("streams or gossip can be disabled"));
     }
     Faults faults;
-    for (const HostId host : words.hosts()) {
+    for (const HostId host : reader.hosts()) {
         faults.push_back(Disable{host, part});
     }
     return faults;
 }
 
-Faults readSlow(LineReader& words) {
-    const auto hosts = words.hosts();
-    const Latency by = words.latency();
+Faults readSlow(TokenReader& reader) {
+    const auto hosts = reader.hosts();
+    const Latency by = reader.latency();
     Faults faults;
     for (const HostId host : hosts) {
         faults.push_back(Slow{host, by});
@@ -73,19 +73,19 @@ Faults readSlow(LineReader& words) {
     return faults;
 }
 
-Faults readSteady(LineReader& words) {
+Faults readSteady(TokenReader& reader) {
     Faults faults;
-    for (const HostId host : words.hosts()) {
+    for (const HostId host : reader.hosts()) {
         faults.push_back(Slow{host, {}});
         faults.push_back(Stutter{host, {}, {}});
     }
     return faults;
 }
 
-Faults readStutter(LineReader& words) {
-    const auto hosts = words.hosts();
-    const base::Duration blocked = words.duration();
-    const base::Duration open = words.duration();
+Faults readStutter(TokenReader& reader) {
+    const auto hosts = reader.hosts();
+    const base::Duration blocked = reader.duration();
+    const base::Duration open = reader.duration();
     Faults faults;
     for (const HostId host : hosts) {
         faults.push_back(Stutter{host, blocked, open});
@@ -93,105 +93,105 @@ Faults readStutter(LineReader& words) {
     return faults;
 }
 
-Faults readCut(LineReader& words) {
+Faults readCut(TokenReader& reader) {
     Cut cut;
-    cut.from = words.host();
-    cut.to = words.host();
-    cut.oneWay = words.take("one-way");
+    cut.from = reader.host();
+    cut.to = reader.host();
+    cut.oneWay = reader.take("one-way");
     return {cut};
 }
 
-Faults readMend(LineReader& words) {
-    Mend mend;
-    mend.from = words.host();
-    mend.to = words.host();
-    return {mend};
+Faults readRestoreLink(TokenReader& reader) {
+    RestoreLink restore;
+    restore.from = reader.host();
+    restore.to = reader.host();
+    return {restore};
 }
 
-Faults readPartition(LineReader& words) {
+Faults readPartition(TokenReader& reader) {
     Partition partition;
     do {
-        partition.groups.push_back(words.hosts());
-    } while (words.take("|"));
+        partition.groups.push_back(reader.hosts());
+    } while (reader.take("|"));
     return {partition};
 }
 
-Between readBetween(LineReader& words) {
-    Between where;
-    if (words.take("at")) {
-        where.from = words.host();
-        where.to = words.hostAhead() ? words.host() : kNoHost;
+LinkSelector readLinkSelector(TokenReader& reader) {
+    LinkSelector links;
+    if (reader.take("at")) {
+        links.from = reader.host();
+        links.to = reader.isHostNext() ? reader.host() : kNoHost;
     }
-    return where;
+    return links;
 }
 
-Faults readBlock(LineReader& words, bool on) {
+Faults readBlock(TokenReader& reader, bool on) {
     Block block;
-    block.on = on;
-    if (words.take("tcp")) {
-        block.what = Transport::Stream;
-    } else if (words.take("sends")) {
-        block.own = true;
-    } else if (!words.take("udp")) {
-        words.fail(base::sentence("udp, tcp or sends can be blocked"));
+    block.enabled = on;
+    if (reader.take("tcp")) {
+        block.transport = Transport::Stream;
+    } else if (reader.take("sends")) {
+        block.rejectLocally = true;
+    } else if (!reader.take("udp")) {
+        reader.fail(base::phrase("udp, tcp or sends can be blocked"));
     }
-    block.where = readBetween(words);
-    if (block.own && block.where.from == kNoHost) {
-        words.fail(base::sentence("it takes one node whose sends are blocked"));
+    block.links = readLinkSelector(reader);
+    if (block.rejectLocally && block.links.from == kNoHost) {
+        reader.fail(base::phrase("it takes one node whose sends are blocked"));
     }
     return {block};
 }
 
-Faults readReorder(LineReader& words) {
+Faults readReorder(TokenReader& reader) {
     SetReorder reorder;
-    reorder.share = words.share();
-    if (words.take("by")) {
-        reorder.by = words.duration();
+    reorder.probability = reader.probability();
+    if (reader.take("by")) {
+        reorder.maxDelay = reader.duration();
     }
-    reorder.where = readBetween(words);
+    reorder.links = readLinkSelector(reader);
     return {reorder};
 }
 
-Faults readAdd(LineReader& words) {
+Faults readAdd(TokenReader& reader) {
     AddHost add;
-    if (!words.done()) {
-        add.name = words.word(base::sentence("a name"));
+    if (!reader.atEnd()) {
+        add.name = reader.token(base::phrase("a name"));
     }
-    if (words.take("called")) {
-        add.namesake = words.host();
+    if (reader.take("called")) {
+        add.duplicateNameOf = reader.host();
     }
     return {std::move(add)};
 }
 
-Faults readJoin(LineReader& words) {
+Faults readJoin(TokenReader& reader) {
     JoinHosts join;
-    join.host = words.host();
-    if (words.take("through")) {
-        join.through = words.hosts();
+    join.host = reader.host();
+    if (reader.take("through")) {
+        join.seeds = reader.hosts();
     }
     return {join};
 }
 
-Faults readSend(LineReader& words, bool reliable) {
+Faults readSend(TokenReader& reader, bool reliable) {
     SendText send;
-    send.host = words.host();
-    send.to = words.host();
+    send.host = reader.host();
+    send.to = reader.host();
     send.reliable = reliable;
-    send.bytes = base::toBytes(words.rest());
+    send.bytes = base::toBytes(reader.rest());
     return {send};
 }
 
-Faults readKey(LineReader& words) {
+Faults readKey(TokenReader& reader) {
     RotateKey::Step step = RotateKey::Step::Add;
-    if (words.take("use")) {
+    if (reader.take("use")) {
         step = RotateKey::Step::Use;
-    } else if (words.take("remove")) {
+    } else if (reader.take("remove")) {
         step = RotateKey::Step::Remove;
-    } else if (!words.take("add")) {
-        words.fail(base::sentence("a key is added, used or removed: key add, key use, key remove"));
+    } else if (!reader.take("add")) {
+        reader.fail(base::phrase("a key is added, used or removed: key add, key use, key remove"));
     }
-    const auto hosts = words.hosts();
-    const base::Bytes key = words.hex();
+    const auto hosts = reader.hosts();
+    const base::Bytes key = reader.hex();
     Faults faults;
     for (const HostId host : hosts) {
         faults.push_back(RotateKey{host, step, key});
@@ -199,89 +199,88 @@ Faults readKey(LineReader& words) {
     return faults;
 }
 
-Faults readVerb(std::string_view verb, LineReader& words) {
-    if (verb == "kill") {
-        return forEach<Kill>(words);
-    } else if (verb == "pause") {
-        return forEach<Pause>(words);
-    } else if (verb == "resume") {
-        return forEach<Resume>(words);
-    } else if (verb == "leave") {
-        return readLeave(words);
-    } else if (verb == "restart") {
-        return readRestart(words);
-    } else if (verb == "slow") {
-        return readSlow(words);
-    } else if (verb == "stutter") {
-        return readStutter(words);
-    } else if (verb == "steady") {
-        return readSteady(words);
-    } else if (verb == "cut") {
-        return readCut(words);
-    } else if (verb == "mend") {
-        return readMend(words);
-    } else if (verb == "partition") {
-        return readPartition(words);
-    } else if (verb == "heal") {
+Faults readHostFault(std::string_view keyword, TokenReader& reader) {
+    if (keyword == "kill") {
+        return readPerHost<Kill>(reader);
+    } else if (keyword == "pause") {
+        return readPerHost<Pause>(reader);
+    } else if (keyword == "resume") {
+        return readPerHost<Resume>(reader);
+    } else if (keyword == "leave") {
+        return readLeave(reader);
+    } else if (keyword == "restart") {
+        return readRestart(reader);
+    } else if (keyword == "slow") {
+        return readSlow(reader);
+    } else if (keyword == "stutter") {
+        return readStutter(reader);
+    } else if (keyword == "steady") {
+        return readSteady(reader);
+    } else if (keyword == "cut") {
+        return readCut(reader);
+    } else if (keyword == "mend") {
+        return readRestoreLink(reader);
+    } else if (keyword == "partition") {
+        return readPartition(reader);
+    } else if (keyword == "heal") {
         return {Heal{}};
-    } else if (verb == "block" || verb == "unblock") {
-        return readBlock(words, verb == "block");
-    } else if (verb == "disable") {
-        return readDisable(words, Disable::Part::Streams);
-    } else if (verb == "enable") {
-        return readDisable(words, Disable::Part::Nothing);
+    } else if (keyword == "block" || keyword == "unblock") {
+        return readBlock(reader, keyword == "block");
+    } else if (keyword == "disable") {
+        return readDisable(reader, Disable::Part::Streams);
+    } else if (keyword == "enable") {
+        return readDisable(reader, Disable::Part::None);
     }
     return {};
 }
 
-Faults readOtherVerb(std::string_view verb, LineReader& words) {
-    if (verb == "loss") {
-        const double share = words.share();
-        return {SetLoss{readBetween(words), share}};
-    } else if (verb == "duplicate") {
-        const double share = words.share();
-        return {SetDuplicate{readBetween(words), share}};
-    } else if (verb == "latency") {
-        const Latency latency = words.latency();
-        return {SetLatency{readBetween(words), latency}};
-    } else if (verb == "reorder") {
-        return readReorder(words);
-    } else if (verb == "add") {
-        return readAdd(words);
-    } else if (verb == "join") {
-        return readJoin(words);
-    } else if (verb == "broadcast") {
-        const HostId host = words.host();
-        return {BroadcastText{host, base::toBytes(words.rest())}};
-    } else if (verb == "send") {
-        return readSend(words, /*reliable=*/true);
-    } else if (verb == "datagram") {
-        return readSend(words, /*reliable=*/false);
-    } else if (verb == "meta") {
-        const HostId host = words.host();
-        return {SetMeta{host, base::toBytes(words.rest())}};
-    } else if (verb == "key") {
-        return readKey(words);
+Faults readOtherFault(std::string_view keyword, TokenReader& reader) {
+    if (keyword == "loss") {
+        const double share = reader.probability();
+        return {SetLoss{readLinkSelector(reader), share}};
+    } else if (keyword == "duplicate") {
+        const double share = reader.probability();
+        return {SetDuplicate{readLinkSelector(reader), share}};
+    } else if (keyword == "latency") {
+        const Latency latency = reader.latency();
+        return {SetLatency{readLinkSelector(reader), latency}};
+    } else if (keyword == "reorder") {
+        return readReorder(reader);
+    } else if (keyword == "add") {
+        return readAdd(reader);
+    } else if (keyword == "join") {
+        return readJoin(reader);
+    } else if (keyword == "broadcast") {
+        const HostId host = reader.host();
+        return {BroadcastText{host, base::toBytes(reader.rest())}};
+    } else if (keyword == "send") {
+        return readSend(reader, /*reliable=*/true);
+    } else if (keyword == "datagram") {
+        return readSend(reader, /*reliable=*/false);
+    } else if (keyword == "meta") {
+        const HostId host = reader.host();
+        return {SetMeta{host, base::toBytes(reader.rest())}};
+    } else if (keyword == "key") {
+        return readKey(reader);
     }
-    words.fail(base::sentence("\"{0}\" is nothing that can be done", verb));
+    reader.fail(base::phrase("\"{0}\" is nothing that can be done", keyword));
     return {};
 }
 
-std::string shareText(double share) {
+std::string formatPercent(double share) {
     char text[32];
     std::snprintf(text, sizeof text, "%.9g%%", share * 100);
     return text;
 }
 
-struct Writer {
+struct FaultWriter {
     const NameOf& nameOf;
 
-    std::string where(const Between& between) const {
-        if (between.from == kNoHost) {
+    std::string formatLinks(const LinkSelector& links) const {
+        if (links.from == kNoHost) {
             return "";
         }
-        return " at " + nameOf(between.from) +
-               (between.to == kNoHost ? "" : " " + nameOf(between.to));
+        return " at " + nameOf(links.from) + (links.to == kNoHost ? "" : " " + nameOf(links.to));
     }
     std::string text(const base::Bytes& bytes) const { return std::string(base::asText(bytes)); }
 
@@ -291,24 +290,25 @@ struct Writer {
     std::string operator()(const Restart& fault) const {
         return "restart " + nameOf(fault.host) + (fault.newAddress ? " elsewhere" : "") +
                (fault.nodeName.empty() ? "" : " called " + fault.nodeName) +
-               (fault.advertises ? " advertising " + fault.advertises->toString() : "") +
+               (fault.advertiseAddress ? " advertising " + fault.advertiseAddress->toString()
+                                       : "") +
                (fault.meta ? " meta " + text(*fault.meta) : "");
     }
-    std::string operator()(const Leave& fault) const {
-        return "leave " + nameOf(fault.host) + (fault.stays ? " staying" : "");
+    std::string operator()(const LeaveGracefully& fault) const {
+        return "leave " + nameOf(fault.host) + (fault.keepRunning ? " staying" : "");
     }
     std::string operator()(const Slow& fault) const {
-        return "slow " + nameOf(fault.host) + " " + latencyText(fault.by);
+        return "slow " + nameOf(fault.host) + " " + formatLatency(fault.delay);
     }
     std::string operator()(const Stutter& fault) const {
-        return "stutter " + nameOf(fault.host) + " " + durationText(fault.blocked) + " " +
-               durationText(fault.open);
+        return "stutter " + nameOf(fault.host) + " " + formatScriptDuration(fault.blocked) + " " +
+               formatScriptDuration(fault.open);
     }
     std::string operator()(const Cut& fault) const {
         return "cut " + nameOf(fault.from) + " " + nameOf(fault.to) +
                (fault.oneWay ? " one-way" : "");
     }
-    std::string operator()(const Mend& fault) const {
+    std::string operator()(const RestoreLink& fault) const {
         return "mend " + nameOf(fault.from) + " " + nameOf(fault.to);
     }
     std::string operator()(const Partition& fault) const {
@@ -323,37 +323,37 @@ struct Writer {
     }
     std::string operator()(const Heal&) const { return "heal"; }
     std::string operator()(const Block& fault) const {
-        return std::string(fault.on ? "block " : "unblock ") +
-               (fault.own                           ? "sends"
-                : fault.what == Transport::Datagram ? "udp"
-                                                    : "tcp") +
-               where(fault.where);
+        return std::string(fault.enabled ? "block " : "unblock ") +
+               (fault.rejectLocally                      ? "sends"
+                : fault.transport == Transport::Datagram ? "udp"
+                                                         : "tcp") +
+               formatLinks(fault.links);
     }
     std::string operator()(const Disable& fault) const {
         const char* const kParts[] = {"enable ", "disable streams ", "disable gossip "};
         return kParts[static_cast<int>(fault.part)] + nameOf(fault.host);
     }
     std::string operator()(const SetLoss& fault) const {
-        return "loss " + shareText(fault.share) + where(fault.where);
+        return "loss " + formatPercent(fault.probability) + formatLinks(fault.links);
     }
     std::string operator()(const SetLatency& fault) const {
-        return "latency " + latencyText(fault.latency) + where(fault.where);
+        return "latency " + formatLatency(fault.latency) + formatLinks(fault.links);
     }
     std::string operator()(const SetDuplicate& fault) const {
-        return "duplicate " + shareText(fault.share) + where(fault.where);
+        return "duplicate " + formatPercent(fault.probability) + formatLinks(fault.links);
     }
     std::string operator()(const SetReorder& fault) const {
-        return "reorder " + shareText(fault.share) + " by " + durationText(fault.by) +
-               where(fault.where);
+        return "reorder " + formatPercent(fault.probability) + " by " +
+               formatScriptDuration(fault.maxDelay) + formatLinks(fault.links);
     }
     std::string operator()(const AddHost& fault) const {
         return (fault.name.empty() ? "add" : "add " + fault.name) +
-               (fault.namesake == kNoHost ? "" : " called " + nameOf(fault.namesake));
+               (fault.duplicateNameOf == kNoHost ? "" : " called " + nameOf(fault.duplicateNameOf));
     }
     std::string operator()(const JoinHosts& fault) const {
         std::string line = "join " + nameOf(fault.host);
-        for (std::size_t i = 0; i < fault.through.size(); ++i) {
-            line += (i == 0 ? " through " : " ") + nameOf(fault.through[i]);
+        for (std::size_t i = 0; i < fault.seeds.size(); ++i) {
+            line += (i == 0 ? " through " : " ") + nameOf(fault.seeds[i]);
         }
         return line;
     }
@@ -376,17 +376,17 @@ struct Writer {
 
 }  // namespace
 
-std::vector<Fault> readFaults(LineReader& words) {
-    const std::string_view verb = words.word(base::sentence("what happens"));
-    Faults faults = readVerb(verb, words);
+std::vector<Fault> readFaults(TokenReader& reader) {
+    const std::string_view keyword = reader.token(base::phrase("what happens"));
+    Faults faults = readHostFault(keyword, reader);
     if (faults.empty()) {
-        faults = readOtherVerb(verb, words);
+        faults = readOtherFault(keyword, reader);
     }
-    words.end();
+    reader.expectEnd();
     return faults;
 }
 
-std::string durationText(base::Duration duration) {
+std::string formatScriptDuration(base::Duration duration) {
     const std::int64_t ns = duration.count();
     constexpr std::pair<std::int64_t, const char*> kUnits[] = {
         {1'000'000'000, "s"}, {1'000'000, "ms"}, {1'000, "us"}, {1, "ns"}};
@@ -398,20 +398,22 @@ std::string durationText(base::Duration duration) {
     return "0";
 }
 
-std::string latencyText(const Latency& latency) {
+std::string formatLatency(const Latency& latency) {
     switch (latency.shape()) {
         case Latency::Shape::Constant:
             break;
         case Latency::Shape::Uniform:
-            return durationText(latency.low()) + ".." + durationText(latency.high());
+            return formatScriptDuration(latency.low()) + ".." +
+                   formatScriptDuration(latency.high());
         case Latency::Shape::Lognormal:
-            return durationText(latency.low()) + "~" + std::to_string(latency.sigmaPercent()) + "%";
+            return formatScriptDuration(latency.low()) + "~" +
+                   std::to_string(latency.sigmaPercent()) + "%";
     }
-    return durationText(latency.low());
+    return formatScriptDuration(latency.low());
 }
 
-std::string faultText(const Fault& fault, const NameOf& nameOf) {
-    return std::visit(Writer{nameOf}, fault);
+std::string formatFault(const Fault& fault, const NameOf& nameOf) {
+    return std::visit(FaultWriter{nameOf}, fault);
 }
 
 }  // namespace swimscope::sim

@@ -21,12 +21,12 @@ struct SourceLine {
 };
 
 /// A word with a language in brackets, "caption[zh_CN]", taken apart.
-struct Tagged {
+struct TaggedKeyword {
     std::string_view word;
     std::string language;
 };
 
-Tagged untag(std::string_view word) {
+TaggedKeyword splitLanguageTag(std::string_view word) {
     const auto bracket = word.find('[');
     if (bracket == std::string_view::npos || !word.ends_with(']')) {
         return {word, ""};
@@ -35,50 +35,50 @@ Tagged untag(std::string_view word) {
             std::string(word.substr(bracket + 1, word.size() - bracket - 2))};
 }
 
-class Reader {
+class ScriptParser {
 public:
-    explicit Reader(const ScriptOverrides& overrides) : m_overrides(overrides) {
-        m_script.cluster.node = ClusterOptions::simulated(swim::Timing::Lan);
+    explicit ScriptParser(const ScriptOverrides& overrides) : m_overrides(overrides) {
+        m_script.cluster.node = ClusterOptions::defaultNodeOptions(swim::Timing::Lan);
     }
 
     base::Result<Script> read(std::string_view text) {
         if (text.size() > kMaxScriptBytes) {
-            return base::Error{atLine(1, base::sentence("the script is longer than a megabyte"))};
+            return base::Error{atLine(1, base::phrase("the script is longer than a megabyte"))};
         }
         split(text);
         // Three times over the lines: how many hosts, what they are called, all the rest.
-        if (!pass(&Reader::readHead)) {
+        if (!runPass(&ScriptParser::readHeader)) {
             return base::Error{m_error};
         }
         m_script.cluster.nodes = m_overrides.nodes.value_or(m_script.cluster.nodes);
         m_script.cluster.seed = m_overrides.seed.value_or(m_script.cluster.seed);
         m_names = HostNames(m_script.cluster.nodes);
-        if (!pass(&Reader::readNewcomers)) {
+        if (!runPass(&ScriptParser::readAddedHosts)) {
             return base::Error{m_error};
         }
-        nameNewcomers();
-        if (!pass(&Reader::readRest)) {
+        nameAddedHosts();
+        if (!runPass(&ScriptParser::readBody)) {
             return base::Error{m_error};
         }
         std::stable_sort(m_script.entries.begin(), m_script.entries.end(),
                          [](const ScriptEntry& a, const ScriptEntry& b) { return a.at < b.at; });
         if (auto status = checkOptions(); !status) {
-            return base::Error{atLine(m_optionLine, status.error().sentence())};
+            return base::Error{atLine(m_optionLine, status.error().phrase())};
         }
         return std::move(m_script);
     }
 
 private:
-    using Read = void (Reader::*)(const SourceLine&, LineReader&);
+    using Read = void (ScriptParser::*)(const SourceLine&, TokenReader&);
 
     base::Status checkOptions() const {
         std::vector<swim::Options> all{m_script.cluster.node};
-        for (const auto& [host, options] : m_script.cluster.nodeOf) {
+        for (const auto& [host, options] : m_script.cluster.nodeOverrides) {
             all.push_back(options);
         }
         for (swim::Options& options : all) {
-            options.name = usualHostName(1);
-            options.advertise = addressNumber(1);
+            options.name = defaultHostName(1);
+            options.advertise = makeSimAddress(1);
             if (auto status = options.validate(); !status) {
                 return status;
             }
@@ -100,214 +100,215 @@ private:
         }
     }
 
-    bool pass(Read how) {
+    bool runPass(Read handler) {
         for (const SourceLine& line : m_lines) {
-            LineReader words(line.text, m_names);
-            (this->*how)(line, words);
-            if (words.error()) {
-                m_error = atLine(line.number, *words.error());
+            TokenReader reader(line.text, m_names);
+            (this->*handler)(line, reader);
+            if (reader.error()) {
+                m_error = atLine(line.number, *reader.error());
                 return false;
             }
         }
         return true;
     }
 
-    void readHead(const SourceLine& line, LineReader& words) {
-        const Tagged first = untag(words.word(base::sentence("a word")));
+    void readHeader(const SourceLine& line, TokenReader& reader) {
+        const TaggedKeyword first = splitLanguageTag(reader.token(base::phrase("a word")));
         if (first.word == "nodes") {
-            const std::uint64_t count = words.number(base::sentence("a number of nodes"));
+            const std::uint64_t count = reader.number(base::phrase("a number of nodes"));
             if (count < 1 || count > kMaxHosts) {
-                words.fail(base::sentence("a cluster has 1 to {0} nodes", kMaxHosts));
+                reader.fail(base::phrase("a cluster has 1 to {0} nodes", kMaxHosts));
             }
             m_script.cluster.nodes = count;
         } else if (first.word == "seed") {
-            m_script.cluster.seed = words.number(base::sentence("a seed"));
+            m_script.cluster.seed = reader.number(base::phrase("a seed"));
         } else if (first.word == "timing") {
-            readTiming(words);
+            readTiming(reader);
         } else if (first.word == "title") {
-            m_script.title[first.language] = words.rest();
+            m_script.title[first.language] = reader.rest();
         } else if (first.word == "start") {
-            m_script.cluster.converged = words.take("converged");
-            if (!m_script.cluster.converged && !words.take("cold")) {
-                words.fail(base::sentence("a cluster starts cold or converged"));
+            m_script.cluster.converged = reader.take("converged");
+            if (!m_script.cluster.converged && !reader.take("cold")) {
+                reader.fail(base::phrase("a cluster starts cold or converged"));
             }
         } else if (first.word == "run") {
-            m_script.duration = words.duration();
+            m_script.duration = reader.duration();
         } else {
             static_cast<void>(line);
             return;
         }
-        words.end();
+        reader.expectEnd();
     }
 
-    void readTiming(LineReader& words) {
-        if (words.take("lan")) {
-            m_script.cluster.node = ClusterOptions::simulated(swim::Timing::Lan);
-        } else if (words.take("wan")) {
-            m_script.cluster.node = ClusterOptions::simulated(swim::Timing::Wan);
-        } else if (words.take("local")) {
-            m_script.cluster.node = ClusterOptions::simulated(swim::Timing::Local);
+    void readTiming(TokenReader& reader) {
+        if (reader.take("lan")) {
+            m_script.cluster.node = ClusterOptions::defaultNodeOptions(swim::Timing::Lan);
+        } else if (reader.take("wan")) {
+            m_script.cluster.node = ClusterOptions::defaultNodeOptions(swim::Timing::Wan);
+        } else if (reader.take("local")) {
+            m_script.cluster.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
         } else {
-            words.fail(base::sentence("the timings are lan, wan and local"));
+            reader.fail(base::phrase("the timings are lan, wan and local"));
         }
     }
 
     /// Newcomers get their numbers in the order in which they appear in the run.
-    void readNewcomers(const SourceLine&, LineReader& words) {
-        if (!words.take("at")) {
+    void readAddedHosts(const SourceLine&, TokenReader& reader) {
+        if (!reader.take("at")) {
             return;
         }
-        const base::Duration at = words.duration();
-        if (words.take("add")) {
-            m_newcomers.emplace_back(at, words.done()
-                                             ? std::string()
-                                             : std::string(words.word(base::sentence("a name"))));
+        const base::Duration at = reader.duration();
+        if (reader.take("add")) {
+            m_addedHosts.emplace_back(at, reader.atEnd()
+                                              ? std::string()
+                                              : std::string(reader.token(base::phrase("a name"))));
         }
     }
 
-    void nameNewcomers() {
-        std::stable_sort(m_newcomers.begin(), m_newcomers.end(),
+    void nameAddedHosts() {
+        std::stable_sort(m_addedHosts.begin(), m_addedHosts.end(),
                          [](const auto& a, const auto& b) { return a.first < b.first; });
         auto id = static_cast<HostId>(m_script.cluster.nodes);
-        for (const auto& [at, name] : m_newcomers) {
+        for (const auto& [at, name] : m_addedHosts) {
             ++id;
-            m_names.add(name.empty() ? usualHostName(id) : name, id);
+            m_names.add(name.empty() ? defaultHostName(id) : name, id);
         }
     }
 
-    void readRest(const SourceLine& line, LineReader& words) {
-        const Tagged first = untag(words.word(base::sentence("a word")));
-        static constexpr std::string_view kHead[] = {"nodes", "seed",  "timing",
-                                                     "title", "start", "run"};
-        if (std::find(std::begin(kHead), std::end(kHead), first.word) != std::end(kHead)) {
+    void readBody(const SourceLine& line, TokenReader& reader) {
+        const TaggedKeyword first = splitLanguageTag(reader.token(base::phrase("a word")));
+        static constexpr std::string_view kHeaderKeywords[] = {"nodes", "seed",  "timing",
+                                                               "title", "start", "run"};
+        if (std::find(std::begin(kHeaderKeywords), std::end(kHeaderKeywords), first.word) !=
+            std::end(kHeaderKeywords)) {
             return;
         }
         if (first.word == "at") {
-            readAt(line, words);
+            readAt(line, reader);
         } else if (first.word == "when") {
-            readWhen(line, words);
+            readWhen(line, reader);
         } else if (first.word == "task") {
-            readTask(words, first.language);
+            readTask(reader, first.language);
         } else if (first.word == "done") {
-            readDone(words);
+            readDone(reader);
         } else if (first.word == "solve") {
-            readSolution(line, words);
+            readSolution(line, reader);
         } else if (first.word == "expect") {
-            readExpect(line, words);
+            readExpect(line, reader);
         } else if (first.word == "caption") {
-            readCaption(line, words, first.language);
+            readCaption(line, reader, first.language);
         } else if (first.word == "question") {
-            readQuestion(line, words, first.language);
+            readQuestion(line, reader, first.language);
         } else if (first.word == "choice" || first.word == "right") {
-            readChoice(words, first.word == "right", first.language);
+            readChoice(reader, first.word == "right", first.language);
         } else if (first.word == "because") {
-            readBecause(words, first.language);
+            readBecause(reader, first.language);
         } else if (first.word == "means") {
-            readMeans(line, words);
+            readMeans(line, reader);
         } else if (first.word == "answer") {
-            readAnswer(words);
+            readAnswer(reader);
         } else if (first.word == "option") {
-            readOption(line, words);
+            readOption(line, reader);
         } else if (first.word == "link") {
-            readLink(words);
+            readLink(reader);
         } else if (first.word == "secret") {
-            m_script.cluster.secrets.keys.push_back(words.hex());
-            words.end();
+            m_script.cluster.secrets.keys.push_back(reader.hex());
+            reader.expectEnd();
         } else if (first.word == "label") {
-            m_script.cluster.secrets.label = words.rest();
+            m_script.cluster.secrets.label = reader.rest();
         } else {
-            words.fail(base::sentence("no line begins with \"{0}\"", first.word));
+            reader.fail(base::phrase("no line begins with \"{0}\"", first.word));
         }
     }
 
-    void readAt(const SourceLine& line, LineReader& words) {
-        m_latest = base::Instant{words.duration()};
-        if (auto cue = readCue(words)) {
-            words.end();
-            m_script.entries.push_back({m_latest, line.number, *cue});
+    void readAt(const SourceLine& line, TokenReader& reader) {
+        m_lastTime = base::Instant{reader.duration()};
+        if (auto cue = readCue(reader)) {
+            reader.expectEnd();
+            m_script.entries.push_back({m_lastTime, line.number, *cue});
             return;
         }
-        for (Fault& fault : readFaults(words)) {
-            m_script.entries.push_back({m_latest, line.number, std::move(fault)});
+        for (Fault& fault : readFaults(reader)) {
+            m_script.entries.push_back({m_lastTime, line.number, std::move(fault)});
         }
     }
 
     /// Waits from the time of the last line above that has one.
-    void readWhen(const SourceLine& line, LineReader& words) {
-        const Occasion occasion = readOccasion(words);
-        const auto cue = readCue(words);
+    void readWhen(const SourceLine& line, TokenReader& reader) {
+        const CueTrigger trigger = readTrigger(reader);
+        const auto cue = readCue(reader);
         if (!cue) {
-            return words.fail(
-                base::sentence("only what is shown can wait for an event, not what is done"));
+            return reader.fail(
+                base::phrase("only what is shown can wait for an event, not what is done"));
         }
-        words.end();
-        m_script.entries.push_back({m_latest, line.number, *cue, occasion});
+        reader.expectEnd();
+        m_script.entries.push_back({m_lastTime, line.number, *cue, trigger});
     }
 
-    void readCaption(const SourceLine& line, LineReader& words, const std::string& language) {
-        std::optional<Occasion> occasion;
-        if (words.take("when")) {
-            occasion = readOccasion(words);
-        } else if (words.take("at")) {
-            m_latest = base::Instant{words.duration()};
+    void readCaption(const SourceLine& line, TokenReader& reader, const std::string& language) {
+        std::optional<CueTrigger> trigger;
+        if (reader.take("when")) {
+            trigger = readTrigger(reader);
+        } else if (reader.take("at")) {
+            m_lastTime = base::Instant{reader.duration()};
         } else {
-            words.fail(base::sentence(
+            reader.fail(base::phrase(
                 "a caption says when: caption at 5s TEXT, or caption when n-0003 suspect TEXT"));
         }
-        const std::string text = words.rest();
+        const std::string text = reader.rest();
         // A translation belongs to the caption of the same time before it.
         if (!language.empty() && !m_script.entries.empty()) {
             ScriptEntry& last = m_script.entries.back();
-            if (auto* caption = std::get_if<Caption>(&last.what);
-                caption != nullptr && last.at == m_latest && last.when == occasion &&
+            if (auto* caption = std::get_if<Caption>(&last.content);
+                caption != nullptr && last.at == m_lastTime && last.trigger == trigger &&
                 !caption->text.contains(language)) {
                 caption->text[language] = text;
                 return;
             }
         }
-        m_script.entries.push_back({m_latest, line.number, Caption{{{language, text}}}, occasion});
+        m_script.entries.push_back({m_lastTime, line.number, Caption{{{language, text}}}, trigger});
     }
 
-    Task* task(LineReader& words) {
+    Task* task(TokenReader& reader) {
         if (!m_script.task) {
-            words.fail(base::sentence("this stands below a task"));
+            reader.fail(base::phrase("this stands below a task"));
             return nullptr;
         }
         return &*m_script.task;
     }
 
-    void readTask(LineReader& words, const std::string& language) {
+    void readTask(TokenReader& reader, const std::string& language) {
         if (!m_script.task) {
             m_script.task.emplace();
         }
-        m_script.task->text[language] = words.rest();
+        m_script.task->text[language] = reader.rest();
     }
 
-    void readDone(LineReader& words) {
-        if (Task* task = this->task(words)) {
-            task->done.push_back(readClaim(words));
-            words.end();
+    void readDone(TokenReader& reader) {
+        if (Task* task = this->task(reader)) {
+            task->conditions.push_back(readAssertion(reader));
+            reader.expectEnd();
         }
     }
 
-    void readSolution(const SourceLine& line, LineReader& words) {
-        Task* task = this->task(words);
-        if (task == nullptr || !words.take("at")) {
-            return words.fail(base::sentence("a solution says when: solve at 5s kill n-0003"));
+    void readSolution(const SourceLine& line, TokenReader& reader) {
+        Task* task = this->task(reader);
+        if (task == nullptr || !reader.take("at")) {
+            return reader.fail(base::phrase("a solution says when: solve at 5s kill n-0003"));
         }
-        const base::Instant at{words.duration()};
-        for (Fault& fault : readFaults(words)) {
+        const base::Instant at{reader.duration()};
+        for (Fault& fault : readFaults(reader)) {
             task->solution.push_back({at, line.number, std::move(fault)});
         }
     }
 
-    void readQuestion(const SourceLine& line, LineReader& words, const std::string& language) {
-        if (!words.take("at")) {
-            words.fail(base::sentence("a question says when: question at 5s TEXT"));
+    void readQuestion(const SourceLine& line, TokenReader& reader, const std::string& language) {
+        if (!reader.take("at")) {
+            reader.fail(base::phrase("a question says when: question at 5s TEXT"));
         }
-        const base::Instant at{words.duration()};
-        m_latest = at;
-        const std::string text = words.rest();
+        const base::Instant at{reader.duration()};
+        m_lastTime = at;
+        const std::string text = reader.rest();
         if (Prediction* question = lastQuestion(); question != nullptr && !language.empty() &&
                                                    m_script.entries.back().at == at &&
                                                    !question->text.contains(language)) {
@@ -317,128 +318,128 @@ private:
         m_script.entries.push_back({at, line.number, Prediction{{{language, text}}, {}, at}});
     }
 
-    void readChoice(LineReader& words, bool right, const std::string& language) {
+    void readChoice(TokenReader& reader, bool correct, const std::string& language) {
         Prediction* question = lastQuestion();
         if (question == nullptr) {
-            return words.fail(base::sentence("a choice stands below its question"));
+            return reader.fail(base::phrase("a choice stands below its question"));
         }
-        const std::string text = words.rest();
+        const std::string text = reader.rest();
         if (!language.empty() && !question->choices.empty() &&
             !question->choices.back().text.contains(language)) {
             question->choices.back().text[language] = text;
             return;
         }
-        question->choices.push_back({{{language, text}}, right});
+        question->choices.push_back({{{language, text}}, correct});
     }
 
-    Prediction::Choice* lastChoice(LineReader& words) {
+    Prediction::Choice* lastChoice(TokenReader& reader) {
         Prediction* question = lastQuestion();
         if (question == nullptr || question->choices.empty()) {
-            words.fail(base::sentence("this stands below a choice"));
+            reader.fail(base::phrase("this stands below a choice"));
             return nullptr;
         }
         return &question->choices.back();
     }
 
-    void readBecause(LineReader& words, const std::string& language) {
-        if (Prediction::Choice* choice = lastChoice(words)) {
-            choice->because[language] = words.rest();
+    void readBecause(TokenReader& reader, const std::string& language) {
+        if (Prediction::Choice* choice = lastChoice(reader)) {
+            choice->explanation[language] = reader.rest();
         }
     }
 
-    void readMeans(const SourceLine& line, LineReader& words) {
-        if (Prediction::Choice* choice = lastChoice(words)) {
-            choice->means = readClaim(words);
+    void readMeans(const SourceLine& line, TokenReader& reader) {
+        if (Prediction::Choice* choice = lastChoice(reader)) {
+            choice->assertion = readAssertion(reader);
             choice->line = line.number;
-            words.end();
+            reader.expectEnd();
         }
     }
 
-    void readAnswer(LineReader& words) {
+    void readAnswer(TokenReader& reader) {
         Prediction* question = lastQuestion();
-        if (question == nullptr || !words.take("at")) {
-            return words.fail(
-                base::sentence("the time of an answer stands below its question: answer at 5s"));
+        if (question == nullptr || !reader.take("at")) {
+            return reader.fail(
+                base::phrase("the time of an answer stands below its question: answer at 5s"));
         }
-        const base::Instant at{words.duration()};
+        const base::Instant at{reader.duration()};
         if (at < m_script.entries.back().at) {
-            return words.fail(base::sentence("an answer comes after its question"));
+            return reader.fail(base::phrase("an answer comes after its question"));
         }
-        question->answered = at;
-        words.end();
+        question->answeredAt = at;
+        reader.expectEnd();
     }
 
     Prediction* lastQuestion() {
         return m_script.entries.empty() ? nullptr
-                                        : std::get_if<Prediction>(&m_script.entries.back().what);
+                                        : std::get_if<Prediction>(&m_script.entries.back().content);
     }
 
-    void readOption(const SourceLine& line, LineReader& words) {
-        const std::string_view name = words.word(base::sentence("the name of an option"));
+    void readOption(const SourceLine& line, TokenReader& reader) {
+        const std::string_view name = reader.token(base::phrase("the name of an option"));
         swim::Options changed = m_script.cluster.node;
-        if (!readOptionValue(changed, name, words)) {
-            return words.fail(base::sentence("there is no option \"{0}\"", name));
+        if (!readOptionValue(changed, name, reader)) {
+            return reader.fail(base::phrase("there is no option \"{0}\"", name));
         }
         m_optionLine = line.number;
-        if (!words.take("for")) {
+        if (!reader.take("for")) {
             m_script.cluster.node = std::move(changed);
-            return words.end();
+            return reader.expectEnd();
         }
         // Read again for each host, on top of what was set for it before.
-        for (const HostId host : words.hosts()) {
-            LineReader again(line.text, m_names);
+        for (const HostId host : reader.hosts()) {
+            TokenReader again(line.text, m_names);
             again.take("option");
             again.take(name);
             const auto [options, isNew] =
-                m_script.cluster.nodeOf.try_emplace(host, m_script.cluster.node);
+                m_script.cluster.nodeOverrides.try_emplace(host, m_script.cluster.node);
             readOptionValue(options->second, name, again);
         }
-        words.end();
+        reader.expectEnd();
     }
 
-    void readLink(LineReader& words) {
+    void readLink(TokenReader& reader) {
         Link& link = m_script.cluster.link;
-        if (words.take("latency")) {
-            link.latency = words.latency();
-        } else if (words.take("loss")) {
-            link.loss = words.share();
-        } else if (words.take("duplicate")) {
-            link.duplicate = words.share();
-        } else if (words.take("reorder")) {
-            link.reorder = words.share();
-            if (words.take("by")) {
-                link.reorderBy = words.duration();
+        if (reader.take("latency")) {
+            link.latency = reader.latency();
+        } else if (reader.take("loss")) {
+            link.loss = reader.probability();
+        } else if (reader.take("duplicate")) {
+            link.duplicate = reader.probability();
+        } else if (reader.take("reorder")) {
+            link.reorder = reader.probability();
+            if (reader.take("by")) {
+                link.reorderBy = reader.duration();
             }
         } else {
-            words.fail(base::sentence("links have latency, loss, duplicate and reorder"));
+            reader.fail(base::phrase("links have latency, loss, duplicate and reorder"));
         }
-        words.end();
+        reader.expectEnd();
     }
 
-    void readExpect(const SourceLine& line, LineReader& words) {
-        const bool timed = words.take("at");
-        const base::Instant at{timed ? words.duration() : base::Duration{}};
-        m_latest = timed ? at : m_latest;
-        ScriptEntry entry{at, line.number, readClaim(words)};
-        words.end();
-        (timed ? m_script.entries : m_script.atTheEnd).push_back(std::move(entry));
+    void readExpect(const SourceLine& line, TokenReader& reader) {
+        const bool timed = reader.take("at");
+        const base::Instant at{timed ? reader.duration() : base::Duration{}};
+        m_lastTime = timed ? at : m_lastTime;
+        ScriptEntry entry{at, line.number, readAssertion(reader)};
+        reader.expectEnd();
+        (timed ? m_script.entries : m_script.finalAssertions).push_back(std::move(entry));
     }
 
     ScriptOverrides m_overrides;
     Script m_script;
     HostNames m_names{0};
     std::vector<SourceLine> m_lines;
-    std::vector<std::pair<base::Duration, std::string>> m_newcomers;
+    std::vector<std::pair<base::Duration, std::string>> m_addedHosts;
     std::size_t m_optionLine = 0;
     /// Of the line read last that has a time.
-    base::Instant m_latest{};
-    base::Sentence m_error;
+    base::Instant m_lastTime{};
+    base::Phrase m_error;
 };
 
 }  // namespace
 
 base::Result<Script> readScript(std::string_view text, const ScriptOverrides& overrides) {
-    return Reader(overrides).read(text);
+    return ScriptParser(overrides).read(text);
 }
 
 }  // namespace swimscope::sim

@@ -20,28 +20,28 @@
 namespace swimscope::sim {
 
 /// A text by language: "" is English, "zh_CN" simplified Chinese.
-using Texts = std::map<std::string, std::string>;
+using Translations = std::map<std::string, std::string>;
 
 /// Said to the audience while the run goes on.
 struct Caption {
-    Texts text;
+    Translations text;
 };
 /// Asked before what it asks about happens.
 struct Prediction {
     struct Choice {
-        Texts text;
-        bool right = false;
+        Translations text;
+        bool correct = false;
         /// Why it is right, or what is wrong with it.
-        Texts because = {};
+        Translations explanation = {};
         /// What would be so if it were right, when the question is answered.
-        std::optional<Claim> means = std::nullopt;
+        std::optional<ScriptAssertion> assertion = std::nullopt;
         /// Where `means` stands, counted from 1.
         std::size_t line = 0;
     };
-    Texts text;
+    Translations text;
     std::vector<Choice> choices;
     /// When what happens has answered it.
-    base::Instant answered{};
+    base::Instant answeredAt{};
 };
 
 /// One line of a script that happens at a time.
@@ -49,29 +49,29 @@ struct ScriptEntry {
     base::Instant at{};
     /// Counted from 1.
     std::size_t line = 0;
-    std::variant<Fault, Caption, Prediction, Claim, Cue> what;
+    std::variant<Fault, Caption, Prediction, ScriptAssertion, Cue> content;
     /// Captions and cues may wait for what the run brings; then `at` is when the waiting begins.
-    std::optional<Occasion> when = std::nullopt;
+    std::optional<CueTrigger> trigger = std::nullopt;
 };
 
 /// What the audience is asked to do by itself when the run has come to its end.
 struct Task {
-    Texts text;
+    Translations text;
     /// All hold when it is done. Claims about the past are about the time since it was set.
-    std::vector<Claim> done;
+    std::vector<ScriptAssertion> conditions;
     /// One way to do it, with times counted from the end of the run.
     std::vector<ScriptEntry> solution;
 };
 
 struct Script {
-    Texts title;
+    Translations title;
     /// Nodes, seed, options, links, start: everything that is decided before the run.
     ClusterOptions cluster;
     base::Duration duration = std::chrono::seconds(60);
     /// In order of time, and of the text where times are equal.
     std::vector<ScriptEntry> entries;
     /// Claims about the end of the run.
-    std::vector<ScriptEntry> atTheEnd;
+    std::vector<ScriptEntry> finalAssertions;
     std::optional<Task> task = std::nullopt;
 };
 

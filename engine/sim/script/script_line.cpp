@@ -17,11 +17,11 @@ constexpr char kAtLine[] = "line {0}: {1}";
 
 }  // namespace
 
-base::Sentence atLine(std::size_t line, const base::Sentence& what) {
-    return base::sentence("line {0}: {1}", line, what);
+base::Phrase atLine(std::size_t line, const base::Phrase& description) {
+    return base::phrase("line {0}: {1}", line, description);
 }
 
-base::Sentence withoutLine(const base::Sentence& error) {
+base::Phrase withoutLine(const base::Phrase& error) {
     return !error.empty() && std::string_view(error.key()) == kAtLine ? error.arguments()[1].nested
                                                                       : error;
 }
@@ -35,12 +35,12 @@ HostId HostNames::find(std::string_view name) const {
     }
     const auto number = readNumber(name.substr(2));
     // Written with exactly as many zeros as hosts are named with.
-    const bool usual = name.size() == 6 || name[2] != '0';
-    return number && usual && *number >= 1 && *number <= m_count ? static_cast<HostId>(*number)
-                                                                 : kNoHost;
+    const bool canonical = name.size() == 6 || name[2] != '0';
+    return number && canonical && *number >= 1 && *number <= m_count ? static_cast<HostId>(*number)
+                                                                     : kNoHost;
 }
 
-LineReader::LineReader(std::string_view line, const HostNames& names)
+TokenReader::TokenReader(std::string_view line, const HostNames& names)
     : m_line(line), m_names(names) {
     std::size_t i = 0;
     while (i < line.size()) {
@@ -52,100 +52,100 @@ LineReader::LineReader(std::string_view line, const HostNames& names)
         while (i < line.size() && !isBlank(line[i])) {
             ++i;
         }
-        m_words.push_back(line.substr(start, i - start));
+        m_tokens.push_back(line.substr(start, i - start));
     }
 }
 
-bool LineReader::take(std::string_view word) {
-    if (peek() != word || done()) {
+bool TokenReader::take(std::string_view expected) {
+    if (peek() != expected || atEnd()) {
         return false;
     }
     ++m_next;
     return true;
 }
 
-std::string_view LineReader::word(const base::Sentence& what) {
-    if (done()) {
-        fail(base::sentence("here {0} is missing", what));
+std::string_view TokenReader::token(const base::Phrase& description) {
+    if (atEnd()) {
+        fail(base::phrase("here {0} is missing", description));
         return {};
     }
-    return m_words[m_next++];
+    return m_tokens[m_next++];
 }
 
-std::string LineReader::rest() {
-    if (done()) {
-        fail(base::sentence("a text is missing"));
+std::string TokenReader::rest() {
+    if (atEnd()) {
+        fail(base::phrase("a text is missing"));
         return {};
     }
-    const auto from = static_cast<std::size_t>(m_words[m_next].data() - m_line.data());
-    const auto& last = m_words.back();
-    const auto end = static_cast<std::size_t>(last.data() - m_line.data()) + last.size();
-    m_next = m_words.size();
-    return std::string(m_line.substr(from, end - from));
+    const auto from = static_cast<std::size_t>(m_tokens[m_next].data() - m_line.data());
+    const auto& last = m_tokens.back();
+    const auto expectEnd = static_cast<std::size_t>(last.data() - m_line.data()) + last.size();
+    m_next = m_tokens.size();
+    return std::string(m_line.substr(from, expectEnd - from));
 }
 
-base::Duration LineReader::duration() {
-    const std::string_view text = word(base::sentence("a time"));
+base::Duration TokenReader::duration() {
+    const std::string_view text = token(base::phrase("a time"));
     const auto read = readDuration(text);
     if (!read) {
-        fail(base::sentence("\"{0}\" is no time such as 500ms, 90s or 5m", text));
+        fail(base::phrase("\"{0}\" is no time such as 500ms, 90s or 5m", text));
     }
     return read.value_or(base::Duration{});
 }
 
-double LineReader::share() {
-    const std::string_view text = word(base::sentence("a share"));
-    const auto read = readShare(text);
+double TokenReader::probability() {
+    const std::string_view text = token(base::phrase("a share"));
+    const auto read = readProbability(text);
     if (!read) {
-        fail(base::sentence("\"{0}\" is no share such as 5%", text));
+        fail(base::phrase("\"{0}\" is no share such as 5%", text));
     }
     return read.value_or(0);
 }
 
-std::uint64_t LineReader::number(const base::Sentence& what) {
-    const std::string_view text = word(what);
+std::uint64_t TokenReader::number(const base::Phrase& description) {
+    const std::string_view text = token(description);
     const auto read = readNumber(text);
     if (!read) {
-        fail(base::sentence("\"{0}\" is not {1}", text, what));
+        fail(base::phrase("\"{0}\" is not {1}", text, description));
     }
     return read.value_or(0);
 }
 
-Latency LineReader::latency() {
-    const std::string_view text = word(base::sentence("a latency"));
+Latency TokenReader::latency() {
+    const std::string_view text = token(base::phrase("a latency"));
     const auto dots = text.find("..");
-    const auto wave = text.find('~');
+    const auto tilde = text.find('~');
     if (dots != std::string_view::npos) {
         const auto from = readDuration(text.substr(0, dots));
         const auto to = readDuration(text.substr(dots + 2));
         if (from && to) {
             return Latency::uniform(*from, *to);
         }
-    } else if (wave != std::string_view::npos) {
-        const auto median = readDuration(text.substr(0, wave));
-        const auto sigma = readShare(text.substr(wave + 1));
+    } else if (tilde != std::string_view::npos) {
+        const auto median = readDuration(text.substr(0, tilde));
+        const auto sigma = readProbability(text.substr(tilde + 1));
         if (median && sigma) {
             return Latency::lognormal(*median,
                                       static_cast<std::uint32_t>(std::lround(*sigma * 100)));
         }
-    } else if (const auto always = readDuration(text)) {
-        return Latency::constant(*always);
+    } else if (const auto value = readDuration(text)) {
+        return Latency::constant(*value);
     }
-    fail(base::sentence("\"{0}\" is no latency such as 5ms, 1ms..5ms or 5ms~40%", text));
+    fail(base::phrase("\"{0}\" is no latency such as 5ms, 1ms..5ms or 5ms~40%", text));
     return {};
 }
 
-HostId LineReader::host() {
-    const std::string_view text = word(base::sentence("a node"));
+HostId TokenReader::host() {
+    const std::string_view text = token(base::phrase("a node"));
     const HostId id = m_names.find(text);
     if (id == kNoHost) {
-        fail(base::sentence("there is no node \"{0}\"", text));
+        fail(base::phrase("there is no node \"{0}\"", text));
         return 1;
     }
     return id;
 }
 
-bool LineReader::appendHosts(std::string_view text, std::vector<HostId>& into) const {
+bool TokenReader::appendHosts(std::string_view text, std::vector<HostId>& into) const {
     if (text == "all") {
         for (HostId id = 1; id <= m_names.count(); ++id) {
             into.push_back(id);
@@ -165,36 +165,36 @@ bool LineReader::appendHosts(std::string_view text, std::vector<HostId>& into) c
     return true;
 }
 
-bool LineReader::hostAhead() const {
+bool TokenReader::isHostNext() const {
     std::vector<HostId> ignored;
-    return !done() && appendHosts(peek(), ignored);
+    return !atEnd() && appendHosts(peek(), ignored);
 }
 
-std::vector<HostId> LineReader::hosts() {
+std::vector<HostId> TokenReader::hosts() {
     std::vector<HostId> all;
-    while (!done() && appendHosts(peek(), all)) {
+    while (!atEnd() && appendHosts(peek(), all)) {
         ++m_next;
     }
     if (all.empty()) {
-        fail(done() ? base::sentence("a node is missing")
-                    : base::sentence("there is no node \"{0}\"", peek()));
+        fail(atEnd() ? base::phrase("a node is missing")
+                     : base::phrase("there is no node \"{0}\"", peek()));
         all.push_back(1);
     }
     return all;
 }
 
-base::Bytes LineReader::hex() {
-    const std::string_view text = word(base::sentence("a key in hexadecimal"));
+base::Bytes TokenReader::hex() {
+    const std::string_view text = token(base::phrase("a key in hexadecimal"));
     base::Bytes bytes;
     if (!base::fromHex(text, bytes) ||
         (bytes.size() != 16 && bytes.size() != 24 && bytes.size() != 32)) {
-        fail(base::sentence("a key is 16, 24 or 32 bytes in hexadecimal"));
+        fail(base::phrase("a key is 16, 24 or 32 bytes in hexadecimal"));
     }
     return bytes;
 }
 
-std::optional<swim::State> LineReader::state() {
-    const std::string_view text = word(base::sentence("a state"));
+std::optional<swim::State> TokenReader::state() {
+    const std::string_view text = token(base::phrase("a state"));
     for (const swim::State state :
          {swim::State::Alive, swim::State::Suspect, swim::State::Dead, swim::State::Left}) {
         if (text == swim::stateName(state)) {
@@ -202,20 +202,20 @@ std::optional<swim::State> LineReader::state() {
         }
     }
     if (text != "gone") {
-        fail(base::sentence("\"{0}\" is none of alive, suspect, dead, left, gone", text));
+        fail(base::phrase("\"{0}\" is none of alive, suspect, dead, left, gone", text));
     }
     return std::nullopt;
 }
 
-void LineReader::fail(base::Sentence why) {
+void TokenReader::fail(base::Phrase message) {
     if (!m_error) {
-        m_error = std::move(why);
+        m_error = std::move(message);
     }
 }
 
-void LineReader::end() {
-    if (!done()) {
-        fail(base::sentence("\"{0}\" is too much here", peek()));
+void TokenReader::expectEnd() {
+    if (!atEnd()) {
+        fail(base::phrase("\"{0}\" is too much here", peek()));
     }
 }
 

@@ -30,52 +30,52 @@ private:
 };
 
 /// "line 12: there is no node "n-0900"".
-base::Sentence atLine(std::size_t line, const base::Sentence& what);
+base::Phrase atLine(std::size_t line, const base::Phrase& description);
 /// What went wrong, for whoever sees no lines.
-base::Sentence withoutLine(const base::Sentence& error);
+base::Phrase withoutLine(const base::Phrase& error);
 
 /// The words of one line, taken from the left. Reading something that is not there makes an error,
 /// the first of which is kept; whoever reads on gets harmless values.
-class LineReader {
+class TokenReader {
 public:
-    LineReader(std::string_view line, const HostNames& names);
+    TokenReader(std::string_view line, const HostNames& names);
 
-    bool done() const { return m_next >= m_words.size(); }
+    bool atEnd() const { return m_next >= m_tokens.size(); }
     /// Words that have not been taken.
-    std::size_t left() const { return m_words.size() - std::min(m_next, m_words.size()); }
+    std::size_t remaining() const { return m_tokens.size() - std::min(m_next, m_tokens.size()); }
     /// The next word when it is `word`, taken.
-    bool take(std::string_view word);
-    std::string_view peek() const { return done() ? std::string_view() : m_words[m_next]; }
+    bool take(std::string_view expected);
+    std::string_view peek() const { return atEnd() ? std::string_view() : m_tokens[m_next]; }
     /// Any word; `what` says what was wanted.
-    std::string_view word(const base::Sentence& what);
+    std::string_view token(const base::Phrase& description);
     /// All that is left of the line, as it was typed.
     std::string rest();
 
     base::Duration duration();
-    double share();
-    std::uint64_t number(const base::Sentence& what);
+    double probability();
+    std::uint64_t number(const base::Phrase& description);
     /// "5ms", "1ms..5ms" (uniform) or "5ms~40%" (lognormal).
     Latency latency();
     HostId host();
     /// One host or more: "n-0001", "n-0003..n-0006", "all". Stops at a word that is no host.
     std::vector<HostId> hosts();
-    bool hostAhead() const;
+    bool isHostNext() const;
     base::Bytes hex();
     std::optional<swim::State> state();
 
-    void fail(base::Sentence why);
+    void fail(base::Phrase message);
     /// Fails when words are left.
-    void end();
-    const std::optional<base::Sentence>& error() const { return m_error; }
+    void expectEnd();
+    const std::optional<base::Phrase>& error() const { return m_error; }
 
 private:
-    bool appendHosts(std::string_view word, std::vector<HostId>& into) const;
+    bool appendHosts(std::string_view expected, std::vector<HostId>& into) const;
 
     std::string_view m_line;
     const HostNames& m_names;
-    std::vector<std::string_view> m_words;
+    std::vector<std::string_view> m_tokens;
     std::size_t m_next = 0;
-    std::optional<base::Sentence> m_error;
+    std::optional<base::Phrase> m_error;
 };
 
 }  // namespace swimscope::sim

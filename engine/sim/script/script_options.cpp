@@ -34,25 +34,25 @@ constexpr std::pair<std::string_view, bool swim::Options::*> kSwitchOptions[] = 
 
 }  // namespace
 
-bool readOptionValue(swim::Options& options, std::string_view name, LineReader& words) {
+bool readOptionValue(swim::Options& options, std::string_view name, TokenReader& reader) {
     for (const auto& [key, member] : kDurationOptions) {
         if (name == key) {
-            options.*member = words.duration();
+            options.*member = reader.duration();
             return true;
         }
     }
     for (const auto& [key, member] : kNumberOptions) {
         if (name == key) {
             options.*member = static_cast<std::uint32_t>(
-                std::min<std::uint64_t>(words.number(base::sentence("a number")), 1'000'000));
+                std::min<std::uint64_t>(reader.number(base::phrase("a number")), 1'000'000));
             return true;
         }
     }
     for (const auto& [key, member] : kSwitchOptions) {
         if (name == key) {
-            options.*member = words.take("yes");
-            if (!(options.*member) && !words.take("no")) {
-                words.fail(base::sentence("yes or no is missing"));
+            options.*member = reader.take("yes");
+            if (!(options.*member) && !reader.take("no")) {
+                reader.fail(base::phrase("yes or no is missing"));
             }
             return true;
         }
@@ -63,7 +63,7 @@ bool readOptionValue(swim::Options& options, std::string_view name, LineReader& 
 std::vector<std::pair<std::string, std::string>> optionValues(const swim::Options& options) {
     std::vector<std::pair<std::string, std::string>> values;
     for (const auto& [name, member] : kDurationOptions) {
-        values.emplace_back(name, durationText(options.*member));
+        values.emplace_back(name, formatScriptDuration(options.*member));
     }
     for (const auto& [name, member] : kNumberOptions) {
         values.emplace_back(name, std::to_string(options.*member));

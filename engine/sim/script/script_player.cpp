@@ -9,81 +9,82 @@ namespace swimscope::sim {
 
 ScriptPlayer::ScriptPlayer(Cluster& cluster, const Script& script)
     : m_cluster(cluster), m_script(script) {
-    if (remembers()) {
-        m_cluster.watch(&m_memory);
+    if (usesHistory()) {
+        m_cluster.addListener(&m_history);
     }
     if (m_script.task) {
-        m_cluster.watch(&m_sinceTask);
-        m_cluster.at(base::Instant(m_script.duration), [this] { m_sinceTask.forget(); });
+        m_cluster.addListener(&m_taskHistory);
+        m_cluster.at(base::Instant(m_script.duration), [this] { m_taskHistory.clear(); });
     }
     for (const ScriptEntry& entry : m_script.entries) {
-        const auto* question = std::get_if<Prediction>(&entry.what);
+        const auto* question = std::get_if<Prediction>(&entry.content);
         if (question == nullptr) {
-            m_cluster.at(entry.at, [this, &entry] { carryOut(entry); });
+            m_cluster.at(entry.at, [this, &entry] { execute(entry); });
         } else {
-            m_cluster.at(question->answered, [this, question] { judge(*question); });
+            m_cluster.at(question->answeredAt, [this, question] { checkPrediction(*question); });
         }
     }
 }
 
 ScriptPlayer::~ScriptPlayer() {
-    m_cluster.unwatch(&m_memory);
-    m_cluster.unwatch(&m_sinceTask);
+    m_cluster.removeListener(&m_history);
+    m_cluster.removeListener(&m_taskHistory);
 }
 
-bool ScriptPlayer::taskDone() const {
+bool ScriptPlayer::isTaskDone() const {
     return m_script.task && m_cluster.now() > base::Instant(m_script.duration) &&
-           std::none_of(m_script.task->done.begin(), m_script.task->done.end(),
-                        [this](const Claim& claim) {
-                            return refute(m_cluster, m_sinceTask, claim).has_value();
+           std::none_of(m_script.task->conditions.begin(), m_script.task->conditions.end(),
+                        [this](const ScriptAssertion& assertion) {
+                            return checkAssertion(m_cluster, m_taskHistory, assertion).has_value();
                         });
 }
 
-bool ScriptPlayer::remembers() const {
-    const auto asks = [](const ScriptEntry& entry) {
-        if (const auto* question = std::get_if<Prediction>(&entry.what)) {
+bool ScriptPlayer::usesHistory() const {
+    const auto entryNeedsHistory = [](const ScriptEntry& entry) {
+        if (const auto* question = std::get_if<Prediction>(&entry.content)) {
             return std::any_of(
                 question->choices.begin(), question->choices.end(),
-                [](const auto& one) { return one.means && needsMemory(*one.means); });
+                [](const auto& item) { return item.assertion && needsHistory(*item.assertion); });
         }
-        const auto* claim = std::get_if<Claim>(&entry.what);
-        return claim != nullptr && needsMemory(*claim);
+        const auto* assertion = std::get_if<ScriptAssertion>(&entry.content);
+        return assertion != nullptr && needsHistory(*assertion);
     };
-    return std::any_of(m_script.entries.begin(), m_script.entries.end(), asks) ||
-           std::any_of(m_script.atTheEnd.begin(), m_script.atTheEnd.end(), asks);
+    return std::any_of(m_script.entries.begin(), m_script.entries.end(), entryNeedsHistory) ||
+           std::any_of(m_script.finalAssertions.begin(), m_script.finalAssertions.end(),
+                       entryNeedsHistory);
 }
 
-void ScriptPlayer::carryOut(const ScriptEntry& entry) {
-    if (const auto* fault = std::get_if<Fault>(&entry.what)) {
+void ScriptPlayer::execute(const ScriptEntry& entry) {
+    if (const auto* fault = std::get_if<Fault>(&entry.content)) {
         if (const auto status = m_cluster.apply(*fault); !status) {
-            m_failures.push_back(atLine(entry.line, status.error().sentence()));
+            m_failures.push_back(atLine(entry.line, status.error().phrase()));
         }
-    } else if (const auto* claim = std::get_if<Claim>(&entry.what)) {
-        check(entry.line, *claim);
+    } else if (const auto* assertion = std::get_if<ScriptAssertion>(&entry.content)) {
+        check(entry.line, *assertion);
     }
 }
 
-void ScriptPlayer::check(std::size_t line, const Claim& claim) {
+void ScriptPlayer::check(std::size_t line, const ScriptAssertion& assertion) {
     ++m_checked;
-    if (const auto why = refute(m_cluster, m_memory, claim)) {
-        m_failures.push_back(atLine(line, *why));
+    if (const auto message = checkAssertion(m_cluster, m_history, assertion)) {
+        m_failures.push_back(atLine(line, *message));
     }
 }
 
-void ScriptPlayer::judge(const Prediction& question) {
+void ScriptPlayer::checkPrediction(const Prediction& question) {
     for (const Prediction::Choice& choice : question.choices) {
-        if (choice.means && choice.right) {
-            check(choice.line, *choice.means);
-        } else if (choice.means && !refute(m_cluster, m_memory, *choice.means)) {
+        if (choice.assertion && choice.correct) {
+            check(choice.line, *choice.assertion);
+        } else if (choice.assertion && !checkAssertion(m_cluster, m_history, *choice.assertion)) {
             m_failures.push_back(
-                atLine(choice.line, base::sentence("this is so, and the choice is not \"right\"")));
+                atLine(choice.line, base::phrase("this is so, and the choice is not \"right\"")));
         }
     }
 }
 
 void ScriptPlayer::finish() {
-    for (const ScriptEntry& entry : m_script.atTheEnd) {
-        check(entry.line, std::get<Claim>(entry.what));
+    for (const ScriptEntry& entry : m_script.finalAssertions) {
+        check(entry.line, std::get<ScriptAssertion>(entry.content));
     }
 }
 

@@ -23,25 +23,25 @@ public:
     void finish();
 
     /// Claims that did not hold and faults that could not be done: "line 12: ...".
-    const std::vector<base::Sentence>& failures() const { return m_failures; }
-    std::size_t claimsChecked() const { return m_checked; }
+    const std::vector<base::Phrase>& failures() const { return m_failures; }
+    std::size_t checkedCount() const { return m_checked; }
     /// The run has come to its end, and what its task asks for has been brought about since.
-    bool taskDone() const;
+    bool isTaskDone() const;
 
 private:
     /// Remembering costs; only claims about the past need it.
-    bool remembers() const;
-    void carryOut(const ScriptEntry& entry);
-    void check(std::size_t line, const Claim& claim);
+    bool usesHistory() const;
+    void execute(const ScriptEntry& entry);
+    void check(std::size_t line, const ScriptAssertion& assertion);
     /// The run must bear out the right choice, and none of the others.
-    void judge(const Prediction& question);
+    void checkPrediction(const Prediction& question);
 
     Cluster& m_cluster;
     const Script& m_script;
-    Memory m_memory;
+    AssertionHistory m_history;
     /// Of what happens since the task was set.
-    Memory m_sinceTask;
-    std::vector<base::Sentence> m_failures;
+    AssertionHistory m_taskHistory;
+    std::vector<base::Phrase> m_failures;
     std::size_t m_checked = 0;
 };
 

@@ -69,7 +69,7 @@ std::optional<base::Duration> readDuration(std::string_view text) {
     return std::nullopt;
 }
 
-std::optional<double> readShare(std::string_view text) {
+std::optional<double> readProbability(std::string_view text) {
     const bool percent = text.ends_with('%');
     const auto amount = readBillionths(percent ? text.substr(0, text.size() - 1) : text);
     if (!amount) {

@@ -17,12 +17,12 @@ using diagnosis::CauseCode;
 constexpr std::size_t kIncidentsPerQuiet = 10;
 
 /// Codes about a first contact, which the doctor examines: no incident of a cluster.
-constexpr CauseCode kLastOfClusters = CauseCode::Unread;
+constexpr CauseCode kLastClusterCause = CauseCode::Unreachable;
 
-std::vector<CauseCode> measurable(const DiagnosisStudyOptions& options) {
+std::vector<CauseCode> measurableCauses(const DiagnosisStudyOptions& options) {
     std::vector<CauseCode> causes;
     for (const Scenario& scenario : scenarios()) {
-        if (scenario.from <= options.contact &&
+        if (scenario.minMode <= options.mode &&
             (!options.cause || scenario.cause == *options.cause)) {
             causes.push_back(scenario.cause);
         }
@@ -30,10 +30,10 @@ std::vector<CauseCode> measurable(const DiagnosisStudyOptions& options) {
     return causes;
 }
 
-std::vector<CauseCode> missing(const DiagnosisStudyOptions& options) {
+std::vector<CauseCode> unmeasuredCauses(const DiagnosisStudyOptions& options) {
     std::vector<CauseCode> causes;
-    const auto seen = measurable(options);
-    for (std::size_t i = 0; i <= static_cast<std::size_t>(kLastOfClusters); ++i) {
+    const auto seen = measurableCauses(options);
+    for (std::size_t i = 0; i <= static_cast<std::size_t>(kLastClusterCause); ++i) {
         const auto cause = static_cast<CauseCode>(i);
         if ((!options.cause || cause == *options.cause) &&
             std::find(seen.begin(), seen.end(), cause) == seen.end()) {
@@ -44,13 +44,13 @@ std::vector<CauseCode> missing(const DiagnosisStudyOptions& options) {
 }
 
 /// Counts the incidents of one cause.
-class Tally {
+class CauseTally {
 public:
     void add(const IncidentResult& result) {
         m_cause.cause = *result.incident.cause;
         m_cause.score.add(result);
-        if (!result.namedFirst) {
-            ++m_instead[result.insteadFirst];
+        if (!result.rankedFirst) {
+            ++m_instead[result.rankedFirstInstead];
         }
         if (result.failed() && !m_cause.failure) {
             m_cause.failure = result.incident;
@@ -62,7 +62,7 @@ public:
         for (const auto& [name, times] : m_instead) {
             if (times > most) {
                 most = times;
-                cause.insteadFirst = name;
+                cause.rankedFirstInstead = name;
             }
         }
         return cause;
@@ -75,22 +75,22 @@ private:
 
 void playQuiet(const Incident& incident, DiagnosisStudy& study) {
     const IncidentResult result = playIncident(incident);
-    study.untrue += result.untrue;
+    study.falseFindings += result.falseFindings;
     study.memberHours += result.memberHours;
     study.all.harmfulAdvice += result.harmful;
     if (result.failed() && !study.quietFailure) {
         study.quietFailure = incident;
     }
-    if (result.mustNotBe()) {
-        study.mustNotBe.push_back(incident);
+    if (result.isCriticalFailure()) {
+        study.criticalFailures.push_back(incident);
     }
 }
 
 /// An incident of which no byte tells is replaced by another one.
-IncidentResult playSeen(Incident incident) {
+IncidentResult playObservable(Incident incident) {
     constexpr std::uint64_t kOtherSeeds = 1'000'000;
     IncidentResult result = playIncident(incident);
-    for (int tries = 0; result.unseen && tries < 20; ++tries) {
+    for (int tries = 0; result.unobservable && tries < 20; ++tries) {
         incident.seed += kOtherSeeds;
         result = playIncident(incident);
     }
@@ -98,10 +98,10 @@ IncidentResult playSeen(Incident incident) {
 }
 
 void sortWorstFirst(std::vector<DiagnosisStudy::Cause>& causes) {
-    const auto rank = [](const DiagnosisStudy::Cause& one) {
-        const DiagnosisScore& score = one.score;
-        return std::tuple(score.harmfulAdvice == 0, score.share(score.namedFirst),
-                          -score.share(score.silentlyHealthy), -score.share(score.noisy));
+    const auto rank = [](const DiagnosisStudy::Cause& item) {
+        const DiagnosisScore& score = item.score;
+        return std::tuple(score.harmfulAdvice == 0, score.fraction(score.rankedFirst),
+                          -score.fraction(score.silentlyHealthy), -score.fraction(score.noisy));
     };
     std::stable_sort(causes.begin(), causes.end(),
                      [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
@@ -111,48 +111,50 @@ void sortWorstFirst(std::vector<DiagnosisStudy::Cause>& causes) {
 
 void DiagnosisScore::add(const IncidentResult& result) {
     ++incidents;
-    namedFirst += result.namedFirst ? 1 : 0;
-    named += result.named ? 1 : 0;
-    noisy += result.untrue > 0 ? 1 : 0;
+    rankedFirst += result.rankedFirst ? 1 : 0;
+    identified += result.identified ? 1 : 0;
+    noisy += result.falseFindings > 0 ? 1 : 0;
     harmfulAdvice += result.harmful;
     silentlyHealthy += result.silent ? 1 : 0;
     seconds += result.seconds;
-    right += result.right;
-    touchedSeconds += result.touchedSeconds;
-    touchedRight += result.touchedRight;
+    correctSeconds += result.correctSeconds;
+    affectedSeconds += result.affectedSeconds;
+    affectedCorrectSeconds += result.affectedCorrectSeconds;
 }
 
-double DiagnosisScore::share(std::size_t count) const {
+double DiagnosisScore::fraction(std::size_t count) const {
     return incidents == 0 ? 0 : static_cast<double>(count) / static_cast<double>(incidents);
 }
 
-DiagnosisStudy studyDiagnosis(const DiagnosisStudyOptions& options, const StudyProgress& progress) {
+DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
+                                 const StudyProgress& progress) {
     DiagnosisStudy study;
     study.options = options;
-    const auto causes = options.quietOnly ? std::vector<CauseCode>{} : measurable(options);
-    study.notMeasured = options.quietOnly ? std::vector<CauseCode>{} : missing(options);
-    std::map<CauseCode, Tally> tallies;
-    const std::size_t wanted = options.each > 0
-                                   ? options.each * std::max<std::size_t>(1, causes.size())
-                                   : options.incidents;
-    for (std::size_t i = 0; i < wanted; ++i) {
-        const double done = static_cast<double>(i) / static_cast<double>(wanted);
+    const auto causes = options.quietOnly ? std::vector<CauseCode>{} : measurableCauses(options);
+    study.notMeasured = options.quietOnly ? std::vector<CauseCode>{} : unmeasuredCauses(options);
+    std::map<CauseCode, CauseTally> tallies;
+    const std::size_t total =
+        options.incidentsPerCause > 0
+            ? options.incidentsPerCause * std::max<std::size_t>(1, causes.size())
+            : options.incidents;
+    for (std::size_t i = 0; i < total; ++i) {
+        const double done = static_cast<double>(i) / static_cast<double>(total);
         if (options.quietOnly || (!options.cause && i % kIncidentsPerQuiet == 0)) {
             const std::size_t number = options.quietOnly ? i : i / kIncidentsPerQuiet;
             progress(done, "quiet");
-            playQuiet({std::nullopt, options.seed + number, options.contact}, study);
+            playQuiet({std::nullopt, options.seed + number, options.mode}, study);
         }
         if (causes.empty()) {
             continue;
         }
         const Incident incident{causes[i % causes.size()], options.seed + i / causes.size(),
-                                options.contact};
+                                options.mode};
         progress(done, incident.name());
-        const IncidentResult result = playSeen(incident);
+        const IncidentResult result = playObservable(incident);
         tallies[*incident.cause].add(result);
         study.all.add(result);
-        if (result.mustNotBe()) {
-            study.mustNotBe.push_back(result.incident);
+        if (result.isCriticalFailure()) {
+            study.criticalFailures.push_back(result.incident);
         }
     }
     for (const auto& [cause, tally] : tallies) {
@@ -165,10 +167,11 @@ DiagnosisStudy studyDiagnosis(const DiagnosisStudyOptions& options, const StudyP
 SymptomCounts countSymptoms(CauseCode cause) {
     SymptomCounts counts;
     counts.cause = cause;
-    for (std::uint64_t seed = 1; seed <= diagnosis::kLessons; ++seed) {
-        const auto shown = playIncident({cause, seed, ContactLevel::Tap, /*lesson=*/true}).symptoms;
-        for (std::size_t kind = 0; kind < shown.size(); ++kind) {
-            counts.showed[kind] += shown[kind] ? 1 : 0;
+    for (std::uint64_t seed = 1; seed <= diagnosis::kTrainingRuns; ++seed) {
+        const auto symptoms =
+            playIncident({cause, seed, AccessMode::Observe, /*training=*/true}).symptoms;
+        for (std::size_t kind = 0; kind < symptoms.size(); ++kind) {
+            counts.occurrences[kind] += symptoms[kind] ? 1 : 0;
         }
     }
     return counts;

@@ -25,16 +25,16 @@ using diagnosis::CauseCode;
 using diagnosis::Finding;
 using namespace std::chrono_literals;
 
-const base::Endpoint kOurAddress{base::IpAddress::v4(192, 0, 2, 1), 7946};
-constexpr base::Duration kEvery = 5s;
+const base::Endpoint kLocalAddress{base::IpAddress::v4(192, 0, 2, 1), 7946};
+constexpr base::Duration kPollInterval = 5s;
 /// One round of looking: the pause between two, and the time after which a silent member is given
 /// up.
-constexpr base::Duration kRound = kEvery + 3s;
+constexpr base::Duration kPollRoundTime = kPollInterval + 3s;
 /// How long the diagnosis is watched once it has to be right.
-constexpr base::Duration kScored = 30s;
+constexpr base::Duration kScoringTime = 30s;
 constexpr base::Duration kQuietTime = 10min;
 
-base::Duration between(base::Duration from, base::Duration to, base::Random& random) {
+base::Duration randomDuration(base::Duration from, base::Duration to, base::Random& random) {
     return Latency::uniform(from, to).draw(random);
 }
 
@@ -45,20 +45,20 @@ base::Duration detectionTime(const swim::Options& node, std::size_t members) {
            2 * swim::suspicionTimeout(node.suspicionMult, members, node.probeInterval);
 }
 
-std::uint64_t seedOf(const Incident& incident) {
-    constexpr std::uint64_t kLesson = 1u << 16;
+std::uint64_t deriveSeed(const Incident& incident) {
+    constexpr std::uint64_t kTrainingOffset = 1u << 16;
     const std::uint64_t cause =
         incident.cause ? static_cast<std::uint64_t>(*incident.cause) + 1 : 0;
-    return incident.seed * 0x9e3779b97f4a7c15u + cause + (incident.lesson ? kLesson : 0);
+    return incident.seed * 0x9e3779b97f4a7c15u + cause + (incident.training ? kTrainingOffset : 0);
 }
 
 /// Mostly small clusters, as most are.
 std::size_t drawSize(const Scenario& scenario, base::Random& random) {
     const std::uint64_t kind = random.below(10);
-    const std::size_t most = std::min<std::size_t>(scenario.most, kind < 6   ? 12
-                                                                  : kind < 9 ? 30
-                                                                             : 60);
-    return scenario.fewest + random.below(most - scenario.fewest + 1);
+    const std::size_t most = std::min<std::size_t>(scenario.maxNodes, kind < 6   ? 12
+                                                                      : kind < 9 ? 30
+                                                                                 : 60);
+    return scenario.minNodes + random.below(most - scenario.minNodes + 1);
 }
 
 /// Half of the clusters are Serf's, whose agents remember more than memberlist.
@@ -76,453 +76,461 @@ ClusterOptions drawCluster(const Scenario* scenario, base::Random& random) {
     options.converged = true;
     drawApplication(options, random);
     const std::uint64_t profile = random.below(10);
-    options.node = ClusterOptions::simulated(profile < 6   ? swim::Timing::Lan
-                                             : profile < 8 ? swim::Timing::Local
-                                                           : swim::Timing::Wan);
+    options.node = ClusterOptions::defaultNodeOptions(profile < 6   ? swim::Timing::Lan
+                                                      : profile < 8 ? swim::Timing::Local
+                                                                    : swim::Timing::Wan);
     if (profile >= 8) {
         options.link.latency = Latency::uniform(20ms, 80ms);
     }
     if (random.below(2) == 0) {
         options.link.loss = random.unit() * 0.02;
     }
-    if (scenario != nullptr && scenario->prepare != nullptr) {
-        scenario->prepare(options, random);
+    if (scenario != nullptr && scenario->configure != nullptr) {
+        scenario->configure(options, random);
     }
     return options;
 }
 
 /// Between the profiles, of a middle size, and without any loss.
-ClusterOptions drawLesson(const Scenario& scenario, base::Random& random) {
-    constexpr std::size_t kMost = 24;
+ClusterOptions drawTrainingCluster(const Scenario& scenario, base::Random& random) {
+    constexpr std::size_t kMaxNodes = 24;
     ClusterOptions options;
-    options.nodes =
-        scenario.fewest + random.below(std::min(scenario.most, kMost) - scenario.fewest + 1);
+    options.nodes = scenario.minNodes +
+                    random.below(std::min(scenario.maxNodes, kMaxNodes) - scenario.minNodes + 1);
     options.seed = random.next();
     options.converged = true;
     drawApplication(options, random);
-    options.node = ClusterOptions::simulated(swim::Timing::Lan);
-    options.node.probeInterval = between(600ms, 1800ms, random);
+    options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Lan);
+    options.node.probeInterval = randomDuration(600ms, 1800ms, random);
     options.node.probeTimeout = options.node.probeInterval * 2 / 5;
-    if (scenario.prepare != nullptr) {
-        scenario.prepare(options, random);
+    if (scenario.configure != nullptr) {
+        scenario.configure(options, random);
     }
     return options;
 }
 
-std::string clockText(base::Instant now) {
+std::string formatTimestamp(base::Instant now) {
     char text[32];
     std::snprintf(text, sizeof text, "%7.1f s  ", base::toSeconds(now.time_since_epoch()));
     return text;
 }
 
-std::string keyOf(const Finding& finding) {
+std::string findingKey(const Finding& finding) {
     return std::string(causeName(finding.cause)) + " " + finding.subject;
 }
 
-std::string saidOf(const diagnosis::MemberStatus& member) {
+std::string formatVerdict(const diagnosis::MemberStatus& member) {
     return std::string(diagnosis::verdictName(member.verdict())) +
-           (member.judgement().disputed ? ", disputed" : "");
+           (member.nodeVerdict().disputed ? ", disputed" : "");
 }
 
 /// One incident from its beginning to its end. One class because the cluster, who looks at it, and
 /// the score of what is said share one time line.
-class Play {
+class IncidentRunner {
 public:
-    Play(const Incident& incident, std::vector<std::string>* story)
-        : m_story(story),
-          m_scenario(incident.cause ? scenarioOf(*incident.cause) : nullptr),
-          m_random(seedOf(incident)),
-          m_options(incident.lesson && m_scenario != nullptr ? drawLesson(*m_scenario, m_random)
-                                                             : drawCluster(m_scenario, m_random)),
+    IncidentRunner(const Incident& incident, std::vector<std::string>* log)
+        : m_log(log),
+          m_scenario(incident.cause ? findScenario(*incident.cause) : nullptr),
+          m_random(deriveSeed(incident)),
+          m_options(incident.training && m_scenario != nullptr
+                        ? drawTrainingCluster(*m_scenario, m_random)
+                        : drawCluster(m_scenario, m_random)),
           m_detection(detectionTime(m_options.node, m_options.nodes)),
-          m_watcher(watcherOptions(), ourSecurity(m_options.secrets), m_random.next()),
-          m_stage(m_options, m_random.next()),
-          m_truth(m_stage, incident.contact, m_detection + 2 * kRound) {
+          m_poller(pollerOptions(), localSecurity(m_options.secrets), m_random.next()),
+          m_env(m_options, m_random.next()),
+          m_truth(m_env, incident.mode, m_detection + 2 * kPollRoundTime) {
         m_result.incident = incident;
-        m_result.members = m_stage.cluster().size();
-        m_stage.tell = [this](const std::string& what) { note("it happens: " + what); };
-        m_stage.notes().setHeard([this](const observe::Report& report) { reported(report); });
+        m_result.members = m_env.cluster().size();
+        m_env.logAction = [this](const std::string& text) { logLine("it happens: " + text); };
+        m_env.log().setEventHandler(
+            [this](const observe::EventRecord& record) { onEvent(record); });
     }
 
     IncidentResult run();
 
 private:
-    static watch::Options watcherOptions() {
-        watch::Options options;
-        options.self = kOurAddress;
+    static watch::PollerOptions pollerOptions() {
+        watch::PollerOptions options;
+        options.self = kLocalAddress;
         return options;
     }
 
-    static wire::Security ourSecurity(Secrets secrets) {
+    static wire::Security localSecurity(Secrets secrets) {
         if (!secrets.keys.empty()) {
             secrets.keys.push_back(rotatedKey());
         }
         return secrets.security();
     }
 
-    base::Instant now() const { return m_stage.cluster().now(); }
-    void note(const std::string& what) {
-        if (m_story != nullptr) {
-            std::string line = clockText(now()) + what;
+    base::Instant now() const { return m_env.cluster().now(); }
+    void logLine(const std::string& text) {
+        if (m_log != nullptr) {
+            std::string line = formatTimestamp(now()) + text;
             // Metadata need not be text.
             std::replace_if(
                 line.begin(), line.end(), [](char c) { return c < ' ' || c > '~'; }, '.');
-            m_story->push_back(std::move(line));
+            m_log->push_back(std::move(line));
         }
     }
-    void plan();
+    void scheduleFault();
     void drawSeeds();
-    void ordinaryLife();
-    void live(std::uint64_t kind);
+    void scheduleRoutineActivity();
+    void applyRoutineAction(std::uint64_t kind);
     void addSwimscope(const std::string& name);
-    base::Bytes tags(const dialect::Tags& tags) const;
-    void come();
-    void listen();
-    void reported(const observe::Report& report);
+    base::Bytes encodeTags(const dialect::Tags& encodeTags) const;
+    void startPolling();
+    void drainPollerEvents();
+    void onEvent(const observe::EventRecord& record);
     void join();
-    void readOurTable();
-    void look();
+    void readLocalMemberList();
+    void tick();
     void scoreFindings(const std::vector<Finding>& findings);
     void scoreCause(const std::vector<Finding>& findings);
     void scoreVerdicts(const diagnosis::ClusterStatus& status);
     void countSymptoms();
-    bool right(const Finding& finding) const;
-    void conclude();
+    bool matchesCause(const Finding& finding) const;
+    void finalizeResult();
 
-    std::vector<std::string>* m_story;
+    std::vector<std::string>* m_log;
     const Scenario* m_scenario;
     base::Random m_random;
     ClusterOptions m_options;
     base::Duration m_detection;
-    diagnosis::ClusterRecord m_record;
-    watch::Watcher m_watcher;
-    IncidentStage m_stage;
-    IncidentTruth m_truth;
+    diagnosis::Analyzer m_analyzer;
+    watch::Poller m_poller;
+    IncidentEnvironment m_env;
+    IncidentOracle m_truth;
     IncidentResult m_result;
 
-    base::Instant m_strikes{};
-    base::Instant m_comes{};
+    base::Instant m_injectAt{};
+    base::Instant m_pollStart{};
     /// From here to the end the diagnosis has to be right.
-    base::Instant m_counts{};
-    base::Instant m_ends{};
-    HostId m_outside = kNoHost;
-    HostId m_ours = kNoHost;
-    std::set<std::string> m_standing;
-    std::set<std::string> m_blamed;
-    std::set<std::string> m_wrong;
-    std::map<std::string, std::size_t> m_first;
-    std::size_t m_looks = 0;
-    std::size_t m_firstRight = 0;
+    base::Instant m_scoringStart{};
+    base::Instant m_endAt{};
+    HostId m_pollerId = kNoHost;
+    HostId m_localHost = kNoHost;
+    std::set<std::string> m_activeFindings;
+    std::set<std::string> m_countedErrors;
+    std::set<std::string> m_wrongVerdicts;
+    std::map<std::string, std::size_t> m_topFindingCounts;
+    std::size_t m_scoredTicks = 0;
+    std::size_t m_correctTicks = 0;
 };
 
-void Play::plan() {
-    if (m_scenario != nullptr && m_scenario->arrange != nullptr) {
-        m_scenario->arrange(m_stage);
+void IncidentRunner::scheduleFault() {
+    if (m_scenario != nullptr && m_scenario->setUp != nullptr) {
+        m_scenario->setUp(m_env);
     }
-    if (m_scenario != nullptr && m_scenario->prepare != nullptr) {
-        m_stage.reserve(kPrepared);
-        m_stage.reserve(kPrepared + 1);
+    if (m_scenario != nullptr && m_scenario->configure != nullptr) {
+        m_env.reserve(kPreparedHost);
+        m_env.reserve(kPreparedHost + 1);
     }
-    const bool late = m_scenario != nullptr && !m_scenario->needsWitness && m_random.below(3) == 0;
-    m_strikes = base::Instant{} + between(20s, 40s, m_random);
-    m_comes = late ? m_strikes + between(5s, 60s, m_random)
-                   : base::Instant{} + between(1s, 10s, m_random);
-    if (m_stage.seeds.empty()) {
+    const bool late =
+        m_scenario != nullptr && !m_scenario->needsEarlyPolling && m_random.below(3) == 0;
+    m_injectAt = base::Instant{} + randomDuration(20s, 40s, m_random);
+    m_pollStart = late ? m_injectAt + randomDuration(5s, 60s, m_random)
+                       : base::Instant{} + randomDuration(1s, 10s, m_random);
+    if (m_env.seeds.empty()) {
         drawSeeds();
     }
     if (m_scenario == nullptr) {
-        m_ends = m_comes + kQuietTime;
-        m_counts = m_ends;
+        m_endAt = m_pollStart + kQuietTime;
+        m_scoringStart = m_endAt;
         return;
     }
-    const base::Duration slower = m_scenario->slower * (m_options.node.probeInterval / 1s);
-    m_counts = std::max(m_strikes + m_detection, m_comes) + slower + 2 * kRound;
-    m_ends = m_counts + kScored;
-    m_stage.lasts = m_ends - m_strikes;
-    m_stage.after(m_scenario->always ? base::Duration() : m_strikes - now(),
-                  [this] { m_scenario->strike(m_stage); });
+    const base::Duration extraDelay = m_scenario->extraDelay * (m_options.node.probeInterval / 1s);
+    m_scoringStart =
+        std::max(m_injectAt + m_detection, m_pollStart) + extraDelay + 2 * kPollRoundTime;
+    m_endAt = m_scoringStart + kScoringTime;
+    m_env.duration = m_endAt - m_injectAt;
+    m_env.schedule(m_scenario->presentFromStart ? base::Duration() : m_injectAt - now(),
+                   [this] { m_scenario->inject(m_env); });
 }
 
 /// The first one stays as it is; nothing is promised of the others.
-void Play::drawSeeds() {
-    std::vector<HostId> seeds{m_stage.pick()};
+void IncidentRunner::drawSeeds() {
+    std::vector<HostId> seeds{m_env.pickHost()};
     for (std::uint64_t more = m_random.below(3); more > 0; --more) {
-        seeds.push_back(static_cast<HostId>(1 + m_random.below(m_stage.cluster().size())));
+        seeds.push_back(static_cast<HostId>(1 + m_random.below(m_env.cluster().size())));
     }
     for (const HostId seed : seeds) {
-        m_stage.seeds.push_back(m_stage.cluster().host(seed).address().toString());
+        m_env.seeds.push_back(m_env.cluster().host(seed).address().toString());
     }
 }
 
 /// What goes on in any cluster, and is no incident.
-void Play::ordinaryLife() {
+void IncidentRunner::scheduleRoutineActivity() {
     std::uint64_t events = m_random.below(m_scenario == nullptr ? 7 : 3);
     for (; events > 0; --events) {
         const std::uint64_t kind = m_random.below(5);
-        m_stage.after(between(5s, m_ends - base::Instant{}, m_random),
-                      [this, kind] { live(kind); });
+        m_env.schedule(randomDuration(5s, m_endAt - base::Instant{}, m_random),
+                       [this, kind] { applyRoutineAction(kind); });
     }
     if (m_scenario == nullptr && m_random.below(4) == 0) {
-        m_stage.lasts = m_ends - m_strikes;
-        m_stage.after(m_strikes - now(), [this] { restartInTurn(m_stage); });
+        m_env.duration = m_endAt - m_injectAt;
+        m_env.schedule(m_injectAt - now(), [this] { rollingRestart(m_env); });
     }
 }
 
-void Play::live(std::uint64_t kind) {
-    constexpr std::size_t kFewest = 6;
-    if (m_stage.running().size() < kFewest || m_stage.free().empty()) {
+void IncidentRunner::applyRoutineAction(std::uint64_t kind) {
+    constexpr std::size_t kMinNodes = 6;
+    if (m_env.runningHosts().size() < kMinNodes || m_env.availableHosts().empty()) {
         return;
     }
     if (kind == 0) {
-        m_stage.act(Leave{m_stage.pick()});
+        m_env.applyFault(LeaveGracefully{m_env.pickHost()});
     } else if (kind == 1) {
-        m_stage.act(AddHost{});
+        m_env.applyFault(AddHost{});
     } else if (kind == 2) {
         addSwimscope("colleague");
     } else if (kind == 3) {
-        m_stage.act(Restart{m_stage.pick()});
+        m_env.applyFault(Restart{m_env.pickHost()});
     } else {
-        const HostId host = m_stage.pick();
-        const auto known = m_stage.cluster().host(host).node().find(m_stage.name(host));
+        const HostId host = m_env.pickHost();
+        const auto known = m_env.cluster().host(host).node().find(m_env.name(host));
         dialect::Tags more = known ? dialect::readTags(known->identity->meta()) : dialect::Tags();
         more["rack"] = "1";
-        m_stage.act(SetMeta{host, tags(more)});
+        m_env.applyFault(SetMeta{host, encodeTags(more)});
     }
 }
 
-void Play::come() {
-    note("we come, and begin at " + std::to_string(m_stage.seeds.size()) + " seeds");
-    m_outside = m_stage.cluster().attach(m_watcher, kOurAddress, [this] { listen(); });
-    std::vector<std::string> seeds = m_stage.seeds;
-    if (m_result.incident.contact == ContactLevel::Join) {
+void IncidentRunner::startPolling() {
+    logLine("we come, and begin at " + std::to_string(m_env.seeds.size()) + " seeds");
+    m_pollerId = m_env.cluster().attach(m_poller, kLocalAddress, [this] { drainPollerEvents(); });
+    std::vector<std::string> seeds = m_env.seeds;
+    if (m_result.incident.mode == AccessMode::Join) {
         join();
-        seeds.push_back(m_stage.cluster().host(m_ours).address().toString());
+        seeds.push_back(m_env.cluster().host(m_localHost).address().toString());
     }
-    watch::CommandId id = 0;
-    m_watcher.command(now(), ++id, watch::Sweep{std::move(seeds), kEvery});
-    if (m_result.incident.contact >= ContactLevel::Tap) {
-        m_watcher.command(now(), ++id, watch::Tap{});
-        m_watcher.command(now(), ++id, watch::MeasureLinks{20s});
-        m_watcher.command(now(), ++id, watch::TakePulses{});
+    watch::PollerCommandId id = 0;
+    m_poller.command(now(), ++id, watch::PollCluster{std::move(seeds), kPollInterval});
+    if (m_result.incident.mode >= AccessMode::Observe) {
+        m_poller.command(now(), ++id, watch::SampleGossip{});
+        m_poller.command(now(), ++id, watch::MeasureConnectivity{20s});
+        m_poller.command(now(), ++id, watch::RunReverseProbes{});
     }
-    m_stage.cluster().attend(m_outside);
+    m_env.cluster().drainActions(m_pollerId);
 }
 
-void Play::join() {
-    m_ours = static_cast<HostId>(m_stage.cluster().size() + 1);
-    m_record.joinedAs(std::string(kOurNode));
-    addSwimscope(std::string(kOurNode));
+void IncidentRunner::join() {
+    m_localHost = static_cast<HostId>(m_env.cluster().size() + 1);
+    m_analyzer.setLocalName(std::string(kLocalNodeName));
+    addSwimscope(std::string(kLocalNodeName));
 }
 
 /// A node that says in its tags what it is, as all of ours do.
-void Play::addSwimscope(const std::string& name) {
-    if (m_stage.cluster().find(name) != kNoHost) {
+void IncidentRunner::addSwimscope(const std::string& name) {
+    if (m_env.cluster().find(name) != kNoHost) {
         return;
     }
-    m_stage.act(AddHost{name, kNoHost});
-    const auto added = static_cast<HostId>(m_stage.cluster().size());
-    m_stage.reserve(added);
-    m_stage.act(SetMeta{added, tags({{std::string(dialect::kSwimscopeTag), "1.0"}})});
+    m_env.applyFault(AddHost{name, kNoHost});
+    const auto added = static_cast<HostId>(m_env.cluster().size());
+    m_env.reserve(added);
+    m_env.applyFault(SetMeta{added, encodeTags({{std::string(dialect::kSwimscopeTag), "1.0"}})});
 }
 
-base::Bytes Play::tags(const dialect::Tags& tags) const {
-    return m_options.agents ? dialect::encodeTagMap(tags) : *dialect::encodeTagText(tags);
+base::Bytes IncidentRunner::encodeTags(const dialect::Tags& encodeTags) const {
+    return m_options.agents ? dialect::encodeTagMap(encodeTags)
+                            : *dialect::encodeTagText(encodeTags);
 }
 
-void Play::listen() {
-    std::vector<watch::Event> events;
-    m_watcher.takeEvents(events);
-    for (const watch::Event& event : events) {
-        if (const auto* answer = std::get_if<watch::Answered>(&event)) {
-            for (const watch::Row& row : answer->view->rows) {
-                m_truth.heardOf(std::string(row.name()));
+void IncidentRunner::drainPollerEvents() {
+    std::vector<watch::PollerEvent> events;
+    m_poller.takeEvents(events);
+    for (const watch::PollerEvent& event : events) {
+        if (const auto* answer = std::get_if<watch::FetchSucceeded>(&event)) {
+            for (const watch::ViewRow& row : answer->view->rows) {
+                m_truth.markObserved(std::string(row.name()));
             }
         }
-        m_record.hear(now(), event);
+        m_analyzer.handle(now(), event);
     }
 }
 
-void Play::reported(const observe::Report& report) {
-    m_truth.reported(report);
-    const auto* event = std::get_if<swim::Event>(&report.event);
-    if (event != nullptr && m_ours != kNoHost && report.observer == m_ours) {
-        m_record.hear(report.instant, *event);
+void IncidentRunner::onEvent(const observe::EventRecord& record) {
+    m_truth.onEvent(record);
+    const auto* event = std::get_if<swim::Event>(&record.event);
+    if (event != nullptr && m_localHost != kNoHost && record.observer == m_localHost) {
+        m_analyzer.handle(record.instant, *event);
     }
 }
 
-bool Play::right(const Finding& finding) const {
-    const auto names = rightNames(m_scenario->cause, m_result.incident.contact);
+bool IncidentRunner::matchesCause(const Finding& finding) const {
+    const auto names = acceptedCauses(m_scenario->cause, m_result.incident.mode);
     return std::find(names.begin(), names.end(), finding.cause) != names.end() &&
-           m_truth.isSo(finding);
+           m_truth.isAccurate(finding);
 }
 
-void Play::scoreFindings(const std::vector<Finding>& findings) {
-    std::set<std::string> standing;
+void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
+    std::set<std::string> active;
     for (const Finding& finding : findings) {
-        const std::string key = keyOf(finding);
-        standing.insert(key);
-        const bool so = m_truth.isSo(finding);
-        const bool begins = !m_standing.contains(key);
-        if (begins) {
-            note(std::string("we say:     ") + (so ? "" : "UNTRUE ") +
-                 severityName(finding.severity) + " " + std::string(causeName(finding.cause)) +
-                 ": " + finding.text.english());
+        const std::string key = findingKey(finding);
+        active.insert(key);
+        const bool isTrue = m_truth.isAccurate(finding);
+        const bool isNew = !m_activeFindings.contains(key);
+        if (isNew) {
+            logLine(std::string("we say:     ") + (isTrue ? "" : "UNTRUE ") +
+                    severityName(finding.severity) + " " + std::string(causeName(finding.cause)) +
+                    ": " + finding.text.english());
             for (const auto& evidence : finding.evidence) {
-                note("              " + evidence.english());
+                logLine("              " + evidence.english());
             }
         }
-        if (!so && finding.severity != diagnosis::Severity::Info && m_blamed.insert(key).second) {
-            if (!begins) {
-                note("UNTRUE now: " + key);
+        if (!isTrue && finding.severity != diagnosis::Severity::Info &&
+            m_countedErrors.insert(key).second) {
+            if (!isNew) {
+                logLine("UNTRUE now: " + key);
             }
-            ++m_result.untrue;
+            ++m_result.falseFindings;
         }
-        const bool harms =
-            finding.removes &&
+        const bool isHarmful =
+            finding.advisesRemoval &&
             std::any_of(finding.nodes.begin(),
-                        finding.nodes.begin() + static_cast<std::ptrdiff_t>(finding.culprits),
-                        [this](const std::string& name) { return m_truth.lives(name); });
-        if (harms && m_blamed.insert("harmful " + key).second) {
-            note("HARMFUL:    " + finding.advice.english());
+                        finding.nodes.begin() + static_cast<std::ptrdiff_t>(finding.culpritCount),
+                        [this](const std::string& name) { return m_truth.isRunning(name); });
+        if (isHarmful && m_countedErrors.insert("harmful " + key).second) {
+            logLine("HARMFUL:    " + finding.advice.english());
             ++m_result.harmful;
         }
     }
-    for (const std::string& key : m_standing) {
-        if (!standing.contains(key)) {
-            note("no more:    " + key);
+    for (const std::string& key : m_activeFindings) {
+        if (!active.contains(key)) {
+            logLine("no more:    " + key);
         }
     }
-    m_standing = std::move(standing);
+    m_activeFindings = std::move(active);
 }
 
-void Play::scoreCause(const std::vector<Finding>& findings) {
-    if (m_scenario == nullptr || now() < m_strikes) {
+void IncidentRunner::scoreCause(const std::vector<Finding>& findings) {
+    if (m_scenario == nullptr || now() < m_injectAt) {
         return;
     }
-    m_result.named =
-        m_result.named || std::any_of(findings.begin(), findings.end(),
-                                      [this](const Finding& one) { return right(one); });
+    m_result.identified = m_result.identified ||
+                          std::any_of(findings.begin(), findings.end(),
+                                      [this](const Finding& item) { return matchesCause(item); });
     // What no byte has told yet can not be known.
-    if (m_truth.unseen()) {
-        m_counts = std::max(m_counts, now() + 2 * kRound);
+    if (m_truth.isUnobservable()) {
+        m_scoringStart = std::max(m_scoringStart, now() + 2 * kPollRoundTime);
     }
-    if (now() < m_counts) {
+    if (now() < m_scoringStart) {
         return;
     }
-    ++m_looks;
+    ++m_scoredTicks;
     if (findings.empty()) {
         if (!m_result.silent) {
-            note("SILENT:     nothing is said, as if all were well");
+            logLine("SILENT:     nothing is said, as if all were well");
         }
         m_result.silent = true;
-        ++m_first["nothing"];
-    } else if (right(findings.front())) {
-        ++m_firstRight;
+        ++m_topFindingCounts["nothing"];
+    } else if (matchesCause(findings.front())) {
+        ++m_correctTicks;
     } else {
-        ++m_first[std::string(causeName(findings.front().cause))];
+        ++m_topFindingCounts[std::string(causeName(findings.front().cause))];
     }
 }
 
-void Play::scoreVerdicts(const diagnosis::ClusterStatus& status) {
+void IncidentRunner::scoreVerdicts(const diagnosis::ClusterStatus& status) {
     std::map<std::string_view, const diagnosis::MemberStatus*> rows;
     for (const auto& member : status.members) {
         rows[member.name()] = &member;
     }
-    for (HostId host = 1; host <= m_stage.cluster().size(); ++host) {
-        const std::string name = m_stage.name(host);
+    for (HostId host = 1; host <= m_env.cluster().size(); ++host) {
+        const std::string name = m_env.name(host);
         const auto found = rows.find(name);
-        const diagnosis::MemberStatus* said = found == rows.end() ? nullptr : found->second;
-        const auto judgement = m_truth.judge(host, said);
-        if (judgement == IncidentTruth::Judgement::NotCounted) {
+        const diagnosis::MemberStatus* memberStatus = found == rows.end() ? nullptr : found->second;
+        const auto score = m_truth.scoreVerdict(host, memberStatus);
+        if (score == IncidentOracle::Score::NotCounted) {
             continue;
         }
-        const bool right = judgement == IncidentTruth::Judgement::Right;
+        const bool correct = score == IncidentOracle::Score::Correct;
         m_result.seconds += 1;
-        m_result.right += right ? 1 : 0;
-        if (m_stage.touched(host)) {
-            m_result.touchedSeconds += 1;
-            m_result.touchedRight += right ? 1 : 0;
+        m_result.correctSeconds += correct ? 1 : 0;
+        if (m_env.isAffected(host)) {
+            m_result.affectedSeconds += 1;
+            m_result.affectedCorrectSeconds += correct ? 1 : 0;
         }
-        if (!right && m_wrong.insert(name).second) {
-            note("WRONG:      " + name + " is " + m_truth.really(host) + ", and we say " +
-                 (said == nullptr ? "nothing" : saidOf(*said)));
-        } else if (right) {
-            m_wrong.erase(name);
+        if (!correct && m_wrongVerdicts.insert(name).second) {
+            logLine("WRONG:      " + name + " is " + m_truth.actualStateName(host) +
+                    ", and we say " +
+                    (memberStatus == nullptr ? "nothing" : formatVerdict(*memberStatus)));
+        } else if (correct) {
+            m_wrongVerdicts.erase(name);
         }
     }
 }
 
-void Play::countSymptoms() {
-    if (now() >= m_strikes) {
-        for (const diagnosis::Symptom& symptom : m_record.symptoms()) {
+void IncidentRunner::countSymptoms() {
+    if (now() >= m_injectAt) {
+        for (const diagnosis::Symptom& symptom : m_analyzer.symptoms()) {
             m_result.symptoms.set(static_cast<std::size_t>(symptom.kind));
         }
     }
 }
 
 /// Our own node's table is read as everybody else's.
-void Play::readOurTable() {
-    const Host& host = m_stage.cluster().host(m_ours);
+void IncidentRunner::readLocalMemberList() {
+    const Host& host = m_env.cluster().host(m_localHost);
     if (!host.running()) {
         return;
     }
-    auto view = std::make_shared<watch::View>();
+    auto view = std::make_shared<watch::MemberView>();
     view->observer = host.name();
-    view->asked = host.address();
-    view->askedAt = view->answeredAt = now();
+    view->address = host.address();
+    view->requestedAt = view->receivedAt = now();
     view->encrypted = !m_options.secrets.keys.empty();
     for (const swim::Member& member : host.node().members()) {
-        m_truth.heardOf(std::string(member.name()));
+        m_truth.markObserved(std::string(member.name()));
         view->rows.edit().push_back(
-            {member.identity, member.incarnation, static_cast<watch::Belief>(member.state)});
+            {member.identity, member.incarnation, static_cast<watch::ReportedState>(member.state)});
     }
-    std::ranges::sort(view->rows.edit(),
-                      [](const watch::Row& a, const watch::Row& b) { return a.name() < b.name(); });
-    m_record.hear(now(), watch::Answered{std::move(view)});
+    std::ranges::sort(view->rows.edit(), [](const watch::ViewRow& a, const watch::ViewRow& b) {
+        return a.name() < b.name();
+    });
+    m_analyzer.handle(now(), watch::FetchSucceeded{std::move(view)});
 }
 
-void Play::look() {
-    m_truth.look();
-    if (m_ours != kNoHost) {
-        readOurTable();
+void IncidentRunner::tick() {
+    m_truth.tick();
+    if (m_localHost != kNoHost) {
+        readLocalMemberList();
     }
-    const diagnosis::ClusterStatusRef status = m_record.conclude(now());
+    const diagnosis::ClusterStatusRef status = m_analyzer.evaluate(now());
     scoreFindings(status->findings);
     scoreCause(status->findings);
     scoreVerdicts(*status);
     countSymptoms();
 }
 
-void Play::conclude() {
-    m_result.namedFirst = 2 * m_firstRight > m_looks;
-    m_result.unseen = m_scenario != nullptr && m_looks == 0;
+void IncidentRunner::finalizeResult() {
+    m_result.rankedFirst = 2 * m_correctTicks > m_scoredTicks;
+    m_result.unobservable = m_scenario != nullptr && m_scoredTicks == 0;
     std::size_t most = 0;
-    for (const auto& [name, times] : m_first) {
+    for (const auto& [name, times] : m_topFindingCounts) {
         if (times > most) {
             most = times;
-            m_result.insteadFirst = name;
+            m_result.rankedFirstInstead = name;
         }
     }
     m_result.memberHours = static_cast<double>(m_result.members) *
-                           base::toSeconds(m_ends - m_comes) / base::toSeconds(1h);
+                           base::toSeconds(m_endAt - m_pollStart) / base::toSeconds(1h);
 }
 
-IncidentResult Play::run() {
-    plan();
-    if (!m_result.incident.lesson) {
-        ordinaryLife();
+IncidentResult IncidentRunner::run() {
+    scheduleFault();
+    if (!m_result.incident.training) {
+        scheduleRoutineActivity();
     }
-    m_stage.cluster().runUntil(m_comes);
-    m_truth.look();
-    come();
-    while (now() < m_ends) {
-        m_stage.cluster().runFor(1s);
-        if (m_scenario != nullptr && now() - 1s < m_counts && now() >= m_counts) {
-            note("from now on the diagnosis has to be right");
+    m_env.cluster().runUntil(m_pollStart);
+    m_truth.tick();
+    startPolling();
+    while (now() < m_endAt) {
+        m_env.cluster().runFor(1s);
+        if (m_scenario != nullptr && now() - 1s < m_scoringStart && now() >= m_scoringStart) {
+            logLine("from now on the diagnosis has to be right");
         }
-        look();
+        tick();
     }
-    conclude();
+    finalizeResult();
     return m_result;
 }
 
@@ -532,14 +540,14 @@ std::string Incident::name() const {
     return cause ? std::string(causeName(*cause)) : "quiet";
 }
 
-std::string Incident::repeat() const {
+std::string Incident::reproCommand() const {
     return "swimscope-node study diagnosis --explain --contact " +
-           std::string(observe::levelName(contact)) + " --cause " + name() + " --seed " +
+           std::string(observe::accessModeName(mode)) + " --cause " + name() + " --seed " +
            std::to_string(seed) + " --incidents 1";
 }
 
-IncidentResult playIncident(const Incident& incident, std::vector<std::string>* story) {
-    return Play(incident, story).run();
+IncidentResult playIncident(const Incident& incident, std::vector<std::string>* log) {
+    return IncidentRunner(incident, log).run();
 }
 
 }  // namespace swimscope::sim

@@ -15,41 +15,41 @@ bool contains(const std::vector<HostId>& hosts, HostId host) {
 
 }  // namespace
 
-IncidentStage::IncidentStage(ClusterOptions options, std::uint64_t seed)
-    : m_cluster(std::move(options)), m_notes(m_cluster), m_random(seed) {}
+IncidentEnvironment::IncidentEnvironment(ClusterOptions options, std::uint64_t seed)
+    : m_cluster(std::move(options)), m_log(m_cluster), m_random(seed) {}
 
-void IncidentStage::act(const Fault& fault) {
-    if (tell) {
-        tell(faultText(fault, [this](HostId id) { return name(id); }));
+void IncidentEnvironment::applyFault(const Fault& fault) {
+    if (logAction) {
+        logAction(formatFault(fault, [this](HostId id) { return name(id); }));
     }
-    if (const auto status = m_cluster.apply(fault); !status && tell) {
-        tell("  which was refused: " + status.error());
+    if (const auto status = m_cluster.apply(fault); !status && logAction) {
+        logAction("  which was refused: " + status.error());
     }
 }
 
-void IncidentStage::after(base::Duration delay, std::function<void()> what) {
-    m_cluster.at(m_cluster.now() + delay, std::move(what));
+void IncidentEnvironment::schedule(base::Duration delay, std::function<void()> callback) {
+    m_cluster.at(m_cluster.now() + delay, std::move(callback));
 }
 
-std::vector<HostId> IncidentStage::free() const {
-    std::vector<HostId> hosts = running();
+std::vector<HostId> IncidentEnvironment::availableHosts() const {
+    std::vector<HostId> hosts = runningHosts();
     std::erase_if(hosts, [this](HostId host) { return contains(m_reserved, host); });
     return hosts;
 }
 
-HostId IncidentStage::pick() {
-    const auto hosts = free();
+HostId IncidentEnvironment::pickHost() {
+    const auto hosts = availableHosts();
     const HostId picked =
         hosts.empty() ? static_cast<HostId>(m_cluster.size()) : hosts[m_random.below(hosts.size())];
     reserve(picked);
     return picked;
 }
 
-void IncidentStage::reserve(HostId host) {
+void IncidentEnvironment::reserve(HostId host) {
     m_reserved.push_back(host);
 }
 
-std::vector<HostId> IncidentStage::running() const {
+std::vector<HostId> IncidentEnvironment::runningHosts() const {
     std::vector<HostId> hosts;
     for (HostId id = 1; id <= m_cluster.size(); ++id) {
         const HostTruth& truth = m_cluster.truth().host(id);
@@ -60,8 +60,9 @@ std::vector<HostId> IncidentStage::running() const {
     return hosts;
 }
 
-std::size_t IncidentStage::begin(diagnosis::CauseCode cause, const std::vector<HostId>& culprits) {
-    Condition condition;
+std::size_t IncidentEnvironment::beginCondition(diagnosis::CauseCode cause,
+                                                const std::vector<HostId>& culprits) {
+    InjectedCondition condition;
     condition.cause = cause;
     condition.from = m_cluster.now();
     for (const HostId host : culprits) {
@@ -71,16 +72,16 @@ std::size_t IncidentStage::begin(diagnosis::CauseCode cause, const std::vector<H
     return m_conditions.size() - 1;
 }
 
-void IncidentStage::end(std::size_t condition) {
+void IncidentEnvironment::endCondition(std::size_t condition) {
     m_conditions[condition].until = m_cluster.now();
 }
 
-void IncidentStage::touch(HostId host) {
-    m_touched.push_back(host);
+void IncidentEnvironment::markAffected(HostId host) {
+    m_affected.push_back(host);
 }
 
-bool IncidentStage::touched(HostId host) const {
-    return contains(m_touched, host);
+bool IncidentEnvironment::isAffected(HostId host) const {
+    return contains(m_affected, host);
 }
 
 }  // namespace swimscope::sim

@@ -16,11 +16,12 @@ using diagnosis::CauseCode;
 /// Those whom a finding holds to be the cause; all that it names when it does not say.
 std::span<const std::string> culpritsOf(const diagnosis::Finding& finding) {
     const std::span<const std::string> nodes(finding.nodes);
-    return finding.culprits == 0 ? nodes : nodes.first(std::min(finding.culprits, nodes.size()));
+    return finding.culpritCount == 0 ? nodes
+                                     : nodes.first(std::min(finding.culpritCount, nodes.size()));
 }
 
 /// The member about whom a node changed its mind for the worse; nothing otherwise.
-std::optional<std::string_view> accusedIn(const swim::Event& event) {
+std::optional<std::string_view> suspectedOrDeadName(const swim::Event& event) {
     if (const auto* suspected = std::get_if<swim::Suspected>(&event)) {
         return suspected->member.name();
     }
@@ -32,89 +33,89 @@ std::optional<std::string_view> accusedIn(const swim::Event& event) {
 
 }  // namespace
 
-void IncidentTruth::reported(const observe::Report& report) {
-    const auto* event = std::get_if<swim::Event>(&report.event);
-    const auto accused = event == nullptr ? std::nullopt : accusedIn(*event);
-    const HostId host = accused ? m_stage.cluster().find(*accused) : kNoHost;
+void IncidentOracle::onEvent(const observe::EventRecord& record) {
+    const auto* event = std::get_if<swim::Event>(&record.event);
+    const auto subjectName = event == nullptr ? std::nullopt : suspectedOrDeadName(*event);
+    const HostId host = subjectName ? m_env.cluster().find(*subjectName) : kNoHost;
     if (host != kNoHost && host <= m_hosts.size()) {
-        m_hosts[indexOf(host)].doubted = report.instant;
+        m_hosts[indexOf(host)].isSuspected = record.instant;
     }
 }
 
-IncidentTruth::Really IncidentTruth::stateOf(HostId id) const {
-    const HostTruth& host = m_stage.cluster().truth().host(id);
-    const std::string& called = m_stage.cluster().host(id).plan().nodeName;
-    const bool renamed = !called.empty() && called != host.name;
-    const bool ours = host.name == kOurNode;
-    if (host.life == 0 || renamed || ours || (host.running && host.leaving)) {
-        return Really::NotCounted;
+IncidentOracle::ActualState IncidentOracle::stateOf(HostId id) const {
+    const HostTruth& host = m_env.cluster().truth().host(id);
+    const std::string& nodeName = m_env.cluster().host(id).config().nodeName;
+    const bool renamed = !nodeName.empty() && nodeName != host.name;
+    const bool isLocal = host.name == kLocalNodeName;
+    if (host.generation == 0 || renamed || isLocal || (host.running && host.leaving)) {
+        return ActualState::NotCounted;
     }
-    if (m_stage.blind) {
-        return Really::Unseen;
+    if (m_env.connectionLost) {
+        return ActualState::Unobservable;
     }
     if (!host.running) {
-        return host.leaving ? Really::Left : Really::Gone;
+        return host.leaving ? ActualState::Left : ActualState::Dead;
     }
-    return host.paused ? Really::Unresponsive : Really::Alive;
+    return host.paused ? ActualState::Unresponsive : ActualState::Alive;
 }
 
-bool IncidentTruth::doubted(HostId host) const {
-    const BeliefTally& beliefs = m_stage.notes().beliefs();
-    const auto& against = beliefs.against(host);
-    return against[1] + against[2] + against[3] + beliefs.unlisted(host) > 0;
+bool IncidentOracle::isSuspected(HostId host) const {
+    const StateTally& tally = m_env.log().stateTally();
+    const auto& counts = tally.stateCounts(host);
+    return counts[1] + counts[2] + counts[3] + tally.unlistedCount(host) > 0;
 }
 
-bool IncidentTruth::doubtsTheLiving(HostId host) const {
-    const auto& held = m_stage.notes().beliefs().heldBy(host);
-    return std::any_of(held.begin(), held.end(), [this](const auto& entry) {
-        const HostTruth& subject = m_stage.cluster().truth().host(entry.first);
+bool IncidentOracle::suspectsLiveNode(HostId host) const {
+    const auto& states = m_env.log().stateTally().statesReportedBy(host);
+    return std::any_of(states.begin(), states.end(), [this](const auto& entry) {
+        const HostTruth& subject = m_env.cluster().truth().host(entry.first);
         return subject.running && !subject.paused && entry.second != swim::State::Left;
     });
 }
 
-bool IncidentTruth::isHeldAlive(HostId subject) const {
-    const auto running = m_stage.running();
+bool IncidentOracle::isReportedAlive(HostId subject) const {
+    const auto running = m_env.runningHosts();
     return std::any_of(running.begin(), running.end(), [&](HostId host) {
-        const auto member = m_stage.cluster().host(host).node().find(m_stage.name(subject));
+        const auto member = m_env.cluster().host(host).node().find(m_env.name(subject));
         return member &&
                (member->state == swim::State::Alive || member->state == swim::State::Suspect);
     });
 }
 
 /// A running member does not list it.
-bool IncidentTruth::isMissing(const Known& known) const {
-    const std::string name = m_stage.name(idOf(known));
-    const auto running = m_stage.running();
+bool IncidentOracle::isMissing(const HostHistory& history) const {
+    const std::string name = m_env.name(idOf(history));
+    const auto running = m_env.runningHosts();
     const bool missing = std::any_of(running.begin(), running.end(), [&](HostId other) {
-        return !m_stage.cluster().host(other).node().find(name);
+        return !m_env.cluster().host(other).node().find(name);
     });
-    known.missing = missing ? m_stage.cluster().now() : known.missing;
-    return recent(known.missing);
+    history.lastUnlisted = missing ? m_env.cluster().now() : history.lastUnlisted;
+    return isRecent(history.lastUnlisted);
 }
 
-HostId IncidentTruth::idOf(const Known& known) const {
-    return static_cast<HostId>(&known - m_hosts.data() + 1);
+HostId IncidentOracle::idOf(const HostHistory& history) const {
+    return static_cast<HostId>(&history - m_hosts.data() + 1);
 }
 
 /// None passed between it and several others, for a while.
-bool IncidentTruth::losesDatagrams(const Known& known) const {
-    const HostId host = idOf(known);
+bool IncidentOracle::hasPacketLoss(const HostHistory& history) const {
+    const HostId host = idOf(history);
     const auto partners = std::count_if(m_cut.begin(), m_cut.end(), [&](const auto& cut) {
-        return (cut.first.first == host || cut.first.second == host) && recent(cut.second);
+        return (cut.first.first == host || cut.first.second == host) && isRecent(cut.second);
     });
-    return m_stage.touched(host) && partners > 1;
+    return m_env.isAffected(host) && partners > 1;
 }
 
-bool IncidentTruth::denied(HostId host) const {
-    const BeliefTally& beliefs = m_stage.notes().beliefs();
-    const auto& against = beliefs.against(host);
-    return 2 * (against[1] + against[2] + beliefs.unlisted(host)) >= m_stage.running().size();
+bool IncidentOracle::isDownForMajority(HostId host) const {
+    const StateTally& tally = m_env.log().stateTally();
+    const auto& counts = tally.stateCounts(host);
+    return 2 * (counts[1] + counts[2] + tally.unlistedCount(host)) >= m_env.runningHosts().size();
 }
 
-void IncidentTruth::lookAtLinks() {
-    const Cluster& cluster = m_stage.cluster();
+void IncidentOracle::updateCutLinks() {
+    const Cluster& cluster = m_env.cluster();
     const auto passes = [&](HostId from, HostId to) {
-        return cluster.network().passes(from, to, Transport::Datagram);
+        return cluster.network().canReach(from, to, Transport::Datagram);
     };
     for (HostId a = 1; a <= cluster.size(); ++a) {
         for (HostId b = a + 1; b <= cluster.size(); ++b) {
@@ -125,62 +126,64 @@ void IncidentTruth::lookAtLinks() {
     }
 }
 
-bool IncidentTruth::isCut(const diagnosis::Finding& finding) const {
+bool IncidentOracle::isCut(const diagnosis::Finding& finding) const {
     if (finding.nodes.size() < 2) {
         return false;
     }
-    const HostId a = m_stage.cluster().find(finding.nodes[0]);
-    const HostId b = m_stage.cluster().find(finding.nodes[1]);
+    const HostId a = m_env.cluster().find(finding.nodes[0]);
+    const HostId b = m_env.cluster().find(finding.nodes[1]);
     const auto cut = m_cut.find(std::minmax(a, b));
-    return cut != m_cut.end() && recent(cut->second);
+    return cut != m_cut.end() && isRecent(cut->second);
 }
 
-void IncidentTruth::look() {
-    lookAtLinks();
-    const Cluster& cluster = m_stage.cluster();
+void IncidentOracle::tick() {
+    updateCutLinks();
+    const Cluster& cluster = m_env.cluster();
     const base::Instant now = cluster.now();
     m_hosts.resize(cluster.size());
     for (HostId id = 1; id <= cluster.size(); ++id) {
-        Known& host = m_hosts[indexOf(id)];
-        if (const Really really = stateOf(id); really != host.really) {
-            host.really = really;
+        HostHistory& host = m_hosts[indexOf(id)];
+        if (const ActualState state = stateOf(id); state != host.state) {
+            host.state = state;
             host.since = now;
         }
-        const std::uint32_t life = cluster.truth().host(id).life;
-        if (life != host.life) {
-            host.restarted = life > 1 ? now : host.restarted;
-            host.life = life;
+        const std::uint32_t generation = cluster.truth().host(id).generation;
+        if (generation != host.generation) {
+            host.lastRestart = generation > 1 ? now : host.lastRestart;
+            host.generation = generation;
             host.since = now;
         }
-        host.lives = cluster.truth().host(id).running && cluster.host(id).plan().nodeName.empty();
-        host.unread = host.really == Really::Alive ? host.unread : now;
-        host.gone = host.really == Really::Gone ? now : host.gone;
-        host.doubted = doubted(id) ? now : host.doubted;
-        host.doubts = doubtsTheLiving(id) ? now : host.doubts;
-        const bool isDenied = m_stage.touched(id) && denied(id);
-        if (isDenied && !host.isDenied) {
-            ++host.losses;
+        host.running =
+            cluster.truth().host(id).running && cluster.host(id).config().nodeName.empty();
+        host.lastUnreachable = host.state == ActualState::Alive ? host.lastUnreachable : now;
+        host.lastDead = host.state == ActualState::Dead ? now : host.lastDead;
+        host.isSuspected = isSuspected(id) ? now : host.isSuspected;
+        host.lastFalseSuspicion = suspectsLiveNode(id) ? now : host.lastFalseSuspicion;
+        const bool isMajorityDown = m_env.isAffected(id) && isDownForMajority(id);
+        if (isMajorityDown && !host.isMajorityDown) {
+            ++host.downCount;
         }
-        host.isDenied = isDenied;
-        host.denied = isDenied ? now : host.denied;
-        const bool gone = host.really == Really::Gone || host.really == Really::Left;
-        host.haunts = gone && isHeldAlive(id) ? now : host.haunts;
+        host.isMajorityDown = isMajorityDown;
+        host.isDownForMajority = isMajorityDown ? now : host.isDownForMajority;
+        const bool stopped = host.state == ActualState::Dead || host.state == ActualState::Left;
+        host.lastStaleAlive = stopped && isReportedAlive(id) ? now : host.lastStaleAlive;
     }
 }
 
-bool IncidentTruth::recent(base::Instant moment) const {
-    return moment != base::Instant{} && m_stage.cluster().now() - moment <= m_grace;
+bool IncidentOracle::isRecent(base::Instant time) const {
+    return time != base::Instant{} && m_env.cluster().now() - time <= m_grace;
 }
 
-const IncidentTruth::Known* IncidentTruth::find(const std::string& name) const {
-    const HostId host = m_stage.cluster().find(name);
+const IncidentOracle::HostHistory* IncidentOracle::find(const std::string& name) const {
+    const HostId host = m_env.cluster().find(name);
     return host == kNoHost || host > m_hosts.size() ? nullptr : &m_hosts[indexOf(host)];
 }
 
-bool IncidentTruth::matches(const Condition& condition, const diagnosis::Finding& finding) const {
-    const auto right = rightNames(condition.cause, m_contact);
+bool IncidentOracle::matches(const InjectedCondition& condition,
+                             const diagnosis::Finding& finding) const {
+    const auto right = acceptedCauses(condition.cause, m_mode);
     if (std::find(right.begin(), right.end(), finding.cause) == right.end() ||
-        (condition.until && !recent(*condition.until))) {
+        (condition.until && !isRecent(*condition.until))) {
         return false;
     }
     const auto named = culpritsOf(finding);
@@ -191,38 +194,38 @@ bool IncidentTruth::matches(const Condition& condition, const diagnosis::Finding
            });
 }
 
-bool IncidentTruth::isSoAbout(CauseCode cause, const Known& known) const {
+bool IncidentOracle::isAccurateFor(CauseCode cause, const HostHistory& history) const {
     switch (cause) {
         case CauseCode::Dead:
         case CauseCode::NothingListens:
-            return recent(known.gone);
-        case CauseCode::Unread:
-            return recent(known.unread) || m_stage.touched(idOf(known));
-        case CauseCode::Doubted:
-            return recent(known.doubted) || isMissing(known);
-        case CauseCode::FalseAccuser:
-            return recent(known.doubts);
+            return isRecent(history.lastDead);
+        case CauseCode::Unreachable:
+            return isRecent(history.lastUnreachable) || m_env.isAffected(idOf(history));
+        case CauseCode::Suspected:
+            return isRecent(history.isSuspected) || isMissing(history);
+        case CauseCode::FalseSuspicions:
+            return isRecent(history.lastFalseSuspicion);
         // What follows from a cause is so as well, about whom it strikes.
-        case CauseCode::Lossy:
-            return losesDatagrams(known);
-        case CauseCode::CutOff:
-            return recent(known.denied) || losesDatagrams(known);
+        case CauseCode::PacketLoss:
+            return hasPacketLoss(history);
+        case CauseCode::Isolated:
+            return isRecent(history.isDownForMajority) || hasPacketLoss(history);
         case CauseCode::Flapping:
-            return known.losses > 1;
+            return history.downCount > 1;
         case CauseCode::BehindNat:
         case CauseCode::AnotherName:
-            return m_stage.touched(idOf(known));
-        case CauseCode::Ghost:
-            return recent(known.haunts);
+            return m_env.isAffected(idOf(history));
+        case CauseCode::StaleMember:
+            return isRecent(history.lastStaleAlive);
         case CauseCode::Restarting:
-            return recent(known.restarted);
+            return isRecent(history.lastRestart);
         default:
             return false;
     }
 }
 
-bool IncidentTruth::isSo(const diagnosis::Finding& finding) const {
-    for (const Condition& condition : m_stage.conditions()) {
+bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
+    for (const InjectedCondition& condition : m_env.conditions()) {
         if (matches(condition, finding)) {
             return true;
         }
@@ -232,90 +235,95 @@ bool IncidentTruth::isSo(const diagnosis::Finding& finding) const {
     }
     const auto named = culpritsOf(finding);
     // That somebody is wrong about a member now and then is a remark and no accusation.
-    const auto strikes = [this](const std::string& name) {
-        const HostId host = m_stage.cluster().find(name);
-        return host != kNoHost && m_stage.touched(host);
+    const auto isAffected = [this](const std::string& name) {
+        const HostId host = m_env.cluster().find(name);
+        return host != kNoHost && m_env.isAffected(host);
     };
-    if (finding.cause == CauseCode::FalseAccuser && finding.severity != diagnosis::Severity::Info &&
-        !std::all_of(named.begin(), named.end(), strikes)) {
+    if (finding.cause == CauseCode::FalseSuspicions &&
+        finding.severity != diagnosis::Severity::Info &&
+        !std::all_of(named.begin(), named.end(), isAffected)) {
         return false;
     }
     return !named.empty() && std::all_of(named.begin(), named.end(), [&](const std::string& name) {
-        const Known* known = find(name);
-        if (known == nullptr) {
+        const HostHistory* history = find(name);
+        if (history == nullptr) {
             // Its process goes by another name now.
-            return m_heardOf.contains(name) &&
-                   (finding.cause == CauseCode::Dead || finding.cause == CauseCode::Unread ||
-                    finding.cause == CauseCode::Doubted);
+            return m_observedNames.contains(name) &&
+                   (finding.cause == CauseCode::Dead || finding.cause == CauseCode::Unreachable ||
+                    finding.cause == CauseCode::Suspected);
         }
-        return known != nullptr && isSoAbout(finding.cause, *known);
+        return history != nullptr && isAccurateFor(finding.cause, *history);
     });
 }
 
-bool IncidentTruth::unseen() const {
-    const std::vector<HostId>& side = m_stage.side;
-    std::vector<HostId> touched;
-    std::vector<HostId> others;
-    for (HostId host = 1; host <= m_stage.cluster().size(); ++host) {
-        if (m_stage.touched(host)) {
-            touched.push_back(host);
+bool IncidentOracle::isUnobservable() const {
+    const std::vector<HostId>& side = m_env.partitionGroup;
+    std::vector<HostId> affected;
+    std::vector<HostId> otherGroup;
+    for (HostId host = 1; host <= m_env.cluster().size(); ++host) {
+        if (m_env.isAffected(host)) {
+            affected.push_back(host);
         }
         // That we know ourselves tells nothing of the other side.
         if (std::find(side.begin(), side.end(), host) == side.end() &&
-            m_stage.name(host) != kOurNode) {
-            others.push_back(host);
+            m_env.name(host) != kLocalNodeName) {
+            otherGroup.push_back(host);
         }
     }
-    const auto unheardOf = [this](const std::vector<HostId>& hosts) {
+    const auto noneObserved = [this](const std::vector<HostId>& hosts) {
         return !hosts.empty() && std::none_of(hosts.begin(), hosts.end(), [this](HostId host) {
-            return m_heardOf.contains(m_stage.name(host));
+            return m_observedNames.contains(m_env.name(host));
         });
     };
-    return unheardOf(touched) || unheardOf(side) || (!side.empty() && unheardOf(others));
+    return noneObserved(affected) || noneObserved(side) ||
+           (!side.empty() && noneObserved(otherGroup));
 }
 
-bool IncidentTruth::lives(const std::string& name) const {
-    const Known* known = find(name);
-    return known != nullptr && known->lives;
+bool IncidentOracle::isRunning(const std::string& name) const {
+    const HostHistory* history = find(name);
+    return history != nullptr && history->running;
 }
 
-IncidentTruth::Judgement IncidentTruth::judge(HostId host,
-                                              const diagnosis::MemberStatus* said) const {
-    const Known& known = m_hosts[indexOf(host)];
-    if (known.really == Really::NotCounted || recent(known.since) ||
-        !m_heardOf.contains(m_stage.name(host))) {
-        return Judgement::NotCounted;
+IncidentOracle::Score IncidentOracle::scoreVerdict(
+    HostId host, const diagnosis::MemberStatus* reportedStatus) const {
+    const HostHistory& history = m_hosts[indexOf(host)];
+    if (history.state == ActualState::NotCounted || isRecent(history.since) ||
+        !m_observedNames.contains(m_env.name(host))) {
+        return Score::NotCounted;
     }
     // Who left and is forgotten needs no row.
-    const bool right =
-        said == nullptr ? known.really == Really::Left : isRight(known, said->judgement());
-    return right ? Judgement::Right : Judgement::Wrong;
+    const bool right = reportedStatus == nullptr
+                           ? history.state == ActualState::Left
+                           : isVerdictCorrect(history, reportedStatus->nodeVerdict());
+    return right ? Score::Correct : Score::Wrong;
 }
 
-bool IncidentTruth::isRight(const Known& known, const diagnosis::Judgement& said) const {
-    const bool quarrel = recent(known.doubted);
-    switch (known.really) {
-        case Really::Alive:
-            return said.disputed ? quarrel : said.verdict == diagnosis::Verdict::Alive;
-        case Really::Unresponsive:
-            return said.verdict != diagnosis::Verdict::Left &&
-                   (said.verdict != diagnosis::Verdict::Alive || !quarrel);
-        case Really::Gone:
-            return said.verdict == diagnosis::Verdict::Dead;
-        case Really::Left:
-            return said.verdict == diagnosis::Verdict::Left;
-        case Really::Unseen:
-            return said.verdict == diagnosis::Verdict::Unknown;
-        case Really::NotCounted:
+bool IncidentOracle::isVerdictCorrect(const HostHistory& history,
+                                      const diagnosis::NodeVerdict& reportedStatus) const {
+    const bool recentlySuspected = isRecent(history.isSuspected);
+    switch (history.state) {
+        case ActualState::Alive:
+            return reportedStatus.disputed ? recentlySuspected
+                                           : reportedStatus.verdict == diagnosis::Verdict::Alive;
+        case ActualState::Unresponsive:
+            return reportedStatus.verdict != diagnosis::Verdict::Left &&
+                   (reportedStatus.verdict != diagnosis::Verdict::Alive || !recentlySuspected);
+        case ActualState::Dead:
+            return reportedStatus.verdict == diagnosis::Verdict::Dead;
+        case ActualState::Left:
+            return reportedStatus.verdict == diagnosis::Verdict::Left;
+        case ActualState::Unobservable:
+            return reportedStatus.verdict == diagnosis::Verdict::Unknown;
+        case ActualState::NotCounted:
             break;
     }
     return true;
 }
 
-const char* IncidentTruth::really(HostId host) const {
+const char* IncidentOracle::actualStateName(HostId host) const {
     static constexpr const char* kNames[] = {"something else", "alive", "unresponsive",
                                              "dead",           "left",  "out of our sight"};
-    return kNames[static_cast<std::size_t>(m_hosts[indexOf(host)].really)];
+    return kNames[static_cast<std::size_t>(m_hosts[indexOf(host)].state)];
 }
 
 }  // namespace swimscope::sim

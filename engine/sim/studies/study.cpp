@@ -6,7 +6,7 @@
 
 namespace swimscope::sim {
 
-double quantileOf(std::vector<double> values, double quantile) {
+double computeQuantile(std::vector<double> values, double quantile) {
     if (values.empty()) {
         return 0;
     }
@@ -16,7 +16,7 @@ double quantileOf(std::vector<double> values, double quantile) {
     return values[std::clamp<std::size_t>(rank, 1, values.size()) - 1];
 }
 
-double meanOf(const std::vector<double>& values) {
+double computeMean(const std::vector<double>& values) {
     if (values.empty()) {
         return 0;
     }

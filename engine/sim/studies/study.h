@@ -22,7 +22,7 @@ struct StudyChart {
     struct Line {
         std::string name;
         /// Theory, as opposed to what was measured.
-        bool expected = false;
+        bool theoretical = false;
         std::vector<std::pair<double, double>> points;
     };
     std::string title;
@@ -40,11 +40,11 @@ struct StudyResult {
     std::vector<StudyTable> tables;
     std::vector<StudyChart> charts;
     /// The few numbers that sum it up.
-    std::vector<std::pair<std::string, double>> figures;
+    std::vector<std::pair<std::string, double>> metrics;
 };
 
 /// Told now and then: the share done, between 0 and 1, and what is being done.
-using StudyProgress = std::function<void(double share, const std::string& what)>;
+using StudyProgress = std::function<void(double fraction, const std::string& step)>;
 
 struct StudyOptions {
     std::uint64_t seed = 1;
@@ -54,18 +54,18 @@ struct StudyOptions {
 
 /// SWIM (DSN 2002): time to the first detection of a failure against e/(e-1) periods and its bound
 /// with round-robin probing, and messages per member and period, from 8 to 1,024 members.
-StudyResult studySwim(const StudyOptions& options, const StudyProgress& progress);
+StudyResult runSwimStudy(const StudyOptions& options, const StudyProgress& progress);
 
 /// How news spreads by gossip, against the dissemination formula, for 32 to 4,096 members and
 /// losses of 0 to 30 %, and what the retransmit limit does to it.
-StudyResult studySpread(const StudyOptions& options, const StudyProgress& progress);
+StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgress& progress);
 
 /// Lifeguard (arXiv 1707.00788): false positives and latency with slow members, for SWIM, each
 /// component alone, and all together.
-StudyResult studyLifeguard(const StudyOptions& options, const StudyProgress& progress);
+StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& progress);
 
 /// The value below which the share `quantile` (0 to 1) of `values` lies; 0 without values.
-double quantileOf(std::vector<double> values, double quantile);
-double meanOf(const std::vector<double>& values);
+double computeQuantile(std::vector<double> values, double quantile);
+double computeMean(const std::vector<double>& values);
 
 }  // namespace swimscope::sim

@@ -24,8 +24,8 @@ constexpr Variant kVariants[] = {
     {"Lifeguard", true, true, true},
 };
 
-swim::Options optionsOf(const Variant& variant) {
-    swim::Options options = ClusterOptions::simulated(swim::Timing::Lan);
+swim::Options makeOptions(const Variant& variant) {
+    swim::Options options = ClusterOptions::defaultNodeOptions(swim::Timing::Lan);
     options.suspicionMult = 5;
     options.suspicionMaxTimeoutMult = variant.suspicion ? 6 : 1;
     options.awarenessMaxMultiplier = variant.probe ? 8 : 1;
@@ -34,33 +34,33 @@ swim::Options optionsOf(const Variant& variant) {
 }
 
 /// Counts deaths that nodes report, by whether subject and observer were slowed.
-class Deaths final : public RunListener {
+class DeathCounter final : public RunListener {
 public:
-    explicit Deaths(const Cluster& cluster, std::size_t slowed)
+    explicit DeathCounter(const Cluster& cluster, std::size_t slowed)
         : m_cluster(cluster), m_slowed(slowed) {}
 
-    void reported(const observe::Report& report) override {
-        const auto* event = std::get_if<swim::Event>(&report.event);
+    void onEvent(const observe::EventRecord& record) override {
+        const auto* event = std::get_if<swim::Event>(&record.event);
         const auto* died = event ? std::get_if<swim::Died>(event) : nullptr;
         if (died == nullptr) {
             return;
         }
         const HostId subject = m_cluster.find(died->member.name());
-        if (!slow(subject)) {
+        if (!isSlow(subject)) {
             ++falsePositives;
-            falsePositivesAtHealthy += slow(report.observer) ? 0 : 1;
-        } else if (!slow(report.observer)) {
-            heard[subject].push_back(report.instant);
+            falsePositivesAtHealthy += isSlow(record.observer) ? 0 : 1;
+        } else if (!isSlow(record.observer)) {
+            detectionTimes[subject].push_back(record.instant);
         }
     }
 
     std::uint64_t falsePositives = 0;
     std::uint64_t falsePositivesAtHealthy = 0;
     /// When healthy members learned of the death of each slow one.
-    std::map<HostId, std::vector<base::Instant>> heard;
+    std::map<HostId, std::vector<base::Instant>> detectionTimes;
 
 private:
-    bool slow(HostId host) const { return host != kNoHost && host <= m_slowed; }
+    bool isSlow(HostId host) const { return host != kNoHost && host <= m_slowed; }
 
     const Cluster& m_cluster;
     std::size_t m_slowed;
@@ -88,11 +88,11 @@ SlowRun runSetting(const Variant& variant, const SlowSetting& setting, std::uint
     options.nodes = setting.members;
     options.seed = seed;
     options.converged = true;
-    options.node = optionsOf(variant);
+    options.node = makeOptions(variant);
     Cluster cluster(options);
     cluster.runFor(15s);
-    Deaths deaths(cluster, setting.slow);
-    cluster.watch(&deaths);
+    DeathCounter deaths(cluster, setting.slow);
+    cluster.addListener(&deaths);
     const Traffic before = cluster.traffic();
     const base::Instant start = cluster.now();
     for (std::size_t i = 1; i <= setting.slow; ++i) {
@@ -100,30 +100,30 @@ SlowRun runSetting(const Variant& variant, const SlowSetting& setting, std::uint
             cluster.apply(Stutter{static_cast<HostId>(i), setting.blocked, setting.open}));
     }
     cluster.runFor(setting.length);
-    cluster.unwatch(&deaths);
+    cluster.removeListener(&deaths);
     const Traffic during = cluster.traffic() - before;
-    SlowRun outcome;
-    outcome.falsePositives = static_cast<double>(deaths.falsePositives);
-    outcome.falsePositivesAtHealthy = static_cast<double>(deaths.falsePositivesAtHealthy);
-    outcome.messages = static_cast<double>(during.datagrams) / static_cast<double>(setting.members);
-    outcome.bytes = static_cast<double>(during.bytes()) / static_cast<double>(setting.members);
-    for (const auto& [host, times] : deaths.heard) {
-        outcome.firstSeconds.push_back(base::toSeconds(times.front() - start));
+    SlowRun result;
+    result.falsePositives = static_cast<double>(deaths.falsePositives);
+    result.falsePositivesAtHealthy = static_cast<double>(deaths.falsePositivesAtHealthy);
+    result.messages = static_cast<double>(during.datagrams) / static_cast<double>(setting.members);
+    result.bytes = static_cast<double>(during.bytes()) / static_cast<double>(setting.members);
+    for (const auto& [host, times] : deaths.detectionTimes) {
+        result.firstSeconds.push_back(base::toSeconds(times.front() - start));
         if (times.size() >= setting.members - setting.slow) {
-            outcome.lastSeconds.push_back(base::toSeconds(times.back() - start));
+            result.lastSeconds.push_back(base::toSeconds(times.back() - start));
         }
     }
-    return outcome;
+    return result;
 }
 
-void accumulate(SlowRun& sum, const SlowRun& one) {
-    sum.falsePositives += one.falsePositives;
-    sum.falsePositivesAtHealthy += one.falsePositivesAtHealthy;
-    sum.messages += one.messages;
-    sum.bytes += one.bytes;
-    sum.firstSeconds.insert(sum.firstSeconds.end(), one.firstSeconds.begin(),
-                            one.firstSeconds.end());
-    sum.lastSeconds.insert(sum.lastSeconds.end(), one.lastSeconds.begin(), one.lastSeconds.end());
+void accumulate(SlowRun& sum, const SlowRun& item) {
+    sum.falsePositives += item.falsePositives;
+    sum.falsePositivesAtHealthy += item.falsePositivesAtHealthy;
+    sum.messages += item.messages;
+    sum.bytes += item.bytes;
+    sum.firstSeconds.insert(sum.firstSeconds.end(), item.firstSeconds.begin(),
+                            item.firstSeconds.end());
+    sum.lastSeconds.insert(sum.lastSeconds.end(), item.lastSeconds.begin(), item.lastSeconds.end());
 }
 
 /// Members that stop and go for a while, as an overloaded machine does.
@@ -157,7 +157,7 @@ double percentOf(double part, double whole) {
 
 }  // namespace
 
-StudyResult studyLifeguard(const StudyOptions& options, const StudyProgress& progress) {
+StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& progress) {
     const auto intervals = intervalSettings(options.quick);
     const auto thresholds = thresholdSettings(options.quick);
     const std::uint64_t repeats = options.quick ? 1 : 2;
@@ -174,9 +174,9 @@ StudyResult studyLifeguard(const StudyOptions& options, const StudyProgress& pro
         for (std::uint64_t repeat = 0; repeat < repeats; ++repeat) {
             for (const SlowSetting& setting : intervals) {
                 progress(done++ / steps, variant.name);
-                const SlowRun one = runSetting(variant, setting, options.seed + repeat);
-                accumulate(total, one);
-                slowCounts[setting.slow] += one.falsePositives;
+                const SlowRun item = runSetting(variant, setting, options.seed + repeat);
+                accumulate(total, item);
+                slowCounts[setting.slow] += item.falsePositives;
             }
             for (const SlowSetting& setting : thresholds) {
                 progress(done++ / steps, variant.name);
@@ -218,17 +218,18 @@ StudyResult studyLifeguard(const StudyOptions& options, const StudyProgress& pro
     StudyChart chart{
         "False positives by slow members", "slow members", "false positives", true, true, {}};
     for (std::size_t i = 0; i < std::size(kVariants); ++i) {
-        const SlowRun& one = totals[i];
+        const SlowRun& item = totals[i];
         const SlowRun& swim = totals.front();
         positives.rows.push_back(
-            {static_cast<double>(i), one.falsePositives,
-             percentOf(one.falsePositives, swim.falsePositives), one.falsePositivesAtHealthy,
-             percentOf(one.falsePositivesAtHealthy, swim.falsePositivesAtHealthy), one.messages,
-             percentOf(one.messages, swim.messages), one.bytes});
-        latency.rows.push_back({static_cast<double>(i), quantileOf(latencies[i].firstSeconds, 0.5),
-                                quantileOf(latencies[i].firstSeconds, 0.99),
-                                quantileOf(latencies[i].lastSeconds, 0.5),
-                                quantileOf(latencies[i].lastSeconds, 0.99)});
+            {static_cast<double>(i), item.falsePositives,
+             percentOf(item.falsePositives, swim.falsePositives), item.falsePositivesAtHealthy,
+             percentOf(item.falsePositivesAtHealthy, swim.falsePositivesAtHealthy), item.messages,
+             percentOf(item.messages, swim.messages), item.bytes});
+        latency.rows.push_back({static_cast<double>(i),
+                                computeQuantile(latencies[i].firstSeconds, 0.5),
+                                computeQuantile(latencies[i].firstSeconds, 0.99),
+                                computeQuantile(latencies[i].lastSeconds, 0.5),
+                                computeQuantile(latencies[i].lastSeconds, 0.99)});
         StudyChart::Line line{kVariants[i].name, false, {}};
         for (const auto& [slow, counts] : bySlow) {
             line.points.emplace_back(static_cast<double>(slow), counts[i]);
@@ -239,11 +240,11 @@ StudyResult studyLifeguard(const StudyOptions& options, const StudyProgress& pro
     }
     const double rest = std::max(1.0, totals.back().falsePositives);
     const double restHealthy = std::max(1.0, totals.back().falsePositivesAtHealthy);
-    result.figures = {
+    result.metrics = {
         {"falsePositiveRatio", totals.front().falsePositives / rest},
         {"falsePositiveRatioAtHealthy", totals.front().falsePositivesAtHealthy / restHealthy},
-        {"medianFirstDetectionSwim", quantileOf(latencies.front().firstSeconds, 0.5)},
-        {"medianFirstDetectionLifeguard", quantileOf(latencies.back().firstSeconds, 0.5)}};
+        {"medianFirstDetectionSwim", computeQuantile(latencies.front().firstSeconds, 0.5)},
+        {"medianFirstDetectionLifeguard", computeQuantile(latencies.back().firstSeconds, 0.5)}};
     result.tables = {std::move(positives), std::move(latency)};
     result.charts = {std::move(chart)};
     return result;

@@ -14,32 +14,32 @@ namespace {
 using namespace std::chrono_literals;
 
 /// When each host heard the news, which is new metadata of one host.
-class Hearers final : public RunListener {
+class UpdateRecorder final : public RunListener {
 public:
-    void reported(const observe::Report& report) override {
-        const auto* event = std::get_if<swim::Event>(&report.event);
+    void onEvent(const observe::EventRecord& record) override {
+        const auto* event = std::get_if<swim::Event>(&record.event);
         if (event != nullptr && std::holds_alternative<swim::Updated>(*event)) {
-            times.push_back(report.instant);
+            times.push_back(record.instant);
         }
     }
     std::vector<base::Instant> times;
 };
 
 /// How one piece of news spread.
-struct Spread {
+struct SpreadTrial {
     /// Seconds after the news at which each host heard it, in order; the first is the teller.
     std::vector<double> seconds;
     std::size_t members = 0;
     double messages = 0;
 
-    double share(double after) const {
-        const auto heard = std::upper_bound(seconds.begin(), seconds.end(), after);
-        return static_cast<double>(heard - seconds.begin()) / static_cast<double>(members);
+    double coverageAfter(double after) const {
+        const auto informedEnd = std::upper_bound(seconds.begin(), seconds.end(), after);
+        return static_cast<double>(informedEnd - seconds.begin()) / static_cast<double>(members);
     }
     /// When that share knew it; infinite when it never came to that.
-    double timeOf(double wanted) const {
+    double timeToReach(double target) const {
         const auto count =
-            static_cast<std::size_t>(std::ceil(wanted * static_cast<double>(members)));
+            static_cast<std::size_t>(std::ceil(target * static_cast<double>(members)));
         return count <= seconds.size() && count > 0 ? seconds[count - 1]
                                                     : std::numeric_limits<double>::infinity();
     }
@@ -47,31 +47,32 @@ struct Spread {
 
 /// Several pieces of news, one after the other. One alone is a matter of luck: 4,096 members can
 /// look faster than 1,024.
-struct Spreads {
-    std::vector<Spread> all;
+struct SpreadTrials {
+    std::vector<SpreadTrial> all;
 
-    template <typename Figure>
-    std::vector<double> each(Figure figure) const {
+    template <typename Metric>
+    std::vector<double> collect(Metric metric) const {
         std::vector<double> values;
-        for (const Spread& one : all) {
-            values.push_back(figure(one));
+        for (const SpreadTrial& item : all) {
+            values.push_back(metric(item));
         }
         return values;
     }
-    std::vector<double> timesOf(double wanted) const {
-        return each([wanted](const Spread& one) { return one.timeOf(wanted); });
+    std::vector<double> timesToReach(double target) const {
+        return collect([target](const SpreadTrial& item) { return item.timeToReach(target); });
     }
-    double share(double after) const {
-        return meanOf(each([after](const Spread& one) { return one.share(after); }));
+    double coverageAfter(double after) const {
+        return computeMean(
+            collect([after](const SpreadTrial& item) { return item.coverageAfter(after); }));
     }
     double messages() const {
-        return meanOf(each([](const Spread& one) { return one.messages; }));
+        return computeMean(collect([](const SpreadTrial& item) { return item.messages; }));
     }
 };
 
 /// New metadata of one host after the other, each when the one before is told to its end.
-Spreads spreadNews(std::size_t nodes, double loss, std::uint32_t retransmitMult, std::uint64_t seed,
-                   std::size_t times) {
+SpreadTrials runTrials(std::size_t nodes, double loss, std::uint32_t retransmitMult,
+                       std::uint64_t seed, std::size_t times) {
     ClusterOptions options;
     options.nodes = nodes;
     options.seed = seed;
@@ -82,34 +83,34 @@ Spreads spreadNews(std::size_t nodes, double loss, std::uint32_t retransmitMult,
     options.node.probeInterval = {};
     Cluster cluster(options);
     cluster.runFor(10s);
-    Spreads spreads;
+    SpreadTrials spreads;
     if (!cluster.apply(SetLoss{{}, loss})) {
         return spreads;
     }
     for (std::size_t i = 0; i < times; ++i) {
-        Hearers hearers;
-        cluster.watch(&hearers);
+        UpdateRecorder recorder;
+        cluster.addListener(&recorder);
         const Traffic before = cluster.traffic();
         const base::Instant start = cluster.now();
-        const auto teller = static_cast<HostId>(1 + i % nodes);
-        static_cast<void>(cluster.apply(SetMeta{teller, base::toBytes(std::to_string(i))}));
+        const auto origin = static_cast<HostId>(1 + i % nodes);
+        static_cast<void>(cluster.apply(SetMeta{origin, base::toBytes(std::to_string(i))}));
         cluster.runFor(20s);
-        cluster.unwatch(&hearers);
-        Spread one;
-        one.members = nodes;
-        for (const base::Instant when : hearers.times) {
-            one.seconds.push_back(base::toSeconds(when - start));
+        cluster.removeListener(&recorder);
+        SpreadTrial item;
+        item.members = nodes;
+        for (const base::Instant when : recorder.times) {
+            item.seconds.push_back(base::toSeconds(when - start));
         }
-        one.messages = static_cast<double>((cluster.traffic() - before).datagrams) /
-                       static_cast<double>(nodes);
-        spreads.all.push_back(std::move(one));
+        item.messages = static_cast<double>((cluster.traffic() - before).datagrams) /
+                        static_cast<double>(nodes);
+        spreads.all.push_back(std::move(item));
     }
     return spreads;
 }
 
 }  // namespace
 
-StudyResult studySpread(const StudyOptions& options, const StudyProgress& progress) {
+StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgress& progress) {
     const std::vector<std::size_t> sizes = options.quick
                                                ? std::vector<std::size_t>{32, 64}
                                                : std::vector<std::size_t>{32, 128, 512, 1024, 4096};
@@ -117,7 +118,7 @@ StudyResult studySpread(const StudyOptions& options, const StudyProgress& progre
         options.quick ? std::vector<double>{0, 0.3} : std::vector<double>{0, 0.1, 0.2, 0.3};
     const std::vector<std::uint32_t> multipliers = {1, 2, 4, 8};
     const std::size_t middle = options.quick ? 64 : 1024;
-    const swim::Options node = ClusterOptions::simulated(swim::Timing::Lan);
+    const swim::Options node = ClusterOptions::defaultNodeOptions(swim::Timing::Lan);
     const double interval = base::toSeconds(node.gossipInterval);
     const double fanOut = node.gossipNodes;
     const auto steps = static_cast<double>(sizes.size() * losses.size() + multipliers.size());
@@ -142,13 +143,14 @@ StudyResult studySpread(const StudyOptions& options, const StudyProgress& progre
     for (const std::size_t nodes : sizes) {
         for (const double loss : losses) {
             progress(done++ / steps, std::to_string(nodes) + " members");
-            const Spreads news = spreadNews(nodes, loss, node.retransmitMult, options.seed, times);
-            const std::vector<double> most = news.timesOf(0.99);
+            const SpreadTrials trials =
+                runTrials(nodes, loss, node.retransmitMult, options.seed, times);
+            const std::vector<double> most = trials.timesToReach(0.99);
             table.rows.push_back({static_cast<double>(nodes), 100 * loss,
-                                  quantileOf(news.timesOf(0.5), 0.5), formulaTime(nodes, loss, 0.5),
-                                  quantileOf(most, 0.5), formulaTime(nodes, loss, 0.99),
-                                  100 * news.share(1e9), news.messages(),
-                                  *std::min_element(most.begin(), most.end()),
+                                  computeQuantile(trials.timesToReach(0.5), 0.5),
+                                  formulaTime(nodes, loss, 0.5), computeQuantile(most, 0.5),
+                                  formulaTime(nodes, loss, 0.99), 100 * trials.coverageAfter(1e9),
+                                  trials.messages(), *std::min_element(most.begin(), most.end()),
                                   *std::max_element(most.begin(), most.end())});
             if (loss > 0) {
                 continue;
@@ -156,9 +158,9 @@ StudyResult studySpread(const StudyOptions& options, const StudyProgress& progre
             StudyChart::Line measured{std::to_string(nodes), false, {}};
             StudyChart::Line formula{std::to_string(nodes) + " by formula", true, {}};
             for (double t = 0; t <= 2.5; t += 0.05) {
-                measured.points.emplace_back(t, news.share(t));
+                measured.points.emplace_back(t, trials.coverageAfter(t));
                 formula.points.emplace_back(
-                    t, SpreadFormula{nodes, fanOut, interval, loss}.shareAfter(t));
+                    t, SpreadFormula{nodes, fanOut, interval, loss}.coverageAfter(t));
             }
             curves.lines.push_back(std::move(measured));
             curves.lines.push_back(std::move(formula));
@@ -170,14 +172,15 @@ StudyResult studySpread(const StudyOptions& options, const StudyProgress& progre
                       {}};
     for (const std::uint32_t multiplier : multipliers) {
         progress(done++ / steps, "retransmit multiplier " + std::to_string(multiplier));
-        const Spreads clean = spreadNews(middle, 0, multiplier, options.seed, times);
-        const Spreads lossy = spreadNews(middle, 0.3, multiplier, options.seed, times);
+        const SpreadTrials clean = runTrials(middle, 0, multiplier, options.seed, times);
+        const SpreadTrials lossy = runTrials(middle, 0.3, multiplier, options.seed, times);
         limits.rows.push_back({static_cast<double>(multiplier),
                                static_cast<double>(swim::retransmitLimit(multiplier, middle)),
-                               100 * clean.share(1e9), 100 * lossy.share(1e9), clean.messages()});
+                               100 * clean.coverageAfter(1e9), 100 * lossy.coverageAfter(1e9),
+                               clean.messages()});
     }
     const auto& last = table.rows[table.rows.size() - losses.size()];
-    result.figures = {{"secondsTo99OfLargest", last[4]}, {"formulaSecondsTo99OfLargest", last[5]}};
+    result.metrics = {{"secondsTo99OfLargest", last[4]}, {"formulaSecondsTo99OfLargest", last[5]}};
     result.tables = {std::move(table), std::move(limits)};
     result.charts = {std::move(curves)};
     return result;

@@ -6,99 +6,99 @@
 
 namespace swimscope::sim {
 
-void BeliefTally::hold(HostId observer, HostId subject, swim::State state) {
-    if (m_held.size() < observer) {
-        m_held.resize(observer);
+void StateTally::setState(HostId observer, HostId subject, swim::State state) {
+    if (m_states.size() < observer) {
+        m_states.resize(observer);
     }
-    if (m_against.size() < subject) {
-        m_against.resize(subject);
+    if (m_stateCounts.size() < subject) {
+        m_stateCounts.resize(subject);
     }
-    auto& held = m_held[indexOf(observer)];
-    auto& against = m_against[indexOf(subject)];
-    const auto found = held.find(subject);
-    if (found != held.end()) {
-        --against[static_cast<std::size_t>(found->second)];
+    auto& states = m_states[indexOf(observer)];
+    auto& counts = m_stateCounts[indexOf(subject)];
+    const auto found = states.find(subject);
+    if (found != states.end()) {
+        --counts[static_cast<std::size_t>(found->second)];
         --m_size;
-        held.erase(found);
+        states.erase(found);
     }
-    list(observer, subject);
+    markListed(observer, subject);
     ++m_changes;
     if (state == swim::State::Alive) {
         return;
     }
-    if (m_size >= kMaxBeliefs) {
-        m_full = true;
+    if (m_size >= kMaxTrackedStates) {
+        m_overflowed = true;
         return;
     }
-    held.emplace(subject, state);
-    ++against[static_cast<std::size_t>(state)];
+    states.emplace(subject, state);
+    ++counts[static_cast<std::size_t>(state)];
     ++m_size;
 }
 
-void BeliefTally::unlist(HostId observer, HostId subject) {
-    hold(observer, subject, swim::State::Alive);
-    if (m_size >= kMaxBeliefs) {
-        m_full = true;
+void StateTally::markUnlisted(HostId observer, HostId subject) {
+    setState(observer, subject, swim::State::Alive);
+    if (m_size >= kMaxTrackedStates) {
+        m_overflowed = true;
         return;
     }
-    m_forgotten.resize(std::max<std::size_t>(m_forgotten.size(), observer));
+    m_unlistedBy.resize(std::max<std::size_t>(m_unlistedBy.size(), observer));
     m_unlisted.resize(std::max<std::size_t>(m_unlisted.size(), subject));
-    m_forgotten[indexOf(observer)].insert(subject);
+    m_unlistedBy[indexOf(observer)].insert(subject);
     ++m_unlisted[indexOf(subject)];
     ++m_size;
 }
 
-void BeliefTally::awaitMeeting(HostId observer, HostId subject) {
+void StateTally::markNotYetListed(HostId observer, HostId subject) {
     m_newcomers.insert(subject);
-    unlist(observer, subject);
+    markUnlisted(observer, subject);
 }
 
-void BeliefTally::list(HostId observer, HostId subject) {
-    if (observer <= m_forgotten.size() && m_forgotten[indexOf(observer)].erase(subject) > 0) {
+void StateTally::markListed(HostId observer, HostId subject) {
+    if (observer <= m_unlistedBy.size() && m_unlistedBy[indexOf(observer)].erase(subject) > 0) {
         --m_unlisted[indexOf(subject)];
         --m_size;
     }
 }
 
-void BeliefTally::forget(HostId observer) {
-    if (observer <= m_forgotten.size()) {
-        auto& forgotten = m_forgotten[indexOf(observer)];
-        for (const HostId subject : forgotten) {
+void StateTally::clearObserver(HostId observer) {
+    if (observer <= m_unlistedBy.size()) {
+        auto& subjects = m_unlistedBy[indexOf(observer)];
+        for (const HostId subject : subjects) {
             --m_unlisted[indexOf(subject)];
         }
-        m_size -= forgotten.size();
-        m_changes += forgotten.size();
-        forgotten.clear();
+        m_size -= subjects.size();
+        m_changes += subjects.size();
+        subjects.clear();
     }
-    if (observer > m_held.size()) {
+    if (observer > m_states.size()) {
         return;
     }
-    auto& held = m_held[indexOf(observer)];
-    for (const auto& [subject, state] : held) {
-        --m_against[indexOf(subject)][static_cast<std::size_t>(state)];
+    auto& states = m_states[indexOf(observer)];
+    for (const auto& [subject, state] : states) {
+        --m_stateCounts[indexOf(subject)][static_cast<std::size_t>(state)];
     }
-    m_size -= held.size();
-    m_changes += held.size();
-    held.clear();
+    m_size -= states.size();
+    m_changes += states.size();
+    states.clear();
 }
 
-const std::array<std::uint32_t, 4>& BeliefTally::against(HostId subject) const {
+const std::array<std::uint32_t, 4>& StateTally::stateCounts(HostId subject) const {
     static constexpr std::array<std::uint32_t, 4> kNone{};
-    return indexOf(subject) < m_against.size() ? m_against[indexOf(subject)] : kNone;
+    return indexOf(subject) < m_stateCounts.size() ? m_stateCounts[indexOf(subject)] : kNone;
 }
 
-std::uint32_t BeliefTally::unlisted(HostId subject) const {
+std::uint32_t StateTally::unlistedCount(HostId subject) const {
     return indexOf(subject) < m_unlisted.size() ? m_unlisted[indexOf(subject)] : 0;
 }
 
-const std::map<HostId, swim::State>& BeliefTally::heldBy(HostId observer) const {
+const std::map<HostId, swim::State>& StateTally::statesReportedBy(HostId observer) const {
     static const std::map<HostId, swim::State> kNone;
-    return indexOf(observer) < m_held.size() ? m_held[indexOf(observer)] : kNone;
+    return indexOf(observer) < m_states.size() ? m_states[indexOf(observer)] : kNone;
 }
 
-const std::set<HostId>& BeliefTally::forgottenBy(HostId observer) const {
+const std::set<HostId>& StateTally::unlistedBy(HostId observer) const {
     static const std::set<HostId> kNone;
-    return indexOf(observer) < m_forgotten.size() ? m_forgotten[indexOf(observer)] : kNone;
+    return indexOf(observer) < m_unlistedBy.size() ? m_unlistedBy[indexOf(observer)] : kNone;
 }
 
 }  // namespace swimscope::sim

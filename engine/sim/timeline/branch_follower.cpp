@@ -7,45 +7,46 @@ namespace swimscope::sim {
 void BranchFollower::restart(const Timeline& timeline) {
     const Branch& branch = timeline.branch();
     m_branch = branch.id;
-    m_interventions = branch.interventions;
-    m_known = branch.end;
-    m_done = 0;
-    m_place = {};
-    m_run = std::make_unique<Execution>(timeline.script(), m_interventions);
+    m_actions = branch.actions;
+    m_knownEnd = branch.end;
+    m_appliedCount = 0;
+    m_position = {};
+    m_run = std::make_unique<Execution>(timeline.script(), m_actions);
 }
 
 /// The same was done on the way here, and nothing else. An intervention at the very place where we
 /// are may still be to come.
-bool BranchFollower::holdsOn(const Branch& branch) const {
-    const auto& theirs = branch.interventions;
-    const auto done = static_cast<std::ptrdiff_t>(m_done);
-    return m_place <= branch.end && theirs.size() >= m_done &&
-           std::equal(theirs.begin(), theirs.begin() + done, m_interventions.begin(),
-                      sameIntervention) &&
-           (theirs.size() == m_done || !(theirs[m_done].place < m_place));
+bool BranchFollower::isConsistentWith(const Branch& branch) const {
+    const auto& branchActions = branch.actions;
+    const auto done = static_cast<std::ptrdiff_t>(m_appliedCount);
+    return m_position <= branch.end && branchActions.size() >= m_appliedCount &&
+           std::equal(branchActions.begin(), branchActions.begin() + done, m_actions.begin(),
+                      isSameAction) &&
+           (branchActions.size() == m_appliedCount ||
+            !(branchActions[m_appliedCount].position < m_position));
 }
 
-bool BranchFollower::follow(const Timeline& timeline) {
+bool BranchFollower::sync(const Timeline& timeline) {
     const Branch& branch = timeline.branch();
-    if (branch.id != m_branch || branch.interventions.size() != m_interventions.size()) {
-        if (!holdsOn(branch)) {
+    if (branch.id != m_branch || branch.actions.size() != m_actions.size()) {
+        if (!isConsistentWith(branch)) {
             return false;
         }
         m_branch = branch.id;
-        m_interventions = branch.interventions;
+        m_actions = branch.actions;
         if (m_run != nullptr) {
-            m_run->setInterventions(m_interventions);
+            m_run->setActions(m_actions);
         }
     }
-    m_known = branch.end;
+    m_knownEnd = branch.end;
     return true;
 }
 
-bool BranchFollower::advance(const Goal& goal, std::uint64_t budget) {
-    const bool there = m_run->advance(goal, budget);
-    m_place = m_run->place();
-    m_done = m_run->intervened();
-    return there;
+bool BranchFollower::advance(const RunGoal& goal, std::uint64_t budget) {
+    const bool reached = m_run->advance(goal, budget);
+    m_position = m_run->position();
+    m_appliedCount = m_run->appliedCount();
+    return reached;
 }
 
 }  // namespace swimscope::sim

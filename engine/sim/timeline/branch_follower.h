@@ -18,29 +18,29 @@ public:
     void restart(const Timeline& timeline);
     /// Looks how far the branch is known. False when what was gone through did not happen on it, so
     /// that only a restart helps.
-    bool follow(const Timeline& timeline);
+    bool sync(const Timeline& timeline);
     /// Frees the run, which has gone as far as anybody wants; what it went through may still hold.
-    void end() { m_run = nullptr; }
+    void releaseRun() { m_run = nullptr; }
 
     /// Null before the first restart and after end().
     Execution* run() { return m_run.get(); }
     /// True when the goal is reached. Only while there is a run.
-    bool advance(const Goal& goal, std::uint64_t budget);
+    bool advance(const RunGoal& goal, std::uint64_t budget);
     /// Where it is, or ended.
-    const RunPosition& place() const { return m_place; }
+    const RunPosition& position() const { return m_position; }
     /// The end of what is known.
-    const RunPosition& known() const { return m_known; }
+    const RunPosition& knownEnd() const { return m_knownEnd; }
 
 private:
-    bool holdsOn(const Branch& branch) const;
+    bool isConsistentWith(const Branch& branch) const;
 
     std::unique_ptr<Execution> m_run;
     BranchId m_branch = kNoBranch;
-    std::vector<PlacedIntervention> m_interventions;
+    std::vector<RecordedAction> m_actions;
     /// How many of them have been done.
-    std::size_t m_done = 0;
-    RunPosition m_place;
-    RunPosition m_known;
+    std::size_t m_appliedCount = 0;
+    RunPosition m_position;
+    RunPosition m_knownEnd;
 };
 
 }  // namespace swimscope::sim

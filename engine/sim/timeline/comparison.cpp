@@ -9,50 +9,51 @@ namespace swimscope::sim {
 
 namespace {
 
-constexpr std::size_t kMaxRivalProblems = 20;
+constexpr std::size_t kMaxProblems = 20;
 
-std::string lineOf(const std::string& name, const std::string& value) {
+std::string optionLine(const std::string& name, const std::string& value) {
     return (name == "timing" ? "timing " : "option " + name + " ") + value + "\n";
 }
 
-base::Status checkWords(const OptionMap& options) {
+base::Status validateOptions(const OptionMap& options) {
     for (const auto& [name, value] : options) {
         const std::string line = name + value;
         if (line.find_first_of(" \t\r\n#") != std::string::npos) {
-            return base::Error{base::sentence("an option is one word, and so is its value")};
+            return base::Error{base::phrase("an option is one word, and so is its value")};
         }
-        if (const auto read = readScript(lineOf(name, value)); !read) {
-            return base::Error{withoutLine(read.error().sentence())};
+        if (const auto read = readScript(optionLine(name, value)); !read) {
+            return base::Error{withoutLine(read.error().phrase())};
         }
     }
     return {};
 }
 
-void changeSingleHosts(Script& script, const OptionMap& options) {
-    const HostNames nobody(0);
-    for (auto& [host, own] : script.cluster.nodeOf) {
+void applyToHostOverrides(Script& script, const OptionMap& options) {
+    const HostNames noHosts(0);
+    for (auto& [host, hostOptions] : script.cluster.nodeOverrides) {
         for (const auto& [name, value] : options) {
-            LineReader words(value, nobody);
-            readOptionValue(own, name, words);
+            TokenReader reader(value, noHosts);
+            readOptionValue(hostOptions, name, reader);
         }
     }
 }
 
-std::vector<LabDifference> differencesOf(const Script& here, const Script& there) {
-    const auto ours = optionValues(here.cluster.node);
-    const auto theirs = optionValues(there.cluster.node);
-    std::vector<LabDifference> differences;
-    for (std::size_t i = 0; i < ours.size(); ++i) {
-        if (ours[i].second != theirs[i].second) {
-            differences.push_back({ours[i].first, ours[i].second, theirs[i].second});
+std::vector<OptionDifference> diffOptions(const Script& baseline, const Script& variant) {
+    const auto baselineValues = optionValues(baseline.cluster.node);
+    const auto variantValues = optionValues(variant.cluster.node);
+    std::vector<OptionDifference> differences;
+    for (std::size_t i = 0; i < baselineValues.size(); ++i) {
+        if (baselineValues[i].second != variantValues[i].second) {
+            differences.push_back(
+                {baselineValues[i].first, baselineValues[i].second, variantValues[i].second});
         }
     }
     return differences;
 }
 
-LabSide sideOf(const Execution& run) {
-    return {run.curve().now(), std::make_shared<const Curve>(run.curve().points()),
-            run.curve().discoveries()};
+ComparisonSide makeSide(const Execution& run) {
+    return {run.curve().currentPoint(), std::make_shared<const Curve>(run.curve().points()),
+            run.curve().detections()};
 }
 
 }  // namespace
@@ -61,92 +62,91 @@ base::Result<std::shared_ptr<const Script>> withOptions(std::string_view script,
                                                         const ScriptOverrides& overrides,
                                                         const OptionMap& options) {
     if (options.empty()) {
-        return base::Error{base::sentence("say which option shall be different")};
+        return base::Error{base::phrase("say which option shall be different")};
     }
-    if (auto status = checkWords(options); !status) {
+    if (auto status = validateOptions(options); !status) {
         return base::Error{status.error()};
     }
     std::string text(script);
     text += "\n";
     for (const auto& [name, value] : options) {
-        text += lineOf(name, value);
+        text += optionLine(name, value);
     }
     auto read = readScript(text, overrides);
     if (!read) {
-        return base::Error{withoutLine(read.error().sentence())};
+        return base::Error{withoutLine(read.error().phrase())};
     }
     auto changed = std::make_shared<Script>(*std::move(read));
-    changeSingleHosts(*changed, options);
+    applyToHostOverrides(*changed, options);
     return std::shared_ptr<const Script>(std::move(changed));
 }
 
-Comparison::Comparison(std::shared_ptr<const Script> rival, const OptionMap& options,
+Comparison::Comparison(std::shared_ptr<const Script> variant, const OptionMap& options,
                        const Timeline& timeline)
-    : m_script(std::move(rival)) {
-    m_shown.options.assign(options.begin(), options.end());
-    m_shown.differences = differencesOf(*timeline.script(), *m_script);
+    : m_script(std::move(variant)) {
+    m_snapshot.options.assign(options.begin(), options.end());
+    m_snapshot.differences = diffOptions(*timeline.script(), *m_script);
     restart();
-    follow(timeline);
+    sync(timeline);
 }
 
 void Comparison::restart() {
-    m_rival = std::make_unique<Execution>(m_script, std::vector<PlacedIntervention>{});
-    m_interventions.clear();
-    m_intervened = 0;
-    m_shown.messagesLeftAlone = 0;
-    m_shown.problems.clear();
+    m_variant = std::make_unique<Execution>(m_script, std::vector<RecordedAction>{});
+    m_actions.clear();
+    m_appliedCount = 0;
+    m_snapshot.skippedPacketActions = 0;
+    m_snapshot.problems.clear();
 }
 
-bool Comparison::isTheSameSoFar(const Timeline& timeline) const {
+bool Comparison::isConsistentWith(const Timeline& timeline) const {
     const Execution& run = timeline.run();
-    if (run.place().at < m_rival->place().at || run.intervened() < m_interventions.size()) {
+    if (run.position().at < m_variant->position().at || run.appliedCount() < m_actions.size()) {
         return false;
     }
     return timeline.branch().id == m_branch ||
-           std::equal(m_interventions.begin(), m_interventions.end(), run.interventions().begin(),
-                      sameIntervention);
+           std::equal(m_actions.begin(), m_actions.end(), run.actions().begin(), isSameAction);
 }
 
-void Comparison::follow(const Timeline& timeline) {
-    if (!isTheSameSoFar(timeline)) {
+void Comparison::sync(const Timeline& timeline) {
+    if (!isConsistentWith(timeline)) {
         restart();
     }
     const Execution& run = timeline.run();
     m_branch = timeline.branch().id;
-    m_interventions.insert(
-        m_interventions.end(),
-        run.interventions().begin() + static_cast<std::ptrdiff_t>(m_interventions.size()),
-        run.interventions().begin() + static_cast<std::ptrdiff_t>(run.intervened()));
-    m_goal = run.place().at;
+    m_actions.insert(m_actions.end(),
+                     run.actions().begin() + static_cast<std::ptrdiff_t>(m_actions.size()),
+                     run.actions().begin() + static_cast<std::ptrdiff_t>(run.appliedCount()));
+    m_goal = run.position().at;
 }
 
-bool Comparison::work(std::uint64_t budget) {
-    while (m_intervened < m_interventions.size()) {
-        if (!m_rival->advance({m_interventions[m_intervened].place.at}, budget)) {
+bool Comparison::advance(std::uint64_t budget) {
+    while (m_appliedCount < m_actions.size()) {
+        if (!m_variant->advance({m_actions[m_appliedCount].position.at}, budget)) {
             return false;
         }
-        interveneInRival(m_interventions[m_intervened++].intervention);
+        applyToVariant(m_actions[m_appliedCount++].action);
     }
-    return m_rival->advance({m_goal}, budget);
+    return m_variant->advance({m_goal}, budget);
 }
 
-void Comparison::interveneInRival(const Intervention& intervention) {
-    if (!std::holds_alternative<Fault>(intervention)) {
-        ++m_shown.messagesLeftAlone;
-    } else if (const auto status = m_rival->intervene(intervention);
-               !status && m_shown.problems.size() < kMaxRivalProblems) {
-        m_shown.problems.push_back(base::sentence("\"{0}\": {1}", interventionText(intervention),
-                                                  status.error().sentence()));
+void Comparison::applyToVariant(const LabAction& action) {
+    if (!std::holds_alternative<Fault>(action)) {
+        ++m_snapshot.skippedPacketActions;
+    } else if (const auto status = m_variant->applyAction(action);
+               !status && m_snapshot.problems.size() < kMaxProblems) {
+        m_snapshot.problems.push_back(
+            base::phrase("\"{0}\": {1}", formatAction(action), status.error().phrase()));
     }
 }
 
-std::shared_ptr<const LabComparison> Comparison::picture(const Timeline& timeline) {
-    ++m_shown.number;
-    m_shown.here = sideOf(timeline.run());
-    m_shown.there = sideOf(*m_rival);
-    m_shown.nodes = timeline.run().cluster().size();
-    m_shown.behind = std::max(base::Duration{}, timeline.run().place().at - m_rival->place().at);
-    return std::make_shared<const LabComparison>(m_shown);
+std::shared_ptr<const LabComparison> Comparison::snapshot(const Timeline& timeline) {
+    ++m_snapshot.revision;
+    m_snapshot.baseline = makeSide(timeline.run());
+    m_snapshot.variant = makeSide(*m_variant);
+    m_snapshot.nodes = timeline.run().cluster().size();
+    m_snapshot.lag =
+        std::max(base::Duration{}, timeline.run().position().at - m_variant->position().at);
+    return std::make_shared<const LabComparison>(m_snapshot);
 }
 
 }  // namespace swimscope::sim

@@ -28,29 +28,29 @@ base::Result<std::shared_ptr<const Script>> withOptions(std::string_view script,
 /// slices; where that went back, it begins again. One thread, no clock.
 class Comparison {
 public:
-    Comparison(std::shared_ptr<const Script> rival, const OptionMap& options,
+    Comparison(std::shared_ptr<const Script> variant, const OptionMap& options,
                const Timeline& timeline);
 
     /// Looks where the present run is.
-    void follow(const Timeline& timeline);
+    void sync(const Timeline& timeline);
     /// Goes after it; true when it is there.
-    bool work(std::uint64_t budget);
+    bool advance(std::uint64_t budget);
     /// Some option has another value than in the present run.
-    bool isDifferent() const { return !m_shown.differences.empty(); }
+    bool isDifferent() const { return !m_snapshot.differences.empty(); }
     /// As both stand now.
-    std::shared_ptr<const LabComparison> picture(const Timeline& timeline);
+    std::shared_ptr<const LabComparison> snapshot(const Timeline& timeline);
 
 private:
-    bool isTheSameSoFar(const Timeline& timeline) const;
+    bool isConsistentWith(const Timeline& timeline) const;
     void restart();
-    void interveneInRival(const Intervention& intervention);
+    void applyToVariant(const LabAction& action);
 
     std::shared_ptr<const Script> m_script;
-    LabComparison m_shown;
-    std::unique_ptr<Execution> m_rival;
+    LabComparison m_snapshot;
+    std::unique_ptr<Execution> m_variant;
     /// Interventions of the present run, and how many of them have been done here.
-    std::vector<PlacedIntervention> m_interventions;
-    std::size_t m_intervened = 0;
+    std::vector<RecordedAction> m_actions;
+    std::size_t m_appliedCount = 0;
     BranchId m_branch = kNoBranch;
     base::Instant m_goal{};
 };

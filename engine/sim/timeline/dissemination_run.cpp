@@ -12,26 +12,29 @@ namespace swimscope::sim {
 namespace {
 
 /// When so large a share knew for the first time.
-std::optional<base::Duration> timeOfShare(const std::vector<Hearing>& heard, double share) {
-    const auto found = std::find_if(heard.begin(), heard.end(), [share](const Hearing& one) {
-        return one.members > 0 && one.share() >= share;
-    });
-    return found == heard.end() ? std::nullopt : std::optional(found->after);
+std::optional<base::Duration> timeToReach(const std::vector<CoverageSample>& samples,
+                                          double fraction) {
+    const auto found =
+        std::find_if(samples.begin(), samples.end(), [fraction](const CoverageSample& item) {
+            return item.members > 0 && item.coverage() >= fraction;
+        });
+    return found == samples.end() ? std::nullopt : std::optional(found->elapsed);
 }
 
-std::shared_ptr<const std::vector<Hearing>> thinned(const std::vector<Hearing>& heard) {
-    auto shown = std::make_shared<std::vector<Hearing>>();
-    const std::size_t stride = heard.size() / kMaxHearings + 1;
-    for (std::size_t i = 0; i < heard.size(); i += stride) {
-        shown->push_back(heard[i]);
+std::shared_ptr<const std::vector<CoverageSample>> downsample(
+    const std::vector<CoverageSample>& samples) {
+    auto result = std::make_shared<std::vector<CoverageSample>>();
+    const std::size_t stride = samples.size() / kMaxCoverageSamples + 1;
+    for (std::size_t i = 0; i < samples.size(); i += stride) {
+        result->push_back(samples[i]);
     }
-    if (!heard.empty() && shown->back() != heard.back()) {
-        shown->push_back(heard.back());
+    if (!samples.empty() && result->back() != samples.back()) {
+        result->push_back(samples.back());
     }
-    return shown;
+    return result;
 }
 
-base::Duration secondsOf(double count) {
+base::Duration fromSeconds(double count) {
     return std::isfinite(count)
                ? std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(count))
                : base::Duration{};
@@ -39,23 +42,23 @@ base::Duration secondsOf(double count) {
 
 }  // namespace
 
-SpreadTheory spreadTheory(const Cluster& cluster, std::size_t members) {
+SpreadTheory predictSpread(const Cluster& cluster, std::size_t members) {
     constexpr int kCurveSteps = 120;
     const swim::Options& options = cluster.options().node;
     SpreadTheory theory;
     theory.members = members;
     theory.fanOut = options.gossipNodes;
     theory.interval = options.gossipInterval;
-    theory.loss = cluster.network().everywhere().loss;
+    theory.loss = cluster.network().defaultLink().loss;
     theory.retransmitLimit = swim::retransmitLimit(options.retransmitMult, members);
     const SpreadFormula formula{members, theory.fanOut, base::toSeconds(theory.interval),
                                 theory.loss};
-    theory.half = secondsOf(formula.secondsTo(0.5));
-    theory.most = secondsOf(formula.secondsTo(0.99));
+    theory.timeToHalf = fromSeconds(formula.secondsTo(0.5));
+    theory.timeTo99Percent = fromSeconds(formula.secondsTo(0.99));
     const double end = 2 * formula.secondsTo(0.99);
     for (int i = 0; std::isfinite(end) && i <= kCurveSteps; ++i) {
         const double after = end * i / kCurveSteps;
-        theory.curve.emplace_back(after, formula.shareAfter(after));
+        theory.curve.emplace_back(after, formula.coverageAfter(after));
     }
     return theory;
 }
@@ -65,30 +68,30 @@ DisseminationRun::DisseminationRun(const Timeline& timeline, const Mark& mark) :
 }
 
 void DisseminationRun::restart(const Timeline& timeline) {
-    const std::uint64_t number = m_shown.number;
-    m_shown = LabDissemination{};
-    m_shown.number = number;
-    m_shown.mark = m_mark;
-    m_shown.subject = m_mark.host;
-    m_shown.looking = 0;
+    const std::uint64_t number = m_snapshot.revision;
+    m_snapshot = LabDissemination{};
+    m_snapshot.revision = number;
+    m_snapshot.mark = m_mark;
+    m_snapshot.subject = m_mark.host;
+    m_snapshot.searchProgress = 0;
     m_follower.restart(timeline);
     m_tracker = std::make_unique<DisseminationTracker>(m_follower.run()->cluster(), m_mark);
-    m_follower.run()->watch(m_tracker.get());
+    m_follower.run()->addListener(m_tracker.get());
 }
 
-void DisseminationRun::follow(const Timeline& timeline) {
-    if (!m_follower.follow(timeline)) {
+void DisseminationRun::sync(const Timeline& timeline) {
+    if (!m_follower.sync(timeline)) {
         restart(timeline);
     }
 }
 
-bool DisseminationRun::work(std::uint64_t budget) {
+bool DisseminationRun::advance(std::uint64_t budget) {
     for (std::uint64_t i = 0; m_follower.run() != nullptr && i < budget; ++i) {
-        const bool there = m_follower.advance(Goal::at(m_follower.known()), 1);
+        const bool reached = m_follower.advance(RunGoal::at(m_follower.knownEnd()), 1);
         afterEvent();
-        if (there) {
+        if (reached) {
             // The mark may lie on another branch, beyond the end of this one.
-            m_shown.missing = !m_tracker->found();
+            m_snapshot.notFound = !m_tracker->found();
             return true;
         }
     }
@@ -96,65 +99,66 @@ bool DisseminationRun::work(std::uint64_t budget) {
 }
 
 void DisseminationRun::afterEvent() {
-    m_tracker->look();
+    m_tracker->update();
     if (!m_tracker->found()) {
-        m_shown.missing = m_follower.place().steps > m_mark.steps;
-        if (m_shown.missing) {
-            m_follower.end();
+        m_snapshot.notFound = m_follower.position().steps > m_mark.steps;
+        if (m_snapshot.notFound) {
+            m_follower.releaseRun();
         }
         return;
     }
-    if (m_shown.looking) {
+    if (m_snapshot.searchProgress) {
         begin();
     }
-    if (m_follower.place().at >= m_shown.began + horizon()) {
-        m_shown.over = true;
-        m_follower.end();
+    if (m_follower.position().at >= m_snapshot.startedAt + horizon()) {
+        m_snapshot.finished = true;
+        m_follower.releaseRun();
     }
 }
 
 void DisseminationRun::begin() {
-    m_shown.looking.reset();
-    m_shown.missing = false;
-    m_shown.kind = m_tracker->kind();
-    m_shown.origin = m_tracker->origin();
-    m_shown.incarnation = m_tracker->incarnation();
-    m_shown.text = m_tracker->text();
-    m_shown.began = m_tracker->began();
-    if (m_shown.kind == UpdateKind::Text) {
-        m_shown.subject = kNoHost;
+    m_snapshot.searchProgress.reset();
+    m_snapshot.notFound = false;
+    m_snapshot.kind = m_tracker->kind();
+    m_snapshot.origin = m_tracker->origin();
+    m_snapshot.incarnation = m_tracker->incarnation();
+    m_snapshot.text = m_tracker->text();
+    m_snapshot.startedAt = m_tracker->startedAt();
+    if (m_snapshot.kind == UpdateKind::Text) {
+        m_snapshot.subject = kNoHost;
     }
-    const auto& heard = m_tracker->heard();
-    m_shown.theory =
-        spreadTheory(m_follower.run()->cluster(), heard.empty() ? 1 : heard.front().members);
+    const auto& samples = m_tracker->samples();
+    m_snapshot.theory =
+        predictSpread(m_follower.run()->cluster(), samples.empty() ? 1 : samples.front().members);
 }
 
 base::Duration DisseminationRun::horizon() const {
-    const base::Duration wanted =
-        m_shown.theory.interval * (m_shown.theory.retransmitLimit * 2 + kFollowedIntervals);
-    return std::clamp(wanted, kShortestFollowing, kLongestFollowing);
+    const base::Duration target = m_snapshot.theory.interval *
+                                  (m_snapshot.theory.retransmitLimit * 2 + kExtraTrackedIntervals);
+    return std::clamp(target, kMinTrackingTime, kMaxTrackingTime);
 }
 
-std::shared_ptr<const LabDissemination> DisseminationRun::picture() {
-    ++m_shown.number;
-    if (m_shown.looking) {
+std::shared_ptr<const LabDissemination> DisseminationRun::snapshot() {
+    ++m_snapshot.revision;
+    if (m_snapshot.searchProgress) {
         const double whole = base::toSeconds(m_mark.at.time_since_epoch());
-        const double done = base::toSeconds(m_follower.place().at.time_since_epoch());
-        m_shown.looking = whole <= 0 ? 1 : std::clamp(done / whole, 0.0, 1.0);
+        const double done = base::toSeconds(m_follower.position().at.time_since_epoch());
+        m_snapshot.searchProgress = whole <= 0 ? 1 : std::clamp(done / whole, 0.0, 1.0);
     } else {
-        const auto& heard = m_tracker->heard();
-        m_shown.until = m_follower.place().at;
-        m_shown.heard = thinned(heard);
-        m_shown.know = heard.empty() ? 0 : heard.back().know;
-        m_shown.members = heard.empty() ? 0 : heard.back().members;
-        m_shown.knowers = std::make_shared<const std::vector<HostId>>(m_tracker->knowers());
-        m_shown.overtaken = m_tracker->overtaken();
-        m_shown.half = timeOfShare(heard, 0.5);
-        m_shown.most = timeOfShare(heard, 0.99);
-        m_shown.all = timeOfShare(heard, 1);
-        m_shown.told = m_tracker->told();
+        const auto& samples = m_tracker->samples();
+        m_snapshot.until = m_follower.position().at;
+        m_snapshot.samples = downsample(samples);
+        m_snapshot.informed = samples.empty() ? 0 : samples.back().informed;
+        m_snapshot.members = samples.empty() ? 0 : samples.back().members;
+        m_snapshot.informedHosts =
+            std::make_shared<const std::vector<HostId>>(m_tracker->informedHosts());
+        m_snapshot.supersededCount = m_tracker->supersededCount();
+        m_snapshot.timeToHalf = timeToReach(samples, 0.5);
+        m_snapshot.timeTo99Percent = timeToReach(samples, 0.99);
+        m_snapshot.timeToAll = timeToReach(samples, 1);
+        m_snapshot.transmissions = m_tracker->transmissions();
     }
-    return std::make_shared<const LabDissemination>(m_shown);
+    return std::make_shared<const LabDissemination>(m_snapshot);
 }
 
 }  // namespace swimscope::sim

@@ -19,10 +19,10 @@ public:
     DisseminationRun(const Timeline& timeline, const Mark& mark);
 
     /// Looks how far the branch is known.
-    void follow(const Timeline& timeline);
+    void sync(const Timeline& timeline);
     /// Goes on; true when there is nothing more to do for now.
-    bool work(std::uint64_t budget);
-    std::shared_ptr<const LabDissemination> picture();
+    bool advance(std::uint64_t budget);
+    std::shared_ptr<const LabDissemination> snapshot();
 
 private:
     void restart(const Timeline& timeline);
@@ -34,10 +34,10 @@ private:
     /// Outlives the run that it watches.
     std::unique_ptr<DisseminationTracker> m_tracker;
     BranchFollower m_follower;
-    LabDissemination m_shown;
+    LabDissemination m_snapshot;
 };
 
 /// What the formula says for a cluster as it is now.
-SpreadTheory spreadTheory(const Cluster& cluster, std::size_t members);
+SpreadTheory predictSpread(const Cluster& cluster, std::size_t members);
 
 }  // namespace swimscope::sim

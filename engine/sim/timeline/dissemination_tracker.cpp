@@ -12,9 +12,10 @@ namespace swimscope::sim {
 namespace {
 
 /// Finds one message among those of a datagram.
-class Search final : public wire::PacketSink {
+class UpdateFinder final : public wire::PacketSink {
 public:
-    Search(UpdateKind kind, std::string_view name, std::uint32_t incarnation, std::string_view text)
+    UpdateFinder(UpdateKind kind, std::string_view name, std::uint32_t incarnation,
+                 std::string_view text)
         : m_kind(kind), m_name(name), m_incarnation(incarnation), m_text(text) {}
 
     void message(wire::MessageType type, base::BytesView body) override {
@@ -24,26 +25,26 @@ public:
                 break;
             case wire::MessageType::Alive:
                 found |= (m_kind == UpdateKind::Alive || m_kind == UpdateKind::Meta) &&
-                         isIt(body, wire::decodeAlive);
+                         matches(body, wire::decodeAlive);
                 break;
             case wire::MessageType::Suspect:
-                found |= m_kind == UpdateKind::Suspect && isIt(body, wire::decodeSuspect);
+                found |= m_kind == UpdateKind::Suspect && matches(body, wire::decodeSuspect);
                 break;
             case wire::MessageType::Dead:
                 found |= (m_kind == UpdateKind::Dead || m_kind == UpdateKind::Left) &&
-                         isIt(body, wire::decodeDead);
+                         matches(body, wire::decodeDead);
                 break;
             default:
                 break;
         }
     }
-    void fault(wire::PacketFault, const base::Words&, base::BytesView) override {}
+    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
 
     bool found = false;
 
 private:
     template <typename Decode>
-    bool isIt(base::BytesView body, Decode decode) const {
+    bool matches(base::BytesView body, Decode decode) const {
         wire::Scratch scratch;
         const auto read = decode(body, scratch);
         return read && read->node == m_name && read->incarnation == m_incarnation;
@@ -76,22 +77,22 @@ void DisseminationTracker::begin(UpdateKind kind, HostId origin, std::uint32_t i
     m_kind = kind;
     m_origin = origin;
     m_incarnation = incarnation;
-    m_following = true;
-    m_began = m_cluster.now();
+    m_tracking = true;
+    m_startedAt = m_cluster.now();
     m_subjectName = m_mark.host == kNoHost ? "" : m_cluster.host(m_mark.host).name();
-    m_knows.assign(m_cluster.size(), Knows::No);
-    m_heard.clear();
-    m_told = 0;
+    m_statuses.assign(m_cluster.size(), UpdateStatus::Missing);
+    m_samples.clear();
+    m_transmissions = 0;
     if (kind == UpdateKind::Text) {
-        m_knows[indexOf(origin)] = Knows::Yes;
+        m_statuses[indexOf(origin)] = UpdateStatus::Received;
     }
-    count();
-    note();
+    recount();
+    recordSample();
 }
 
-void DisseminationTracker::applied(base::Instant, const Fault& fault) {
-    m_recount = m_following;
-    if (m_found || m_mark.kind != MarkKind::Touched || !atMark()) {
+void DisseminationTracker::onFaultApplied(base::Instant, const Fault& fault) {
+    m_recount = m_tracking;
+    if (m_found || m_mark.kind != MarkKind::OtherFault || !atMark()) {
         return;
     }
     if (const auto* broadcast = std::get_if<BroadcastText>(&fault)) {
@@ -104,42 +105,43 @@ void DisseminationTracker::applied(base::Instant, const Fault& fault) {
         if (meta->host == m_mark.host) {
             m_text = base::asText(meta->meta);
             begin(UpdateKind::Meta, m_mark.host,
-                  m_cluster.host(m_mark.host).node().clockwork().incarnation);
+                  m_cluster.host(m_mark.host).node().timerSnapshot().incarnation);
             m_found = true;
         }
     }
 }
 
-void DisseminationTracker::reported(const observe::Report& report) {
-    const auto* event = std::get_if<swim::Event>(&report.event);
+void DisseminationTracker::onEvent(const observe::EventRecord& record) {
+    const auto* event = std::get_if<swim::Event>(&record.event);
     if (event == nullptr) {
         return;
     }
     if (!m_found) {
-        mayBegin(report.observer, *event);
+        detectStart(record.observer, *event);
     }
-    if (!m_following) {
+    if (!m_tracking) {
         return;
     }
-    touch(report.observer);
+    markDirty(record.observer);
     const auto* text = std::get_if<swim::MessageReceived>(event);
     if (m_kind == UpdateKind::Text && text != nullptr && base::asText(text->bytes) == m_text &&
-        indexOf(report.observer) < m_knows.size()) {
-        Knows& knows = m_knows[indexOf(report.observer)];
-        m_know += knows == Knows::No && isPresent(m_cluster, report.observer) ? 1 : 0;
-        knows = Knows::Yes;
+        indexOf(record.observer) < m_statuses.size()) {
+        UpdateStatus& status = m_statuses[indexOf(record.observer)];
+        m_informed +=
+            status == UpdateStatus::Missing && isPresent(m_cluster, record.observer) ? 1 : 0;
+        status = UpdateStatus::Received;
     }
 }
 
-void DisseminationTracker::mayBegin(HostId observer, const swim::Event& event) {
+void DisseminationTracker::detectStart(HostId observer, const swim::Event& event) {
     if (m_mark.kind == MarkKind::Refuted) {
-        return mayBeginWithDoubt(observer, event);
+        return detectRefutationStart(observer, event);
     }
     if (!atMark()) {
         return;
     }
-    const auto is = [&](const swim::Member& member, HostId who) {
-        return observer == who && m_cluster.find(member.name()) == m_mark.host;
+    const auto is = [&](const swim::Member& member, HostId expectedObserver) {
+        return observer == expectedObserver && m_cluster.find(member.name()) == m_mark.host;
     };
     const auto* joined = std::get_if<swim::Joined>(&event);
     const auto* suspected = std::get_if<swim::Suspected>(&event);
@@ -155,11 +157,11 @@ void DisseminationTracker::mayBegin(HostId observer, const swim::Event& event) {
     } else if (m_mark.kind == MarkKind::Left && left && is(left->member, m_mark.observer)) {
         begin(UpdateKind::Left, observer, left->member.incarnation);
     }
-    m_found = m_following;
+    m_found = m_tracking;
 }
 
 /// A refutation begins at whoever was doubted, before the first one else takes the doubt back.
-void DisseminationTracker::mayBeginWithDoubt(HostId observer, const swim::Event& event) {
+void DisseminationTracker::detectRefutationStart(HostId observer, const swim::Event& event) {
     const auto* answer = std::get_if<swim::SelfRefuted>(&event);
     if (answer != nullptr && observer == m_mark.host && m_cluster.now() <= m_mark.at) {
         begin(UpdateKind::Alive, observer, answer->incarnation);
@@ -173,141 +175,146 @@ void DisseminationTracker::mayBeginWithDoubt(HostId observer, const swim::Event&
     if (member == nullptr || m_cluster.find(member->name()) != m_mark.host) {
         return;
     }
-    if (!m_following || m_incarnation != member->incarnation) {
+    if (!m_tracking || m_incarnation != member->incarnation) {
         begin(UpdateKind::Alive, m_mark.host, member->incarnation);
     }
     m_found = true;
 }
 
-void DisseminationTracker::touch(HostId host) {
-    if (m_following && indexOf(host) < m_knows.size() && m_knows[indexOf(host)] == Knows::No) {
-        m_touched.push_back(host);
+void DisseminationTracker::markDirty(HostId host) {
+    if (m_tracking && indexOf(host) < m_statuses.size() &&
+        m_statuses[indexOf(host)] == UpdateStatus::Missing) {
+        m_dirty.push_back(host);
     }
 }
 
-void DisseminationTracker::arrived(const MessageView& message) {
-    touch(message.to);
+void DisseminationTracker::onMessageArrived(const MessageView& message) {
+    markDirty(message.to);
 }
 
-void DisseminationTracker::sent(const MessageView& message) {
-    if (m_following && m_readable && message.serial != 0) {
-        m_told += tells(message.bytes) ? 1 : 0;
+void DisseminationTracker::onMessageSent(const MessageView& message) {
+    if (m_tracking && m_readable && message.serial != 0) {
+        m_transmissions += containsUpdate(message.bytes) ? 1 : 0;
     }
 }
 
-void DisseminationTracker::lost(const MessageView& message) {
+void DisseminationTracker::onMessageLost(const MessageView& message) {
     // What never got into the air was told all the same.
-    if (m_following && m_readable && message.serial == 0 && message.kind != MessageKind::Stream) {
-        m_told += tells(message.bytes) ? 1 : 0;
+    if (m_tracking && m_readable && message.serial == 0 && message.kind != MessageKind::Stream) {
+        m_transmissions += containsUpdate(message.bytes) ? 1 : 0;
     }
 }
 
-bool DisseminationTracker::tells(base::BytesView datagram) {
-    const std::string_view wanted = m_kind == UpdateKind::Text ? m_text : m_subjectName;
-    if (wanted.empty() || base::asText(datagram).find(wanted) == std::string_view::npos) {
+bool DisseminationTracker::containsUpdate(base::BytesView datagram) {
+    const std::string_view target = m_kind == UpdateKind::Text ? m_text : m_subjectName;
+    if (target.empty() || base::asText(datagram).find(target) == std::string_view::npos) {
         return false;
     }
-    Search search(m_kind, m_subjectName, m_incarnation, m_text);
+    UpdateFinder search(m_kind, m_subjectName, m_incarnation, m_text);
     m_decoder.decode(datagram, m_security, search);
     return search.found;
 }
 
-DisseminationTracker::Knows DisseminationTracker::inTable(HostId host) const {
+DisseminationTracker::UpdateStatus DisseminationTracker::lookUpStatus(HostId host) const {
     const swim::MemberTable& table = m_cluster.host(host).node().table();
     const swim::Slot slot = table.find(m_subjectName);
     return slot == swim::MemberTable::kNone
-               ? Knows::No
-               : beliefOf(host, table.state(slot), table.incarnation(slot));
+               ? UpdateStatus::Missing
+               : classifyEntry(host, table.state(slot), table.incarnation(slot));
 }
 
-DisseminationTracker::Knows DisseminationTracker::beliefOf(HostId host, swim::State state,
-                                                           std::uint32_t incarnation) const {
+DisseminationTracker::UpdateStatus DisseminationTracker::classifyEntry(
+    HostId host, swim::State state, std::uint32_t incarnation) const {
     if (incarnation < m_incarnation) {
-        return Knows::No;
+        return UpdateStatus::Missing;
     }
     const bool newer = incarnation > m_incarnation;
     // Whoever answers an accusation with a higher incarnation has heard it.
-    const Knows other = newer ? (host == m_mark.host ? Knows::Yes : Knows::Newer) : Knows::No;
-    const bool gone = state == swim::State::Dead || state == swim::State::Left;
+    const UpdateStatus other =
+        newer ? (host == m_mark.host ? UpdateStatus::Received : UpdateStatus::Superseded)
+              : UpdateStatus::Missing;
+    const bool deadOrLeft = state == swim::State::Dead || state == swim::State::Left;
     switch (m_kind) {
         case UpdateKind::Alive:
         case UpdateKind::Meta:
-            return Knows::Yes;
+            return UpdateStatus::Received;
         case UpdateKind::Suspect:
-            return !newer && (gone || state == swim::State::Suspect) ? Knows::Yes : other;
+            return !newer && (deadOrLeft || state == swim::State::Suspect) ? UpdateStatus::Received
+                                                                           : other;
         case UpdateKind::Dead:
         case UpdateKind::Left:
-            return gone ? Knows::Yes : other;
+            return deadOrLeft ? UpdateStatus::Received : other;
         case UpdateKind::Text:
             break;
     }
-    return Knows::No;
+    return UpdateStatus::Missing;
 }
 
-void DisseminationTracker::count() {
+void DisseminationTracker::recount() {
     m_recount = false;
-    m_nextCount = m_cluster.now() + kHearingInterval;
-    m_knows.resize(m_cluster.size(), Knows::No);
-    m_know = 0;
+    m_nextCount = m_cluster.now() + kCoverageInterval;
+    m_statuses.resize(m_cluster.size(), UpdateStatus::Missing);
+    m_informed = 0;
     m_members = 0;
-    m_overtaken = 0;
-    for (std::size_t i = 0; i < m_knows.size(); ++i) {
+    m_superseded = 0;
+    for (std::size_t i = 0; i < m_statuses.size(); ++i) {
         const auto host = static_cast<HostId>(i + 1);
         if (!isPresent(m_cluster, host)) {
-            m_knows[i] = Knows::No;
+            m_statuses[i] = UpdateStatus::Missing;
             continue;
         }
-        if (m_knows[i] != Knows::Yes && m_kind != UpdateKind::Text) {
-            m_knows[i] = inTable(host);
+        if (m_statuses[i] != UpdateStatus::Received && m_kind != UpdateKind::Text) {
+            m_statuses[i] = lookUpStatus(host);
         }
         ++m_members;
-        m_know += m_knows[i] == Knows::Yes ? 1 : 0;
-        m_overtaken += m_knows[i] == Knows::Newer ? 1 : 0;
+        m_informed += m_statuses[i] == UpdateStatus::Received ? 1 : 0;
+        m_superseded += m_statuses[i] == UpdateStatus::Superseded ? 1 : 0;
     }
 }
 
-std::vector<HostId> DisseminationTracker::knowers() const {
+std::vector<HostId> DisseminationTracker::informedHosts() const {
     std::vector<HostId> found;
-    for (std::size_t i = 0; i < m_knows.size(); ++i) {
-        if (m_knows[i] == Knows::Yes) {
+    for (std::size_t i = 0; i < m_statuses.size(); ++i) {
+        if (m_statuses[i] == UpdateStatus::Received) {
             found.push_back(static_cast<HostId>(i + 1));
         }
     }
     return found;
 }
 
-void DisseminationTracker::look() {
-    if (!m_following) {
+void DisseminationTracker::update() {
+    if (!m_tracking) {
         return;
     }
     if (m_recount || m_cluster.now() >= m_nextCount) {
-        m_touched.clear();
-        count();
-        return note();
+        m_dirty.clear();
+        recount();
+        return recordSample();
     }
-    for (const HostId host : m_touched) {
-        Knows& knows = m_knows[indexOf(host)];
-        if (knows != Knows::No || m_kind == UpdateKind::Text || !isPresent(m_cluster, host)) {
+    for (const HostId host : m_dirty) {
+        UpdateStatus& status = m_statuses[indexOf(host)];
+        if (status != UpdateStatus::Missing || m_kind == UpdateKind::Text ||
+            !isPresent(m_cluster, host)) {
             continue;
         }
-        knows = inTable(host);
-        m_know += knows == Knows::Yes ? 1 : 0;
-        m_overtaken += knows == Knows::Newer ? 1 : 0;
+        status = lookUpStatus(host);
+        m_informed += status == UpdateStatus::Received ? 1 : 0;
+        m_superseded += status == UpdateStatus::Superseded ? 1 : 0;
     }
-    m_touched.clear();
-    note();
+    m_dirty.clear();
+    recordSample();
 }
 
-void DisseminationTracker::note() {
-    const Hearing now{m_cluster.now() - m_began, m_know, m_members};
-    if (!m_heard.empty() && m_heard.back().know == now.know &&
-        m_heard.back().members == now.members) {
+void DisseminationTracker::recordSample() {
+    const CoverageSample now{m_cluster.now() - m_startedAt, m_informed, m_members};
+    if (!m_samples.empty() && m_samples.back().informed == now.informed &&
+        m_samples.back().members == now.members) {
         return;
     }
-    if (!m_heard.empty() && m_heard.back().after == now.after) {
-        m_heard.back() = now;
+    if (!m_samples.empty() && m_samples.back().elapsed == now.elapsed) {
+        m_samples.back() = now;
     } else {
-        m_heard.push_back(now);
+        m_samples.push_back(now);
     }
 }
 

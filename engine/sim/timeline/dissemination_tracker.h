@@ -20,7 +20,7 @@ public:
     DisseminationTracker(const Cluster& cluster, const Mark& mark);
 
     /// After every event.
-    void look();
+    void update();
 
     /// The beginning has been found, and nothing that comes can move it.
     bool found() const { return m_found; }
@@ -28,60 +28,60 @@ public:
     HostId origin() const { return m_origin; }
     std::uint32_t incarnation() const { return m_incarnation; }
     const std::string& text() const { return m_text; }
-    base::Instant began() const { return m_began; }
+    base::Instant startedAt() const { return m_startedAt; }
 
     /// One for every change.
-    const std::vector<Hearing>& heard() const { return m_heard; }
+    const std::vector<CoverageSample>& samples() const { return m_samples; }
     /// Those that know it, as counted last; the cluster may be gone by now.
-    std::vector<HostId> knowers() const;
-    std::uint32_t overtaken() const { return m_overtaken; }
+    std::vector<HostId> informedHosts() const;
+    std::uint32_t supersededCount() const { return m_superseded; }
     /// Datagrams that told it; nothing where they cannot be read.
-    std::optional<std::uint64_t> told() const {
-        return m_readable ? std::optional(m_told) : std::nullopt;
+    std::optional<std::uint64_t> transmissions() const {
+        return m_readable ? std::optional(m_transmissions) : std::nullopt;
     }
 
-    void reported(const observe::Report& report) override;
-    void sent(const MessageView& message) override;
-    void lost(const MessageView& message) override;
-    void arrived(const MessageView& message) override;
-    void applied(base::Instant now, const Fault& fault) override;
+    void onEvent(const observe::EventRecord& record) override;
+    void onMessageSent(const MessageView& message) override;
+    void onMessageLost(const MessageView& message) override;
+    void onMessageArrived(const MessageView& message) override;
+    void onFaultApplied(base::Instant now, const Fault& fault) override;
 
 private:
-    enum class Knows : std::uint8_t { No, Yes, Newer };
+    enum class UpdateStatus : std::uint8_t { Missing, Received, Superseded };
 
     bool atMark() const;
     void begin(UpdateKind kind, HostId origin, std::uint32_t incarnation);
-    void mayBegin(HostId observer, const swim::Event& event);
-    void mayBeginWithDoubt(HostId observer, const swim::Event& event);
-    Knows inTable(HostId host) const;
-    Knows beliefOf(HostId host, swim::State state, std::uint32_t incarnation) const;
-    void touch(HostId host);
+    void detectStart(HostId observer, const swim::Event& event);
+    void detectRefutationStart(HostId observer, const swim::Event& event);
+    UpdateStatus lookUpStatus(HostId host) const;
+    UpdateStatus classifyEntry(HostId host, swim::State state, std::uint32_t incarnation) const;
+    void markDirty(HostId host);
     /// All hosts: who is there and who knows.
-    void count();
-    void note();
-    bool tells(base::BytesView datagram);
+    void recount();
+    void recordSample();
+    bool containsUpdate(base::BytesView datagram);
 
     const Cluster& m_cluster;
     Mark m_mark;
     std::string m_subjectName;
     bool m_found = false;
-    bool m_following = false;
+    bool m_tracking = false;
     UpdateKind m_kind = UpdateKind::Text;
     HostId m_origin = kNoHost;
     std::uint32_t m_incarnation = 0;
     std::string m_text;
-    base::Instant m_began{};
+    base::Instant m_startedAt{};
 
-    std::vector<Knows> m_knows;
-    std::vector<HostId> m_touched;
-    std::vector<Hearing> m_heard;
-    std::uint32_t m_know = 0;
+    std::vector<UpdateStatus> m_statuses;
+    std::vector<HostId> m_dirty;
+    std::vector<CoverageSample> m_samples;
+    std::uint32_t m_informed = 0;
     std::uint32_t m_members = 0;
-    std::uint32_t m_overtaken = 0;
+    std::uint32_t m_superseded = 0;
     base::Instant m_nextCount{};
     bool m_recount = false;
     bool m_readable = true;
-    std::uint64_t m_told = 0;
+    std::uint64_t m_transmissions = 0;
     wire::PacketDecoder m_decoder;
     wire::Security m_security;
 };

@@ -10,28 +10,27 @@ namespace swimscope::sim {
 namespace {
 
 /// An intervention as its text says it, so that a run that was saved and opened is the same run.
-base::Result<Intervention> asWritten(const Intervention& intervention) {
-    const std::string text = interventionText(intervention);
+base::Result<LabAction> roundTripAction(const LabAction& action) {
+    const std::string text = formatAction(action);
     if (text.find('\n') != std::string::npos) {
-        return base::Error{base::sentence("the text of a message is one line here")};
+        return base::Error{base::phrase("the text of a message is one line here")};
     }
-    auto read = readIntervention(text);
-    if (!read || interventionText(*read) != text) {
-        return base::Error{base::sentence(
-            "\"{0}\" cannot be written down: {1}", text,
-            read ? base::sentence("it reads differently") : read.error().sentence())};
+    auto read = readAction(text);
+    if (!read || formatAction(*read) != text) {
+        return base::Error{
+            base::phrase("\"{0}\" cannot be written down: {1}", text,
+                         read ? base::phrase("it reads differently") : read.error().phrase())};
     }
     return read;
 }
 
 }  // namespace
 
-Execution::Execution(std::shared_ptr<const Script> script,
-                     std::vector<PlacedIntervention> interventions)
+Execution::Execution(std::shared_ptr<const Script> script, std::vector<RecordedAction> actions)
     : m_script(std::move(script)),
-      m_interventions(std::move(interventions)),
+      m_actions(std::move(actions)),
       m_cluster(m_script->cluster),
-      m_notes(m_cluster),
+      m_log(m_cluster),
       m_curve(m_cluster),
       m_player(m_cluster, *m_script) {}
 
@@ -39,49 +38,49 @@ Execution::~Execution() = default;
 
 std::optional<base::Instant> Execution::next() const {
     auto next = m_cluster.next();
-    if (m_intervened < m_interventions.size() &&
-        m_interventions[m_intervened].place.steps == m_cluster.steps()) {
-        const base::Instant at = m_interventions[m_intervened].place.at;
+    if (m_appliedCount < m_actions.size() &&
+        m_actions[m_appliedCount].position.steps == m_cluster.steps()) {
+        const base::Instant at = m_actions[m_appliedCount].position.at;
         next = next ? std::min(*next, at) : at;
     }
     return next;
 }
 
-void Execution::setInterventions(const std::vector<PlacedIntervention>& interventions) {
-    m_interventions.resize(m_intervened);
-    for (std::size_t i = m_intervened; i < interventions.size(); ++i) {
-        m_interventions.push_back(interventions[i]);
+void Execution::setActions(const std::vector<RecordedAction>& actions) {
+    m_actions.resize(m_appliedCount);
+    for (std::size_t i = m_appliedCount; i < actions.size(); ++i) {
+        m_actions.push_back(actions[i]);
     }
 }
 
-bool Execution::interventionDue(const Goal& goal) const {
-    if (m_intervened == m_interventions.size()) {
+bool Execution::isActionDue(const RunGoal& goal) const {
+    if (m_appliedCount == m_actions.size()) {
         return false;
     }
-    const RunPosition& place = m_interventions[m_intervened].place;
+    const RunPosition& position = m_actions[m_appliedCount].position;
     const bool waits = goal.until == base::Instant::max() && m_cluster.steps() >= goal.steps;
-    return place.steps <= m_cluster.steps() && place.at <= goal.until && !waits;
+    return position.steps <= m_cluster.steps() && position.at <= goal.until && !waits;
 }
 
-void Execution::replayIntervention() {
-    const PlacedIntervention& next = m_interventions[m_intervened++];
+void Execution::replayAction() {
+    const RecordedAction& next = m_actions[m_appliedCount++];
     const auto event = m_cluster.next();
-    if (next.place.at > m_cluster.now() && !(event && *event <= next.place.at)) {
-        m_cluster.runUntil(next.place.at);
+    if (next.position.at > m_cluster.now() && !(event && *event <= next.position.at)) {
+        m_cluster.runUntil(next.position.at);
     }
-    if (next.place != place()) {
-        m_problems.push_back(base::sentence("\"{0}\" has no such place in this run",
-                                            interventionText(next.intervention)));
-    } else if (const auto status = m_cluster.intervene(next.intervention); !status) {
-        m_problems.push_back(base::sentence("\"{0}\": {1}", interventionText(next.intervention),
-                                            status.error().sentence()));
+    if (next.position != position()) {
+        m_problems.push_back(
+            base::phrase("\"{0}\" has no such place in this run", formatAction(next.action)));
+    } else if (const auto status = m_cluster.applyAction(next.action); !status) {
+        m_problems.push_back(
+            base::phrase("\"{0}\": {1}", formatAction(next.action), status.error().phrase()));
     } else {
-        m_notes.intervened(next.intervention);
+        m_log.recordAction(next.action);
     }
 }
 
 /// What the script claims of its end is checked there, though the run may go on.
-void Execution::finishScript(const Goal& goal, const std::optional<base::Instant>& event) {
+void Execution::finishScript(const RunGoal& goal, const std::optional<base::Instant>& event) {
     const base::Instant end{m_script->duration};
     if (m_finished || goal.until < end || (event && *event <= end)) {
         return;
@@ -93,13 +92,13 @@ void Execution::finishScript(const Goal& goal, const std::optional<base::Instant
     m_player.finish();
 }
 
-bool Execution::advance(const Goal& goal, std::uint64_t budget) {
+bool Execution::advance(const RunGoal& goal, std::uint64_t budget) {
     for (std::uint64_t done = 0;; ++done) {
-        while (interventionDue(goal)) {
-            if (m_interventions[m_intervened].place.at > base::Instant{m_script->duration}) {
+        while (isActionDue(goal)) {
+            if (m_actions[m_appliedCount].position.at > base::Instant{m_script->duration}) {
                 finishScript(goal, m_cluster.next());
             }
-            replayIntervention();
+            replayAction();
         }
         const auto event = m_cluster.next();
         finishScript(goal, event);
@@ -107,7 +106,7 @@ bool Execution::advance(const Goal& goal, std::uint64_t budget) {
         if (m_cluster.steps() >= goal.steps || quiet) {
             if (quiet && goal.until != base::Instant::max()) {
                 m_cluster.runUntil(goal.until);
-                m_curve.look();
+                m_curve.update();
             }
             return true;
         }
@@ -115,27 +114,26 @@ bool Execution::advance(const Goal& goal, std::uint64_t budget) {
             return false;
         }
         m_cluster.step();
-        m_curve.look();
+        m_curve.update();
     }
 }
 
-base::Status Execution::intervene(const Intervention& intervention) {
-    if (m_intervened >= kMaxInterventions) {
-        return base::Error{
-            base::sentence("there were {0} interventions in this run, which is all it remembers",
-                           kMaxInterventions)};
+base::Status Execution::applyAction(const LabAction& action) {
+    if (m_appliedCount >= kMaxLabActions) {
+        return base::Error{base::phrase(
+            "there were {0} interventions in this run, which is all it remembers", kMaxLabActions)};
     }
-    auto written = asWritten(intervention);
+    auto written = roundTripAction(action);
     if (!written) {
         return base::Error{written.error()};
     }
-    if (auto status = m_cluster.intervene(*written); !status) {
+    if (auto status = m_cluster.applyAction(*written); !status) {
         return status;
     }
-    m_interventions.resize(m_intervened);
-    m_interventions.push_back({place(), *written});
-    m_notes.intervened(*written);
-    ++m_intervened;
+    m_actions.resize(m_appliedCount);
+    m_actions.push_back({position(), *written});
+    m_log.recordAction(*written);
+    ++m_appliedCount;
     return {};
 }
 

@@ -8,219 +8,236 @@ namespace swimscope::sim {
 
 namespace {
 
-using base::inWords;
-using base::sentence;
-using base::Sentence;
-using Explained = std::optional<Explanation>;
+using base::formatDuration;
+using base::phrase;
+using base::Phrase;
+using MaybeExplanation = std::optional<Explanation>;
 
-Explanation plainly(Rule rule, Sentence said) {
-    return {rule, std::move(said), std::nullopt};
+Explanation makeExplanation(Rule rule, Phrase text) {
+    return {rule, std::move(text), std::nullopt};
 }
 
 struct Explainer {
-    const Witness& by;
+    const ExplainContext& context;
 
-    bool isSelf(std::string_view node) const { return node == by.name || node == by.nodeName; }
+    bool isSelf(std::string_view node) const {
+        return node == context.name || node == context.nodeName;
+    }
 
     /// Who is found there, as people see it.
-    std::string whoIsAt(const base::Endpoint& address) const {
-        std::string name = by.nameAt ? by.nameAt(address) : std::string();
+    std::string displayName(const base::Endpoint& address) const {
+        std::string name = context.nameAt ? context.nameAt(address) : std::string();
         return name.empty() ? address.toString() : name;
     }
 
     /// When a suspicion that begins now ends in death, and how much sooner if others agree.
-    Sentence outlook(base::Instant deadline) const {
-        const swim::Options& options = by.options;
-        const std::uint32_t others = swim::expectedConfirmations(options.suspicionMult, by.known);
-        const base::Duration soonest =
-            swim::suspicionTimeout(options.suspicionMult, by.known, options.probeInterval);
-        if (others == 0 || soonest >= deadline - by.now) {
-            return sentence("unless that is refuted, it will be declared dead in {0}",
-                            inWords(deadline - by.now));
+    Phrase describeTimeout(base::Instant deadline) const {
+        const swim::Options& options = context.options;
+        const std::uint32_t confirmations =
+            swim::expectedConfirmations(options.suspicionMult, context.memberCount);
+        const base::Duration soonest = swim::suspicionTimeout(
+            options.suspicionMult, context.memberCount, options.probeInterval);
+        if (confirmations == 0 || soonest >= deadline - context.now) {
+            return phrase("unless that is refuted, it will be declared dead in {0}",
+                          formatDuration(deadline - context.now));
         }
-        return base::plural(others,
+        return base::plural(confirmations,
                             "unless that is refuted, it will be declared dead in {0}, in {1} if "
                             "{2} other agrees",
                             "unless that is refuted, it will be declared dead in {0}, in {1} if "
                             "{2} others agree",
-                            inWords(deadline - by.now), inWords(soonest), others);
+                            formatDuration(deadline - context.now), formatDuration(soonest),
+                            confirmations);
     }
 
     /// Why a node suspects another by itself: its probe failed, or a table that it compared said
     /// so.
-    Sentence ownReason(std::string_view node) const {
-        if (!by.helpers) {
-            return sentence("{0} suspects {1}, which is suspect or dead in a table that it got",
-                            by.name, node);
+    Phrase describeLocalCause(std::string_view node) const {
+        if (!context.helpers) {
+            return phrase("{0} suspects {1}, which is suspect or dead in a table that it got",
+                          context.name, node);
         }
-        const Sentence timeout = inWords(by.options.probeTimeout);
-        Sentence silence =
-            *by.helpers == 0
-                ? sentence("{0} suspects {1}: no ack within {2}, and nobody else to ask", by.name,
-                           node, timeout)
-                : base::plural(*by.helpers,
+        const Phrase timeout = formatDuration(context.options.probeTimeout);
+        Phrase silence =
+            *context.helpers == 0
+                ? phrase("{0} suspects {1}: no ack within {2}, and nobody else to ask",
+                         context.name, node, timeout)
+                : base::plural(*context.helpers,
                                "{0} suspects {1}: no ack within {2}, none by way of {3} helper",
                                "{0} suspects {1}: no ack within {2}, none by way of {3} helpers",
-                               by.name, node, timeout, *by.helpers);
-        return by.options.disableTcpPings ? silence : sentence("{0}, no answer by TCP", silence);
+                               context.name, node, timeout, *context.helpers);
+        return context.options.disableTcpPings ? silence : phrase("{0}, no answer by TCP", silence);
     }
 
-    Explained operator()(const swim::Suspected& event) const {
+    MaybeExplanation operator()(const swim::Suspected& event) const {
         const std::string_view node = event.member.name();
-        Sentence cause = isSelf(event.from) ? ownReason(node)
-                                            : sentence("{0} suspects {1}, because {2} accuses it",
-                                                       by.name, node, event.from);
-        return Explanation{Rule::Suspicion, sentence("{0}; {1}", cause, outlook(event.deadline)),
+        Phrase cause = isSelf(event.from) ? describeLocalCause(node)
+                                          : phrase("{0} suspects {1}, because {2} accuses it",
+                                                   context.name, node, event.from);
+        return Explanation{Rule::Suspicion,
+                           phrase("{0}; {1}", cause, describeTimeout(event.deadline)),
                            event.deadline};
     }
-    Explained operator()(const swim::SuspicionConfirmed& event) const {
+    MaybeExplanation operator()(const swim::SuspicionConfirmed& event) const {
         const std::string_view node = event.member.name();
-        Sentence cause =
+        Phrase cause =
             isSelf(event.from)
-                ? sentence("{0} now suspects {1} by itself too", by.name, node)
-                : sentence("{0} hears that {1} suspects {2} too", by.name, event.from, node);
+                ? phrase("{0} now suspects {1} by itself too", context.name, node)
+                : phrase("{0} hears that {1} suspects {2} too", context.name, event.from, node);
         return Explanation{Rule::Confirmation,
-                           sentence("{0}; unless that is refuted, it will be declared dead in {1}",
-                                    cause, inWords(event.deadline - by.now)),
+                           phrase("{0}; unless that is refuted, it will be declared dead in {1}",
+                                  cause, formatDuration(event.deadline - context.now)),
                            event.deadline};
     }
-    Explained operator()(const swim::Refuted& event) const {
-        return plainly(Rule::Refutation,
-                       sentence("{0} takes its suspicion back: {1} refuted it with incarnation {2}",
-                                by.name, event.member.name(), event.member.incarnation));
+    MaybeExplanation operator()(const swim::Refuted& event) const {
+        return makeExplanation(
+            Rule::Refutation,
+            phrase("{0} takes its suspicion back: {1} refuted it with incarnation {2}",
+                   context.name, event.member.name(), event.member.incarnation));
     }
-    Explained operator()(const swim::Died& event) const {
+    MaybeExplanation operator()(const swim::Died& event) const {
         if (isSelf(event.from)) {
-            return plainly(Rule::Death,
-                           sentence("{0} declares {1} dead: nobody refuted the suspicion in time",
-                                    by.name, event.member.name()));
+            return makeExplanation(
+                Rule::Death, phrase("{0} declares {1} dead: nobody refuted the suspicion in time",
+                                    context.name, event.member.name()));
         }
-        return plainly(Rule::Death, sentence("{0} holds {1} dead, because {2} declares it so",
-                                             by.name, event.member.name(), event.from));
+        return makeExplanation(Rule::Death, phrase("{0} holds {1} dead, because {2} declares it so",
+                                                   context.name, event.member.name(), event.from));
     }
-    Explained operator()(const swim::Left& event) const {
+    MaybeExplanation operator()(const swim::Left& event) const {
         if (isSelf(event.member.name())) {
-            return plainly(Rule::Leave, sentence("{0} says goodbye and leaves", by.name));
+            return makeExplanation(Rule::Leave,
+                                   phrase("{0} says goodbye and leaves", context.name));
         }
-        return plainly(Rule::Leave, sentence("{0} hears that {1} left on purpose", by.name,
-                                             event.member.name()));
+        return makeExplanation(Rule::Leave, phrase("{0} hears that {1} left on purpose",
+                                                   context.name, event.member.name()));
     }
-    Explained operator()(const swim::Joined& event) const {
+    MaybeExplanation operator()(const swim::Joined& event) const {
         if (isSelf(event.member.name())) {
-            return plainly(Rule::Join, sentence("{0} starts", by.name));
+            return makeExplanation(Rule::Join, phrase("{0} starts", context.name));
         }
         // The first says nothing, and whoever begins to learn does not know the word yet.
         if (event.member.incarnation <= 1) {
-            return plainly(Rule::Join, sentence("{0} takes {1} in", by.name, event.member.name()));
+            return makeExplanation(Rule::Join,
+                                   phrase("{0} takes {1} in", context.name, event.member.name()));
         }
-        return plainly(Rule::Join, sentence("{0} takes {1} in, at incarnation {2}", by.name,
-                                            event.member.name(), event.member.incarnation));
+        return makeExplanation(Rule::Join,
+                               phrase("{0} takes {1} in, at incarnation {2}", context.name,
+                                      event.member.name(), event.member.incarnation));
     }
-    Explained operator()(const swim::Updated& event) const {
+    MaybeExplanation operator()(const swim::Updated& event) const {
         if (isSelf(event.member.name())) {
-            return plainly(Rule::Update,
-                           sentence("{0} has new metadata, and tells them at incarnation {1}",
-                                    by.name, event.member.incarnation));
+            return makeExplanation(Rule::Update,
+                                   phrase("{0} has new metadata, and tells them at incarnation {1}",
+                                          context.name, event.member.incarnation));
         }
-        return plainly(Rule::Update,
-                       sentence("{0} takes in new metadata of {1}, at incarnation {2}", by.name,
-                                event.member.name(), event.member.incarnation));
+        return makeExplanation(Rule::Update,
+                               phrase("{0} takes in new metadata of {1}, at incarnation {2}",
+                                      context.name, event.member.name(), event.member.incarnation));
     }
-    Explained operator()(const swim::Conflict& event) const {
+    MaybeExplanation operator()(const swim::Conflict& event) const {
         if (isSelf(event.existing.name())) {
-            return plainly(Rule::Conflict,
-                           sentence("{0} hears that {1} calls itself {2} too", by.name,
-                                    whoIsAt(event.other), event.existing.name()));
+            return makeExplanation(Rule::Conflict,
+                                   phrase("{0} hears that {1} calls itself {2} too", context.name,
+                                          displayName(event.other), event.existing.name()));
         }
-        return plainly(Rule::Conflict,
-                       sentence("{0} hears {1} claim the name {2}, which {3} has, and keeps {3}",
-                                by.name, whoIsAt(event.other), event.existing.name(),
-                                whoIsAt(event.existing.identity->address())));
+        return makeExplanation(
+            Rule::Conflict, phrase("{0} hears {1} claim the name {2}, which {3} has, and keeps {3}",
+                                   context.name, displayName(event.other), event.existing.name(),
+                                   displayName(event.existing.identity->address())));
     }
-    Explained operator()(const swim::NameTaken& event) const {
-        const std::string& name = by.nodeName.empty() ? by.name : by.nodeName;
+    MaybeExplanation operator()(const swim::NameTaken& event) const {
+        const std::string& name = context.nodeName.empty() ? context.name : context.nodeName;
         if (event.holder == base::Endpoint{}) {
-            return plainly(Rule::Conflict,
-                           sentence("{0} is listed under the name {1} now", by.name, name));
+            return makeExplanation(
+                Rule::Conflict, phrase("{0} is listed under the name {1} now", context.name, name));
         }
-        return plainly(Rule::Conflict,
-                       sentence("{0} learns that {1} has the name {2} already, and is not listed "
-                                "until the others forget that one",
-                                by.name, whoIsAt(event.holder), name));
+        return makeExplanation(
+            Rule::Conflict,
+            phrase("{0} learns that {1} has the name {2} already, and is not listed "
+                   "until the others forget that one",
+                   context.name, displayName(event.holder), name));
     }
-    Explained operator()(const swim::Reaped& event) const {
-        return plainly(Rule::Reap,
-                       sentence("{0} forgets {1}, which has been dead or gone for more than {2}",
-                                by.name, event.name, inWords(by.options.gossipToTheDeadTime)));
+    MaybeExplanation operator()(const swim::Reaped& event) const {
+        return makeExplanation(
+            Rule::Reap,
+            phrase("{0} forgets {1}, which has been dead or gone for more than {2}", context.name,
+                   event.name, formatDuration(context.options.gossipToTheDeadTime)));
     }
-    Explained operator()(const swim::SelfRefuted& event) const {
-        if (event.accuser.empty()) {
-            return plainly(Rule::Refutation,
-                           sentence("{0} meets an old record of itself, and says that it lives at "
-                                    "incarnation {1}",
-                                    by.name, event.incarnation));
+    MaybeExplanation operator()(const swim::SelfRefuted& event) const {
+        if (event.suspectedBy.empty()) {
+            return makeExplanation(
+                Rule::Refutation,
+                phrase("{0} meets an old record of itself, and says that it lives at "
+                       "incarnation {1}",
+                       context.name, event.incarnation));
         }
-        return plainly(Rule::Refutation,
-                       sentence("{0} is accused by {1}, and says that it lives at incarnation {2}",
-                                by.name, event.accuser, event.incarnation));
+        return makeExplanation(
+            Rule::Refutation,
+            phrase("{0} is accused by {1}, and says that it lives at incarnation {2}", context.name,
+                   event.suspectedBy, event.incarnation));
     }
-    Explained operator()(const swim::ProbeAnswered& event) const {
+    MaybeExplanation operator()(const swim::ProbeAnswered& event) const {
         switch (event.kind) {
             case swim::ProbeKind::Direct:
-                return plainly(Rule::Probe,
-                               sentence("{0} got an ack from {1} after {2}", by.name, event.node,
-                                        inWords(event.rtt.value_or(base::Duration{}))));
+                return makeExplanation(
+                    Rule::Probe,
+                    phrase("{0} got an ack from {1} after {2}", context.name, event.node,
+                           formatDuration(event.rtt.value_or(base::Duration{}))));
             case swim::ProbeKind::Indirect:
-                return plainly(Rule::IndirectProbe,
-                               sentence("{0} got an ack from {1} after more than {2}, when helpers "
-                                        "had been asked",
-                                        by.name, event.node, inWords(by.options.probeTimeout)));
+                return makeExplanation(
+                    Rule::IndirectProbe,
+                    phrase("{0} got an ack from {1} after more than {2}, when helpers "
+                           "had been asked",
+                           context.name, event.node, formatDuration(context.options.probeTimeout)));
             case swim::ProbeKind::Stream:
-                return plainly(Rule::StreamProbe,
-                               sentence("{0} got an answer from {1} by TCP only, which will do",
-                                        by.name, event.node));
+                return makeExplanation(
+                    Rule::StreamProbe,
+                    phrase("{0} got an answer from {1} by TCP only, which will do", context.name,
+                           event.node));
             case swim::ProbeKind::Application:
                 break;
         }
         return std::nullopt;
     }
-    Explained operator()(const swim::ProbeFailed& event) const {
+    MaybeExplanation operator()(const swim::ProbeFailed& event) const {
         if (event.nacksExpected == 0) {
-            return plainly(Rule::Probe,
-                           sentence("{0} got no answer from {1} until the end of the probe, and "
+            return makeExplanation(
+                Rule::Probe, phrase("{0} got no answer from {1} until the end of the probe, and "
                                     "there was nobody else to ask",
-                                    by.name, event.node));
+                                    context.name, event.node));
         }
-        return plainly(Rule::Probe,
-                       base::plural(event.nacksExpected,
-                                    "{0} got no answer from {1} until the end of the probe; {2} of "
-                                    "{3} helper said in time that it got none either",
-                                    "{0} got no answer from {1} until the end of the probe; {2} of "
-                                    "{3} helpers said in time that they got none either",
-                                    by.name, event.node, event.nacksReceived, event.nacksExpected));
+        return makeExplanation(
+            Rule::Probe,
+            base::plural(event.nacksExpected,
+                         "{0} got no answer from {1} until the end of the probe; {2} of "
+                         "{3} helper said in time that it got none either",
+                         "{0} got no answer from {1} until the end of the probe; {2} of "
+                         "{3} helpers said in time that they got none either",
+                         context.name, event.node, event.nacksReceived, event.nacksExpected));
     }
-    Explained operator()(const swim::HealthChanged& event) const {
-        return plainly(
+    MaybeExplanation operator()(const swim::HealthChanged& event) const {
+        return makeExplanation(
             Rule::LocalHealth,
-            sentence("{0} has the health score {1} now, and gives each probe {2}", by.name,
-                     event.score, inWords(by.options.probeInterval * (event.score + 1))));
+            phrase("{0} has the health score {1} now, and gives each probe {2}", context.name,
+                   event.score, formatDuration(context.options.probeInterval * (event.score + 1))));
     }
-    Explained operator()(const swim::PushPullDone& event) const {
-        return plainly(Rule::PushPull,
-                       base::plural(event.nodes, "{0} compared tables with {1}: {2} row",
-                                    "{0} compared tables with {1}: {2} rows", by.name,
-                                    whoIsAt(event.peer), event.nodes));
+    MaybeExplanation operator()(const swim::PushPullDone& event) const {
+        return makeExplanation(Rule::PushPull,
+                               base::plural(event.nodes, "{0} compared tables with {1}: {2} row",
+                                            "{0} compared tables with {1}: {2} rows", context.name,
+                                            displayName(event.peer), event.nodes));
     }
     template <typename Other>
-    Explained operator()(const Other&) const {
+    MaybeExplanation operator()(const Other&) const {
         return std::nullopt;
     }
 };
 
 }  // namespace
 
-std::optional<Explanation> explain(const swim::Event& event, const Witness& witness) {
-    return std::visit(Explainer{witness}, event);
+std::optional<Explanation> explain(const swim::Event& event, const ExplainContext& context) {
+    return std::visit(Explainer{context}, event);
 }
 
 }  // namespace swimscope::sim

@@ -35,17 +35,17 @@ enum class Rule : std::uint8_t {
 
 struct Explanation {
     Rule rule = Rule::Probe;
-    base::Sentence sentence;
+    base::Phrase text;
     /// What was said will happen then, unless something comes between.
     std::optional<base::Instant> deadline;
 };
 
 /// Who says it, and what it goes by.
-struct Witness {
+struct ExplainContext {
     std::string name;
     const swim::Options& options;
     /// Rows of its table.
-    std::size_t known = 1;
+    std::size_t memberCount = 1;
     base::Instant now{};
     /// Who is found at an address; empty for strangers. None: addresses speak for themselves.
     std::function<std::string(const base::Endpoint&)> nameAt{};
@@ -56,6 +56,6 @@ struct Witness {
 };
 
 /// Nothing for what no rule decides: messages, outcomes, refusals.
-std::optional<Explanation> explain(const swim::Event& event, const Witness& witness);
+std::optional<Explanation> explain(const swim::Event& event, const ExplainContext& context);
 
 }  // namespace swimscope::sim

@@ -12,86 +12,84 @@ namespace swimscope::sim {
 
 namespace {
 
-struct InterventionWriter {
-    std::string operator()(const Fault& fault) const { return faultText(fault, usualHostName); }
+struct ActionWriter {
+    std::string operator()(const Fault& fault) const { return formatFault(fault, defaultHostName); }
     std::string operator()(const DropMessage& drop) const {
         return "drop " + std::to_string(drop.serial);
     }
     std::string operator()(const DelayMessage& delay) const {
-        return "delay " + std::to_string(delay.serial) + " " + secondsText(delay.by);
+        return "delay " + std::to_string(delay.serial) + " " + formatExactSeconds(delay.delay);
     }
 };
 
-Intervention readFaultIntervention(LineReader& words) {
-    std::vector<Fault> faults = readFaults(words);
-    if (faults.size() != 1 && !words.error()) {
-        words.fail(base::sentence("one intervention is about one host"));
+LabAction readFaultAction(TokenReader& reader) {
+    std::vector<Fault> faults = readFaults(reader);
+    if (faults.size() != 1 && !reader.error()) {
+        reader.fail(base::phrase("one intervention is about one host"));
     }
-    return faults.empty() ? Intervention(Fault(Heal{})) : Intervention(std::move(faults.front()));
+    return faults.empty() ? LabAction(Fault(Heal{})) : LabAction(std::move(faults.front()));
 }
 
-Intervention readAny(LineReader& words) {
-    if (words.take("drop")) {
-        return DropMessage{words.number(base::sentence("the serial number of a message"))};
+LabAction readAnyAction(TokenReader& reader) {
+    if (reader.take("drop")) {
+        return DropMessage{reader.number(base::phrase("the serial number of a message"))};
     }
-    if (words.take("delay")) {
+    if (reader.take("delay")) {
         DelayMessage delay;
-        delay.serial = words.number(base::sentence("the serial number of a message"));
-        delay.by = words.duration();
+        delay.serial = reader.number(base::phrase("the serial number of a message"));
+        delay.delay = reader.duration();
         return delay;
     }
-    return readFaultIntervention(words);
+    return readFaultAction(reader);
 }
 
 }  // namespace
 
-std::string secondsText(base::Duration duration) {
+std::string formatExactSeconds(base::Duration duration) {
     const std::int64_t ns = duration.count();
     char text[48];
     std::snprintf(text, sizeof text, "%lld.%09lld", static_cast<long long>(ns / 1'000'000'000),
                   static_cast<long long>(ns % 1'000'000'000));
-    std::string shown = text;
-    while (shown.back() == '0') {
-        shown.pop_back();
+    std::string result = text;
+    while (result.back() == '0') {
+        result.pop_back();
     }
-    if (shown.back() == '.') {
-        shown.pop_back();
+    if (result.back() == '.') {
+        result.pop_back();
     }
-    return shown + "s";
+    return result + "s";
 }
 
-std::string interventionText(const Intervention& intervention) {
-    return std::visit(InterventionWriter{}, intervention);
+std::string formatAction(const LabAction& action) {
+    return std::visit(ActionWriter{}, action);
 }
 
-bool sameIntervention(const PlacedIntervention& a, const PlacedIntervention& b) {
-    return a.place == b.place &&
-           interventionText(a.intervention) == interventionText(b.intervention);
+bool isSameAction(const RecordedAction& a, const RecordedAction& b) {
+    return a.position == b.position && formatAction(a.action) == formatAction(b.action);
 }
 
-base::Instant partingOf(const std::vector<PlacedIntervention>& a,
-                        const std::vector<PlacedIntervention>& b) {
-    const auto [ours, theirs] =
-        std::mismatch(a.begin(), a.end(), b.begin(), b.end(), sameIntervention);
-    base::Instant parting = base::Instant::max();
-    if (ours != a.end()) {
-        parting = ours->place.at;
+base::Instant divergenceTime(const std::vector<RecordedAction>& a,
+                             const std::vector<RecordedAction>& b) {
+    const auto [left, right] = std::mismatch(a.begin(), a.end(), b.begin(), b.end(), isSameAction);
+    base::Instant divergence = base::Instant::max();
+    if (left != a.end()) {
+        divergence = left->position.at;
     }
-    if (theirs != b.end()) {
-        parting = std::min(parting, theirs->place.at);
+    if (right != b.end()) {
+        divergence = std::min(divergence, right->position.at);
     }
-    return parting;
+    return divergence;
 }
 
-base::Result<Intervention> readIntervention(std::string_view text) {
+base::Result<LabAction> readAction(std::string_view text) {
     const HostNames names(kMaxHosts);
-    LineReader words(text, names);
-    Intervention intervention = readAny(words);
-    words.end();
-    if (words.error()) {
-        return base::Error{*words.error()};
+    TokenReader reader(text, names);
+    LabAction action = readAnyAction(reader);
+    reader.expectEnd();
+    if (reader.error()) {
+        return base::Error{*reader.error()};
     }
-    return intervention;
+    return action;
 }
 
 }  // namespace swimscope::sim

@@ -21,10 +21,10 @@ struct DropMessage {
 /// A datagram in the air that shall arrive later.
 struct DelayMessage {
     std::uint64_t serial = 0;
-    base::Duration by{};
+    base::Duration delay{};
 };
 
-using Intervention = std::variant<Fault, DropMessage, DelayMessage>;
+using LabAction = std::variant<Fault, DropMessage, DelayMessage>;
 
 /// A place of a run: so many events handled, and the virtual time then, which may be later than
 /// that of the last event.
@@ -35,25 +35,25 @@ struct RunPosition {
     auto operator<=>(const RunPosition&) const = default;
 };
 
-struct PlacedIntervention {
-    RunPosition place;
-    Intervention intervention;
+struct RecordedAction {
+    RunPosition position;
+    LabAction action;
 };
 
-bool sameIntervention(const PlacedIntervention& a, const PlacedIntervention& b);
+bool isSameAction(const RecordedAction& a, const RecordedAction& b);
 /// The instant of the first intervention that two runs of one script do not share: they are the
 /// same up to there. Instant::max() when they share all.
-base::Instant partingOf(const std::vector<PlacedIntervention>& a,
-                        const std::vector<PlacedIntervention>& b);
+base::Instant divergenceTime(const std::vector<RecordedAction>& a,
+                             const std::vector<RecordedAction>& b);
 
 /// "12.345678901s": exact, and readable by scripts however long.
-std::string secondsText(base::Duration duration);
+std::string formatExactSeconds(base::Duration duration);
 
 /// "kill n-0003", "drop 4711", "delay 4711 20ms". Hosts are called by their numbers, whatever their
 /// names are, so that the line can be read without the run.
-std::string interventionText(const Intervention& intervention);
+std::string formatAction(const LabAction& action);
 /// Reads that; an error is one sentence. A line that is about several hosts is no single
 /// intervention.
-base::Result<Intervention> readIntervention(std::string_view text);
+base::Result<LabAction> readAction(std::string_view text);
 
 }  // namespace swimscope::sim

@@ -13,10 +13,10 @@
 /// What a person does to a lab, as plain values. Each is answered by one outcome with its id.
 namespace swimscope::sim {
 
-struct GoOn {};
-struct Halt {};
+struct ResumePlayback {};
+struct PausePlayback {};
 /// Goes on by `count` and stops.
-struct Step {
+struct StepPlayback {
     enum class Unit : std::uint8_t { Event, ProbePeriod, GossipTick };
     Unit unit = Unit::Event;
     std::uint32_t count = 1;
@@ -37,8 +37,8 @@ struct SeekSteps {
 };
 struct CancelSeek {};
 /// Where the future is known this begins a branch.
-struct InterventionRun {
-    Intervention intervention;
+struct ApplyAction {
+    LabAction action;
 };
 /// Whose reports are told: one node's, as if it were ours (observer 0), or everybody's under their
 /// own numbers for kNoHost. A resync follows.
@@ -53,10 +53,10 @@ struct RenameBranch {
     BranchId branch = 1;
     std::string name;
 };
-struct UndoIntervention {};
-struct RedoIntervention {};
+struct UndoAction {};
+struct RedoAction {};
 /// Shows a datagram's content in the frame, until another is asked for; 0 for none.
-struct Inspect {
+struct InspectPacket {
     std::uint64_t serial = 0;
 };
 /// The present branch up to now as text; `done` is called on the engine thread.
@@ -72,27 +72,27 @@ struct CompareWith {
 struct StopComparing {};
 /// Shows in the frame how the update that began at a mark of the present branch spread: a belief,
 /// or a text or metadata that a node told all. Replaces the one before.
-struct FollowDissemination {
+struct TrackDissemination {
     Mark mark;
 };
 /// Lets a node tell everybody a text, which is an intervention, and follows it.
 struct StartBroadcast {
     HostId host = kNoHost;
 };
-struct StopFollowing {};
+struct StopTracking {};
 /// Shows in the frame what was said and believed about a host within a window of the present
 /// branch, as far as that is known. Replaces the one before; soon done where the window moves on.
-struct TellTrace {
+struct StartTrace {
     base::Instant from{};
     base::Instant to{};
     HostId subject = kNoHost;
 };
-struct StopTelling {};
+struct StopTrace {};
 
 using LabCommand =
-    std::variant<GoOn, Halt, Step, SetSpeed, SeekTime, SeekSteps, CancelSeek, InterventionRun,
-                 SetViewpoint, SwitchBranch, RenameBranch, UndoIntervention, RedoIntervention,
-                 Inspect, SaveRun, CompareWith, StopComparing, FollowDissemination, StartBroadcast,
-                 StopFollowing, TellTrace, StopTelling>;
+    std::variant<ResumePlayback, PausePlayback, StepPlayback, SetSpeed, SeekTime, SeekSteps,
+                 CancelSeek, ApplyAction, SetViewpoint, SwitchBranch, RenameBranch, UndoAction,
+                 RedoAction, InspectPacket, SaveRun, CompareWith, StopComparing, TrackDissemination,
+                 StartBroadcast, StopTracking, StartTrace, StopTrace>;
 
 }  // namespace swimscope::sim

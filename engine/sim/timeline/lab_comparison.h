@@ -36,7 +36,7 @@ struct CurvePoint {
 using Curve = std::vector<CurvePoint>;
 
 /// How the others found out about a node whose process was killed.
-struct Discovery {
+struct KillDetection {
     HostId host = kNoHost;
     base::Instant killed{};
     /// After the kill: the first suspicion, the first and so far last to hold it dead.
@@ -44,45 +44,45 @@ struct Discovery {
     std::optional<base::Duration> firstDead;
     std::optional<base::Duration> lastDead;
     /// How many hold it dead, and of how many others that ran.
-    std::uint32_t know = 0;
-    std::uint32_t others = 0;
+    std::uint32_t detectedBy = 0;
+    std::uint32_t peerCount = 0;
     /// It runs again: nothing more is found out.
-    bool over = false;
+    bool restarted = false;
 
-    bool operator==(const Discovery&) const = default;
+    bool operator==(const KillDetection&) const = default;
 };
 
-struct LabSide {
+struct ComparisonSide {
     CurvePoint now;
     std::shared_ptr<const Curve> curve;
-    std::vector<Discovery> discoveries;
+    std::vector<KillDetection> detections;
 };
-struct LabDifference {
+struct OptionDifference {
     std::string option;
-    std::string here;
-    std::string there;
+    std::string baseline;
+    std::string variant;
 
-    bool operator==(const LabDifference&) const = default;
+    bool operator==(const OptionDifference&) const = default;
 };
 
 /// The present run and a rival of the same script and seed, to which the same is done at the same
 /// times.
 struct LabComparison {
     /// Grows with every change.
-    std::uint64_t number = 0;
+    std::uint64_t revision = 0;
     /// As they were asked for.
     std::vector<std::pair<std::string, std::string>> options;
     /// What is really different.
-    std::vector<LabDifference> differences;
-    LabSide here;
-    LabSide there;
+    std::vector<OptionDifference> differences;
+    ComparisonSide baseline;
+    ComparisonSide variant;
     std::size_t nodes = 0;
     /// So much virtual time the rival has yet to make up.
-    base::Duration behind{};
+    base::Duration lag{};
     /// Messages that were dropped or delayed by hand: those of the rival are others.
-    std::size_t messagesLeftAlone = 0;
+    std::size_t skippedPacketActions = 0;
     /// What could not be done to the rival.
-    std::vector<base::Sentence> problems;
+    std::vector<base::Phrase> problems;
 };
 
 }  // namespace swimscope::sim

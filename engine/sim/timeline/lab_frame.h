@@ -39,14 +39,14 @@ struct LabIdentity {
 };
 struct LabNode {
     HostId id = kNoHost;
-    LabTruth truth = LabTruth::NotStarted;
+    HostStatus truth = HostStatus::NotStarted;
     /// Somebody else's program, which can be looked at and cut off, but not stopped.
-    bool outside = false;
+    bool external = false;
     /// What the viewpoint believes; nothing when it has never heard of it. From everybody's view:
     /// the verdict of `common`.
-    std::optional<swim::State> belief;
+    std::optional<swim::State> reportedState;
     /// What the running nodes say of it together, by the rule of every other table.
-    diagnosis::Judgement common;
+    diagnosis::NodeVerdict verdict;
     /// As the viewpoint knows it; from everybody's view, its own.
     std::uint32_t incarnation = 0;
     /// Its own health score and clock.
@@ -54,54 +54,54 @@ struct LabNode {
     std::optional<base::Instant> periodStart;
     std::optional<base::Instant> nextProbe;
     /// Whom it probes just now.
-    HostId probing = kNoHost;
+    HostId probeTarget = kNoHost;
     base::Instant probeDeadline{};
     LabKeys keys;
     /// The viewpoint's; from everybody's view, the one that ends first.
     std::optional<LabSuspicion> suspicion;
     /// How many nodes suspect it, hold it dead, hold it for left; by swim::State.
-    std::array<std::uint32_t, 4> against{};
+    std::array<std::uint32_t, 4> stateCounts{};
 };
 /// One message of a datagram, taken apart.
-struct LabPart {
-    base::Sentence kind;
-    std::vector<std::pair<base::Sentence, base::Sentence>> fields;
+struct DecodedMessage {
+    base::Phrase kind;
+    std::vector<std::pair<base::Phrase, base::Phrase>> fields;
 };
 struct LabInspection {
     std::uint64_t serial = 0;
     /// It was not in the air any more.
-    bool gone = false;
+    bool notInFlight = false;
     LabMessage message;
-    std::vector<LabPart> parts;
+    std::vector<DecodedMessage> parts;
 };
-struct LabBelief {
+struct LabReportedState {
     HostId observer = kNoHost;
     HostId subject = kNoHost;
     /// Nothing: the observer has forgotten the subject and lists it no more.
     std::optional<swim::State> state = swim::State::Suspect;
 
-    bool operator==(const LabBelief&) const = default;
+    bool operator==(const LabReportedState&) const = default;
 };
 /// Programs from outside, as the lab finds them by asking them itself.
-struct LabGuests {
+struct LabExternalNodes {
     /// Whose tables were read lately, and when each answered.
-    std::map<HostId, base::Instant> read;
+    std::map<HostId, base::Instant> lastPolled;
     /// What these hold for anything but alive, by observer.
-    std::vector<LabBelief> beliefs;
+    std::vector<LabReportedState> reportedStates;
     /// Whether those on different computers reach each other; empty while nobody knows.
-    base::Sentence reach;
+    base::Phrase reachability;
     /// They do not, although the lab reaches them: the network keeps them apart.
     bool separated = false;
 
-    bool operator==(const LabGuests&) const = default;
+    bool operator==(const LabExternalNodes&) const = default;
 };
 /// Something that a node did, and why.
-struct LabStep {
+struct LabDecision {
     base::Instant at{};
     HostId observer = kNoHost;
-    Explanation why;
+    Explanation explanation;
     /// Whom it is about besides the observer; kNoHost for nobody else.
-    std::array<HostId, 2> about{};
+    std::array<HostId, 2> subjects{};
 };
 struct LabBranch {
     BranchId id = kNoBranch;
@@ -109,7 +109,7 @@ struct LabBranch {
     base::Instant fork{};
     base::Instant end{};
     std::string name;
-    std::vector<PlacedIntervention> interventions;
+    std::vector<RecordedAction> actions;
 };
 
 using LabOptions = std::vector<std::pair<std::string, std::string>>;
@@ -126,9 +126,9 @@ struct LabFrame {
     bool running = false;
     double speed = 1;
     /// The machine is too slow for that speed: virtual seconds per second that it makes.
-    std::optional<double> reached;
+    std::optional<double> achievedSpeed;
     /// From 0 to 1 while a place is being sought.
-    std::optional<double> seeking;
+    std::optional<double> seekProgress;
     HostId viewpoint = kNoHost;
     BranchId branch = kNoBranch;
     bool canUndo = false;
@@ -146,10 +146,10 @@ struct LabFrame {
     /// The last ones that were lost or dropped, likewise.
     std::vector<LabMessage> lost;
     /// Messages that had no room.
-    std::size_t messagesLeftOut = 0;
+    std::size_t omittedMessages = 0;
     /// Everything that somebody believes and that is not alive; shared while nothing changes.
-    std::shared_ptr<const std::vector<LabBelief>> beliefs;
-    bool beliefsLeftOut = false;
+    std::shared_ptr<const std::vector<LabReportedState>> reportedStates;
+    bool statesTruncated = false;
     /// Never null; shared while nothing changes.
     std::shared_ptr<const LabLinks> links = std::make_shared<const LabLinks>();
     KindCounts counts;
@@ -162,7 +162,7 @@ struct LabFrame {
     std::shared_ptr<const std::vector<LabBranch>> branches;
     std::shared_ptr<const LabInspection> inspection;
     /// The last things that the viewpoint did, oldest first.
-    std::shared_ptr<const std::vector<LabStep>> why;
+    std::shared_ptr<const std::vector<LabDecision>> decisions;
     /// Title, captions, questions and claims with their times.
     std::shared_ptr<const Script> script;
     /// What the script asks people to do at its end has been done.
@@ -170,14 +170,14 @@ struct LabFrame {
     /// Every node's options by the names that scripts use, with their values.
     std::shared_ptr<const LabOptions> options;
     /// Both null in a simulation; shared while nothing changes.
-    std::shared_ptr<const LabInvitation> invitation;
-    std::shared_ptr<const LabGuests> guests;
+    std::shared_ptr<const LabJoinInfo> joinInfo;
+    std::shared_ptr<const LabExternalNodes> externalNodes;
     /// Null unless one was asked for.
     std::shared_ptr<const LabComparison> comparison;
     std::shared_ptr<const LabDissemination> dissemination;
     std::shared_ptr<const MessageTrace> trace;
     /// Claims that did not hold, faults and interventions that could not be done.
-    std::vector<base::Sentence> problems;
+    std::vector<base::Phrase> problems;
 };
 
 }  // namespace swimscope::sim

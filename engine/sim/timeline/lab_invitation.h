@@ -8,7 +8,7 @@
 namespace swimscope::sim {
 
 /// A program that joins a lab, to be copied and started wherever the lab can be reached.
-struct GuestProgram {
+struct ExampleProgram {
     /// "Python"; of a program that is a command, its name: "Serf".
     std::string language;
     /// What to save the text as; empty for a command line.
@@ -17,14 +17,14 @@ struct GuestProgram {
 };
 
 /// How programs from outside join a live lab. Stays as it is while the lab runs.
-struct LabInvitation {
+struct LabJoinInfo {
     /// Of its first node.
     base::Endpoint address;
     std::string label;
     /// Whoever is in the network of that address can join; else programs on this computer alone.
-    bool toNetwork = false;
+    bool openToNetwork = false;
     /// None where a key is needed.
-    std::vector<GuestProgram> programs;
+    std::vector<ExampleProgram> programs;
 };
 
 }  // namespace swimscope::sim

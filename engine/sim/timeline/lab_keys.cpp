@@ -4,29 +4,29 @@
 
 namespace swimscope::sim {
 
-std::uint32_t KeyNumbers::numberOf(const base::Bytes& key) {
-    auto place = std::find(m_keys.begin(), m_keys.end(), key);
-    if (place == m_keys.end()) {
-        place = m_keys.insert(place, key);
+std::uint32_t KeyNumbers::assignNumber(const base::Bytes& key) {
+    auto found = std::find(m_keys.begin(), m_keys.end(), key);
+    if (found == m_keys.end()) {
+        found = m_keys.insert(found, key);
     }
-    return static_cast<std::uint32_t>(place - m_keys.begin()) + 1;
+    return static_cast<std::uint32_t>(found - m_keys.begin()) + 1;
 }
 
-LabKeys KeyNumbers::of(const wire::Keyring& ring) {
-    LabKeys shown;
+LabKeys KeyNumbers::assignNumbers(const wire::Keyring& ring) {
+    LabKeys result;
     for (const base::Bytes& key : ring.keys()) {
-        shown.reads.push_back(numberOf(key));
+        result.installed.push_back(assignNumber(key));
     }
-    if (!shown.reads.empty()) {
-        shown.writes = shown.reads.front();
-        std::sort(shown.reads.begin(), shown.reads.end());
+    if (!result.installed.empty()) {
+        result.primary = result.installed.front();
+        std::sort(result.installed.begin(), result.installed.end());
     }
-    return shown;
+    return result;
 }
 
-void KeyNumbers::learn(const KeyNumbers& other) {
+void KeyNumbers::merge(const KeyNumbers& other) {
     for (const base::Bytes& key : other.m_keys) {
-        numberOf(key);
+        assignNumber(key);
     }
 }
 

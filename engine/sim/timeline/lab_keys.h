@@ -12,9 +12,9 @@ namespace swimscope::sim {
 /// not encrypt, or is somebody else's program.
 struct LabKeys {
     /// 0 for none.
-    std::uint32_t writes = 0;
+    std::uint32_t primary = 0;
     /// Ascending; the one it writes with is among them.
-    std::vector<std::uint32_t> reads;
+    std::vector<std::uint32_t> installed;
 
     bool operator==(const LabKeys&) const = default;
 };
@@ -24,12 +24,12 @@ struct LabKeys {
 class KeyNumbers {
 public:
     /// Keys that are new get the next numbers, in the order of the ring.
-    LabKeys of(const wire::Keyring& ring);
+    LabKeys assignNumbers(const wire::Keyring& ring);
     /// Keys that only the other one knows get the next numbers, in its order.
-    void learn(const KeyNumbers& other);
+    void merge(const KeyNumbers& other);
 
 private:
-    std::uint32_t numberOf(const base::Bytes& key);
+    std::uint32_t assignNumber(const base::Bytes& key);
 
     std::vector<base::Bytes> m_keys;
 };

@@ -4,8 +4,9 @@
 
 namespace swimscope::sim {
 
-bool LabLinks::quiet() const {
-    return cutCount == 0 && sides.empty() && !everywhere && ofHost.empty() && between.empty();
+bool LabLinks::isUnchanged() const {
+    return cutCount == 0 && groups.empty() && !defaultLink && hostLinks.empty() &&
+           pairLinks.empty();
 }
 
 bool LabLinks::isCut(HostId from, HostId to) const {
@@ -15,13 +16,13 @@ bool LabLinks::isCut(HostId from, HostId to) const {
     });
 }
 
-const Link* LabLinks::of(HostId host) const {
-    const auto found = std::find_if(ofHost.begin(), ofHost.end(),
+const Link* LabLinks::findHostLink(HostId host) const {
+    const auto found = std::find_if(hostLinks.begin(), hostLinks.end(),
                                     [host](const auto& entry) { return entry.first == host; });
-    return found == ofHost.end() ? nullptr : &found->second;
+    return found == hostLinks.end() ? nullptr : &found->second;
 }
 
-LabLinks linksOf(const Network& network, const Link& atTheStart, std::size_t hosts) {
+LabLinks collectLinkChanges(const Network& network, const Link& initialLink, std::size_t hosts) {
     LabLinks links;
     const auto& cuts = network.cuts();
     for (const auto& [from, to] : cuts) {
@@ -30,26 +31,26 @@ LabLinks linksOf(const Network& network, const Link& atTheStart, std::size_t hos
             continue;
         }
         ++links.cutCount;
-        if (links.cuts.size() < LabLinks::kMostCuts) {
+        if (links.cuts.size() < LabLinks::kMaxCuts) {
             links.cuts.push_back({from, to, !both});
         }
     }
     if (!network.groups().empty()) {
-        links.sides = network.groups();
-        links.sides.resize(hosts, 0);
+        links.groups = network.groups();
+        links.groups.resize(hosts, 0);
     }
-    if (!(network.everywhere() == atTheStart)) {
-        links.everywhere = network.everywhere();
+    if (!(network.defaultLink() == initialLink)) {
+        links.defaultLink = network.defaultLink();
     }
-    const Link& usual = network.everywhere();
-    for (const auto& entry : network.ownLinks()) {
-        if (!(entry.second == usual)) {
-            links.ofHost.emplace_back(entry);
+    const Link& defaultLink = network.defaultLink();
+    for (const auto& entry : network.hostLinks()) {
+        if (!(entry.second == defaultLink)) {
+            links.hostLinks.emplace_back(entry);
         }
     }
     for (const auto& entry : network.pairLinks()) {
-        if (!(entry.second == usual)) {
-            links.between.emplace_back(entry);
+        if (!(entry.second == defaultLink)) {
+            links.pairLinks.emplace_back(entry);
         }
     }
     return links;

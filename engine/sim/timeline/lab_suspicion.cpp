@@ -14,7 +14,7 @@ base::Instant deadlineWith(const LabSuspicion& suspicion, std::uint32_t confirma
     const std::uint32_t counted = std::min(confirmations, suspicion.expected);
     const base::Duration left =
         swim::remainingSuspicion(counted, std::max(1u, suspicion.expected), now - suspicion.since,
-                                 suspicion.shortest, suspicion.longest);
+                                 suspicion.minTimeout, suspicion.maxTimeout);
     return now + std::max(left, base::Duration{});
 }
 

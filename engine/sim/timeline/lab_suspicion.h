@@ -15,8 +15,8 @@ struct LabSuspicion {
     /// Further accusers that would shorten it.
     std::uint32_t expected = 0;
     /// How long it takes when as many accuse as count, and when nobody else does.
-    base::Duration shortest{};
-    base::Duration longest{};
+    base::Duration minTimeout{};
+    base::Duration maxTimeout{};
 };
 
 /// When it would end in death if it had so many further accusers, the last of them at `now`.

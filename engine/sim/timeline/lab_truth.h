@@ -12,15 +12,15 @@ namespace swimscope::sim {
 class LabWorld;
 
 /// How things stand with a host, whatever anybody believes.
-enum class LabTruth : std::uint8_t { NotStarted, Running, Killed, Paused, Slow, Left, CutOff };
+enum class HostStatus : std::uint8_t { NotStarted, Running, Killed, Paused, Slow, Left, Isolated };
 
 /// A program from outside is taken to run.
-LabTruth truthOf(const LabWorld& world, HostId host);
+HostStatus hostStatus(const LabWorld& world, HostId host);
 
 /// Whom a row with this name and address is about; kNoHost for strangers. Two hosts may go by one
 /// name, and then only the address tells them apart.
-HostId subjectOf(const LabWorld& world, std::string_view name, const base::Endpoint& address);
+HostId resolveHost(const LabWorld& world, std::string_view name, const base::Endpoint& address);
 /// The row about a host in a node's table; swim::MemberTable::kNone when it lists none.
-swim::Slot rowOf(const LabWorld& world, const swim::MemberTable& table, HostId host);
+swim::Slot findSlot(const LabWorld& world, const swim::MemberTable& table, HostId host);
 
 }  // namespace swimscope::sim

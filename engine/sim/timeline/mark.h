@@ -15,7 +15,7 @@ enum class MarkKind : std::uint8_t {
     /// It was told to leave.
     Leaving,
     /// Stopped, resumed, slowed, cut: any other fault. kNoHost when it is about many.
-    Touched,
+    OtherFault,
     /// The first to suspect it, after nobody did.
     Suspected,
     /// The first to take a suspicion back.
@@ -32,7 +32,7 @@ struct Mark {
     base::Instant at{};
     /// Events handled by then.
     std::uint64_t steps = 0;
-    MarkKind kind = MarkKind::Touched;
+    MarkKind kind = MarkKind::OtherFault;
     HostId host = kNoHost;
     /// Who said so; kNoHost for what was done from outside.
     HostId observer = kNoHost;

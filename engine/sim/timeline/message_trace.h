@@ -25,11 +25,11 @@ struct TraceWindow {
 };
 
 /// What a message says of the subject.
-struct TraceWord {
+struct TraceUpdate {
     swim::State state = swim::State::Alive;
     std::uint32_t incarnation = 0;
 
-    bool operator==(const TraceWord&) const = default;
+    bool operator==(const TraceUpdate&) const = default;
 };
 
 struct TraceMessage {
@@ -46,37 +46,37 @@ struct TraceMessage {
     bool lost = false;
     std::uint32_t size = 0;
     /// The sequence number of a probe and of its answers; each prober has its own.
-    std::uint32_t probe = 0;
+    std::uint32_t probeSeqNo = 0;
     /// It is part of the subject's being probed.
     bool aboutSubject = false;
-    std::optional<TraceWord> says;
+    std::optional<TraceUpdate> update;
 
     bool operator==(const TraceMessage&) const = default;
 };
 
 /// From then on. Every host has one at the beginning of the window.
-struct TraceBelief {
+struct TraceStateChange {
     base::Instant at{};
     HostId observer = kNoHost;
     /// Nothing: it does not run or has never heard of the subject.
     std::optional<swim::State> state;
     std::uint32_t incarnation = 0;
 
-    bool operator==(const TraceBelief&) const = default;
+    bool operator==(const TraceStateChange&) const = default;
 };
 
 /// The same about how things really stood with a host.
-struct TraceTruth {
+struct TraceStatusChange {
     base::Instant at{};
     HostId host = kNoHost;
-    LabTruth truth = LabTruth::NotStarted;
+    HostStatus status = HostStatus::NotStarted;
 
-    bool operator==(const TraceTruth&) const = default;
+    bool operator==(const TraceStatusChange&) const = default;
 };
 
 struct MessageTrace {
     /// Grows with every change.
-    std::uint64_t number = 0;
+    std::uint64_t revision = 0;
     TraceWindow window;
     /// What is known ends here, or at the window's end.
     base::Instant until{};
@@ -85,10 +85,10 @@ struct MessageTrace {
     /// By the time of sending.
     std::vector<TraceMessage> messages;
     /// Messages that had no room; those that are about the subject have room first.
-    std::size_t messagesLeftOut = 0;
+    std::size_t omittedMessages = 0;
     /// By time.
-    std::vector<TraceBelief> beliefs;
-    std::vector<TraceTruth> truths;
+    std::vector<TraceStateChange> stateChanges;
+    std::vector<TraceStatusChange> statusChanges;
 };
 
 }  // namespace swimscope::sim

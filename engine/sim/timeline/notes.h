@@ -30,38 +30,38 @@ struct KindCounts {
 
 /// What a person wants to see of a cluster's life: marks on the time line, who believes what, what
 /// was sent and lost.
-class Notes {
+class LabJournal {
 public:
     /// The world outlives its notes.
-    explicit Notes(const LabWorld& world);
+    explicit LabJournal(const LabWorld& world);
 
     const std::vector<Mark>& marks() const { return m_marks; }
-    const BeliefTally& beliefs() const { return m_beliefs; }
+    const StateTally& stateTally() const { return m_stateTally; }
     const KindCounts& counts() const { return m_counts; }
     const RecentDecisions& decisions() const { return m_decisions; }
     /// Of all keys that the cluster began with or was given by faults.
     const KeyNumbers& keys() const { return m_keys; }
 
-    void heard(HostId observer, const swim::Event& event);
-    void applied(const Fault& fault);
+    void handleEvent(HostId observer, const swim::Event& event);
+    void handleFault(const Fault& fault);
     /// A host has come, ours or a program from outside; whoever runs has yet to hear of it.
-    void met(HostId newcomer);
+    void handleHostStarted(HostId newcomer);
     /// A message was dropped or delayed by hand.
-    void messageTouched() { mark(MarkKind::Message, kNoHost); }
-    void sent(MessageKind kind) { ++m_counts.sent[static_cast<std::size_t>(kind)]; }
-    void lost(MessageKind kind) { ++m_counts.lost[static_cast<std::size_t>(kind)]; }
+    void markPacketAction() { addMark(MarkKind::Message, kNoHost); }
+    void countSent(MessageKind kind) { ++m_counts.sent[static_cast<std::size_t>(kind)]; }
+    void countLost(MessageKind kind) { ++m_counts.lost[static_cast<std::size_t>(kind)]; }
 
 private:
-    void believe(HostId observer, const swim::Member& member, swim::State state);
+    void recordState(HostId observer, const swim::Member& member, swim::State state);
     /// Before the belief is taken in: whether it is the first of its kind.
-    void markBelief(HostId observer, HostId subject, swim::State state);
-    void mark(MarkKind kind, HostId host, HostId observer = kNoHost);
+    void markStateChange(HostId observer, HostId subject, swim::State state);
+    void addMark(MarkKind kind, HostId host, HostId observer = kNoHost);
 
     const LabWorld& m_world;
     std::vector<Mark> m_marks;
     /// Of each host the last mark about what others believe of it.
-    std::vector<MarkKind> m_lastBelief;
-    BeliefTally m_beliefs;
+    std::vector<MarkKind> m_lastStateMark;
+    StateTally m_stateTally;
     KindCounts m_counts;
     RecentDecisions m_decisions;
     KeyNumbers m_keys;

@@ -22,19 +22,19 @@ struct Decision {
     base::Instant at{};
     HostId observer = kNoHost;
     /// Rows of the observer's table.
-    std::size_t known = 1;
+    std::size_t memberCount = 1;
     swim::Event event;
     /// Of a suspicion to which the observer's own probe led: how many helpers that had asked.
     std::optional<std::uint32_t> helpers = std::nullopt;
     /// Whom it is about besides the observer; kNoHost for nobody else.
-    std::array<HostId, 2> about{};
+    std::array<HostId, 2> subjects{};
 };
 
 /// What a node says that it decided just now.
-Decision decisionOf(const LabWorld& world, HostId observer, const swim::Event& event);
+Decision makeDecision(const LabWorld& world, HostId observer, const swim::Event& event);
 
 /// Decision::helpers, known from what the observer decided just before. Null: nothing is known.
-std::optional<std::uint32_t> helpersAsked(const Decision* before, const Decision& now);
+std::optional<std::uint32_t> indirectProbeCount(const Decision* before, const Decision& now);
 
 /// What happens every second (answered probes, comparing of tables) has stores of its own, so that
 /// it drives nothing else out.
@@ -52,19 +52,19 @@ public:
     /// Takes what is a decision, and counts it.
     void keep(Decision decision);
     /// Oldest first; of all nodes for kNoHost.
-    std::vector<Decision> of(HostId observer) const;
+    std::vector<Decision> forObserver(HostId observer) const;
 
 private:
-    struct Memory {
+    struct NodeHistory {
         std::deque<Decision> routine;
         std::deque<Decision> rare;
     };
 
-    std::size_t m_mostRoutine;
-    std::size_t m_mostRare;
-    std::uint64_t m_heard = 0;
+    std::size_t m_maxRoutine;
+    std::size_t m_maxRare;
+    std::uint64_t m_lastNumber = 0;
     /// By the index of the observer.
-    std::vector<Memory> m_memories;
+    std::vector<NodeHistory> m_histories;
 };
 
 }  // namespace swimscope::sim

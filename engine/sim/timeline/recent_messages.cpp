@@ -2,7 +2,7 @@
 
 namespace swimscope::sim {
 
-LabMessage asShown(const MessageView& message) {
+LabMessage toLabMessage(const MessageView& message) {
     return {message.serial,
             message.kind,
             message.from,

@@ -23,7 +23,7 @@ struct LabMessage {
     std::uint32_t size = 0;
 };
 
-LabMessage asShown(const MessageView& message);
+LabMessage toLabMessage(const MessageView& message);
 
 /// The last messages that were sent. Most are in the air for less time than lies between two
 /// pictures of a lab, and would never be seen on one.

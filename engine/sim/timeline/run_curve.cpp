@@ -7,16 +7,16 @@
 
 namespace swimscope::sim {
 
-RunCurve::RunCurve(Cluster& cluster) : m_cluster(cluster), m_apart(kCurveInterval) {
-    m_cluster.watch(this);
-    take();
+RunCurve::RunCurve(Cluster& cluster) : m_cluster(cluster), m_interval(kCurveInterval) {
+    m_cluster.addListener(this);
+    addPoint();
 }
 
 RunCurve::~RunCurve() {
-    m_cluster.unwatch(this);
+    m_cluster.removeListener(this);
 }
 
-CurvePoint RunCurve::now() const {
+CurvePoint RunCurve::currentPoint() const {
     const Statistics& statistics = m_cluster.statistics();
     const Traffic traffic = m_cluster.traffic();
     CurvePoint point;
@@ -45,88 +45,88 @@ CurvePoint RunCurve::now() const {
     return point;
 }
 
-void RunCurve::take() {
-    m_points.push_back(now());
+void RunCurve::addPoint() {
+    m_points.push_back(currentPoint());
     if (m_points.size() >= kMaxCurvePoints) {
-        halve();
+        downsample();
     }
-    m_next = m_points.back().at + m_apart;
+    m_next = m_points.back().at + m_interval;
 }
 
-void RunCurve::halve() {
+void RunCurve::downsample() {
     // The first stays: every rate begins there.
-    std::size_t kept = 1;
+    std::size_t count = 1;
     for (std::size_t i = 1; i < m_points.size(); i += 2) {
         CurvePoint point = m_points[std::min(i + 1, m_points.size() - 1)];
         point.healthLow = std::min(point.healthLow, m_points[i].healthLow);
         point.healthHigh = std::max(point.healthHigh, m_points[i].healthHigh);
-        m_points[kept++] = point;
+        m_points[count++] = point;
     }
-    m_points.resize(kept);
-    m_apart *= 2;
+    m_points.resize(count);
+    m_interval *= 2;
 }
 
-void RunCurve::reported(const observe::Report& report) {
-    const auto* event = std::get_if<swim::Event>(&report.event);
-    if (event == nullptr || m_cluster.truth().host(report.observer).leaving) {
+void RunCurve::onEvent(const observe::EventRecord& record) {
+    const auto* event = std::get_if<swim::Event>(&record.event);
+    if (event == nullptr || m_cluster.truth().host(record.observer).leaving) {
         return;
     }
     if (const auto* health = std::get_if<swim::HealthChanged>(event)) {
-        m_scores.resize(std::max<std::size_t>(m_scores.size(), report.observer));
-        m_scores[indexOf(report.observer)] = health->score;
+        m_scores.resize(std::max<std::size_t>(m_scores.size(), record.observer));
+        m_scores[indexOf(record.observer)] = health->score;
     } else if (const auto* suspected = std::get_if<swim::Suspected>(event)) {
-        Discovery* about = openDiscovery(suspected->member.name());
-        if (about != nullptr && !about->suspected) {
-            about->suspected = report.instant - about->killed;
+        KillDetection* detection = findOpenDetection(suspected->member.name());
+        if (detection != nullptr && !detection->suspected) {
+            detection->suspected = record.instant - detection->killed;
         }
     } else if (const auto* died = std::get_if<swim::Died>(event)) {
-        if (Discovery* about = openDiscovery(died->member.name())) {
-            about->lastDead = report.instant - about->killed;
-            about->firstDead = about->firstDead.value_or(*about->lastDead);
-            ++about->know;
+        if (KillDetection* detection = findOpenDetection(died->member.name())) {
+            detection->lastDead = record.instant - detection->killed;
+            detection->firstDead = detection->firstDead.value_or(*detection->lastDead);
+            ++detection->detectedBy;
         }
     }
 }
 
-Discovery* RunCurve::openDiscovery(std::string_view name) {
+KillDetection* RunCurve::findOpenDetection(std::string_view name) {
     const HostId host = m_cluster.find(name);
     if (host == kNoHost || m_cluster.truth().host(host).running) {
         return nullptr;
     }
-    const auto found =
-        std::find_if(m_discoveries.rbegin(), m_discoveries.rend(),
-                     [host](const Discovery& one) { return one.host == host && !one.over; });
-    return found == m_discoveries.rend() ? nullptr : &*found;
+    const auto found = std::find_if(
+        m_detections.rbegin(), m_detections.rend(),
+        [host](const KillDetection& item) { return item.host == host && !item.restarted; });
+    return found == m_detections.rend() ? nullptr : &*found;
 }
 
-void RunCurve::applied(base::Instant now, const Fault& fault) {
+void RunCurve::onFaultApplied(base::Instant currentPoint, const Fault& fault) {
     if (const auto* kill = std::get_if<Kill>(&fault)) {
-        killed(kill->host, now);
+        handleKill(kill->host, currentPoint);
     } else if (const auto* restart = std::get_if<Restart>(&fault)) {
-        restarted(restart->host);
+        handleRestart(restart->host);
     }
 }
 
-void RunCurve::restarted(HostId host) {
+void RunCurve::handleRestart(HostId host) {
     if (indexOf(host) < m_scores.size()) {
         m_scores[indexOf(host)] = 0;
     }
-    for (Discovery& one : m_discoveries) {
-        one.over = one.over || one.host == host;
+    for (KillDetection& item : m_detections) {
+        item.restarted = item.restarted || item.host == host;
     }
 }
 
-void RunCurve::killed(HostId host, base::Instant now) {
-    if (m_discoveries.size() >= kMaxDiscoveries) {
+void RunCurve::handleKill(HostId host, base::Instant currentPoint) {
+    if (m_detections.size() >= kMaxTrackedKills) {
         return;
     }
-    Discovery discovery;
-    discovery.host = host;
-    discovery.killed = now;
+    KillDetection detection;
+    detection.host = host;
+    detection.killed = currentPoint;
     for (std::size_t i = 0; i < m_cluster.size(); ++i) {
-        discovery.others += m_cluster.truth().host(static_cast<HostId>(i + 1)).running ? 1 : 0;
+        detection.peerCount += m_cluster.truth().host(static_cast<HostId>(i + 1)).running ? 1 : 0;
     }
-    m_discoveries.push_back(discovery);
+    m_detections.push_back(detection);
 }
 
 }  // namespace swimscope::sim

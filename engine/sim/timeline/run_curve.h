@@ -19,32 +19,32 @@ public:
     RunCurve& operator=(const RunCurve&) = delete;
 
     /// After every event.
-    void look() {
+    void update() {
         if (m_cluster.now() >= m_next) {
-            take();
+            addPoint();
         }
     }
     const Curve& points() const { return m_points; }
     /// As it stands now, between two points.
-    CurvePoint now() const;
-    const std::vector<Discovery>& discoveries() const { return m_discoveries; }
+    CurvePoint currentPoint() const;
+    const std::vector<KillDetection>& detections() const { return m_detections; }
 
-    void reported(const observe::Report& report) override;
-    void applied(base::Instant now, const Fault& fault) override;
+    void onEvent(const observe::EventRecord& record) override;
+    void onFaultApplied(base::Instant currentPoint, const Fault& fault) override;
 
 private:
-    void take();
-    void halve();
-    void restarted(HostId host);
-    void killed(HostId host, base::Instant now);
+    void addPoint();
+    void downsample();
+    void handleRestart(HostId host);
+    void handleKill(HostId host, base::Instant currentPoint);
     /// Of a host that does not run, if anything is to be found out about it.
-    Discovery* openDiscovery(std::string_view name);
+    KillDetection* findOpenDetection(std::string_view name);
 
     Cluster& m_cluster;
     Curve m_points;
-    base::Duration m_apart;
+    base::Duration m_interval;
     base::Instant m_next{};
-    std::vector<Discovery> m_discoveries;
+    std::vector<KillDetection> m_detections;
     /// Health scores by host, 0 until it says otherwise.
     std::vector<std::uint32_t> m_scores;
 };

@@ -2,44 +2,44 @@
 
 namespace swimscope::sim {
 
-RunNotes::RunNotes(Cluster& cluster) : m_cluster(cluster), m_notes(cluster) {
-    m_cluster.watch(this);
+RunLog::RunLog(Cluster& cluster) : m_cluster(cluster), m_journal(cluster) {
+    m_cluster.addListener(this);
 }
 
-RunNotes::~RunNotes() {
-    m_cluster.unwatch(this);
+RunLog::~RunLog() {
+    m_cluster.removeListener(this);
 }
 
-void RunNotes::reported(const observe::Report& report) {
-    if (const auto* event = std::get_if<swim::Event>(&report.event)) {
-        m_notes.heard(report.observer, *event);
+void RunLog::onEvent(const observe::EventRecord& record) {
+    if (const auto* event = std::get_if<swim::Event>(&record.event)) {
+        m_journal.handleEvent(record.observer, *event);
     }
-    if (m_heard) {
-        m_heard(report);
+    if (m_eventHandler) {
+        m_eventHandler(record);
     }
 }
 
-void RunNotes::sent(const MessageView& message) {
-    m_notes.sent(message.kind);
-    m_recent.add(asShown(message));
+void RunLog::onMessageSent(const MessageView& message) {
+    m_journal.countSent(message.kind);
+    m_recent.add(toLabMessage(message));
 }
 
-void RunNotes::lost(const MessageView& message) {
+void RunLog::onMessageLost(const MessageView& message) {
     // What never got into the air was sent all the same.
     if (message.serial == 0) {
-        m_notes.sent(message.kind);
+        m_journal.countSent(message.kind);
     }
-    m_notes.lost(message.kind);
-    m_lost.add(asShown(message));
+    m_journal.countLost(message.kind);
+    m_lost.add(toLabMessage(message));
 }
 
-void RunNotes::applied(base::Instant, const Fault& fault) {
-    m_notes.applied(fault);
+void RunLog::onFaultApplied(base::Instant, const Fault& fault) {
+    m_journal.handleFault(fault);
 }
 
-void RunNotes::intervened(const Intervention& intervention) {
-    if (!std::holds_alternative<Fault>(intervention)) {
-        m_notes.messageTouched();
+void RunLog::recordAction(const LabAction& action) {
+    if (!std::holds_alternative<Fault>(action)) {
+        m_journal.markPacketAction();
     }
 }
 

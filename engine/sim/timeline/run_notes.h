@@ -13,34 +13,36 @@
 namespace swimscope::sim {
 
 /// Watches one simulated run and keeps notes of it.
-class RunNotes final : public RunListener {
+class RunLog final : public RunListener {
 public:
-    explicit RunNotes(Cluster& cluster);
-    ~RunNotes() override;
-    RunNotes(const RunNotes&) = delete;
-    RunNotes& operator=(const RunNotes&) = delete;
+    explicit RunLog(Cluster& cluster);
+    ~RunLog() override;
+    RunLog(const RunLog&) = delete;
+    RunLog& operator=(const RunLog&) = delete;
 
-    const Notes& kept() const { return m_notes; }
-    const std::vector<Mark>& marks() const { return m_notes.marks(); }
-    const BeliefTally& beliefs() const { return m_notes.beliefs(); }
-    const KindCounts& counts() const { return m_notes.counts(); }
+    const LabJournal& journal() const { return m_journal; }
+    const std::vector<Mark>& marks() const { return m_journal.marks(); }
+    const StateTally& stateTally() const { return m_journal.stateTally(); }
+    const KindCounts& counts() const { return m_journal.counts(); }
     const RecentMessages& recent() const { return m_recent; }
     const RecentMessages& recentlyLost() const { return m_lost; }
-    void setHeard(std::function<void(const observe::Report&)> heard) { m_heard = std::move(heard); }
+    void setEventHandler(std::function<void(const observe::EventRecord&)> handler) {
+        m_eventHandler = std::move(handler);
+    }
 
-    void reported(const observe::Report& report) override;
-    void sent(const MessageView& message) override;
-    void lost(const MessageView& message) override;
-    void applied(base::Instant now, const Fault& fault) override;
+    void onEvent(const observe::EventRecord& record) override;
+    void onMessageSent(const MessageView& message) override;
+    void onMessageLost(const MessageView& message) override;
+    void onFaultApplied(base::Instant now, const Fault& fault) override;
     /// A message was touched by hand; faults say so themselves.
-    void intervened(const Intervention& intervention);
+    void recordAction(const LabAction& action);
 
 private:
     Cluster& m_cluster;
-    Notes m_notes;
+    LabJournal m_journal;
     RecentMessages m_recent;
     RecentMessages m_lost;
-    std::function<void(const observe::Report&)> m_heard;
+    std::function<void(const observe::EventRecord&)> m_eventHandler;
 };
 
 }  // namespace swimscope::sim

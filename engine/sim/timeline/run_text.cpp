@@ -14,23 +14,24 @@ namespace {
 
 constexpr std::string_view kFirstLine = "swimscope run 1";
 
-std::string placeText(const RunPosition& place) {
-    return std::to_string(place.steps) + " " + secondsText(place.at.time_since_epoch());
+std::string formatPosition(const RunPosition& position) {
+    return std::to_string(position.steps) + " " +
+           formatExactSeconds(position.at.time_since_epoch());
 }
 
-RunPosition readPlace(LineReader& words) {
-    RunPosition place;
-    place.steps = words.number(base::sentence("a number of events"));
-    place.at = base::Instant{words.duration()};
-    return place;
+RunPosition readPosition(TokenReader& reader) {
+    RunPosition position;
+    position.steps = reader.number(base::phrase("a number of events"));
+    position.at = base::Instant{reader.duration()};
+    return position;
 }
 
-std::uint64_t readHash(LineReader& words) {
-    const std::string_view text = words.word(base::sentence("a hash"));
+std::uint64_t readHash(TokenReader& reader) {
+    const std::string_view text = reader.token(base::phrase("a hash"));
     std::uint64_t hash = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), hash, 16);
     if (text.size() != 16 || error != std::errc{} || end != text.data() + text.size()) {
-        words.fail(base::sentence("a hash is 16 hexadecimal digits"));
+        reader.fail(base::phrase("a hash is 16 hexadecimal digits"));
     }
     return hash;
 }
@@ -41,23 +42,23 @@ public:
 
     base::Result<SavedRun> read() {
         if (m_rest.size() > kMaxRunBytes) {
-            return base::Error{atLine(1, base::sentence("a saved run is at most 4 MiB"))};
+            return base::Error{atLine(1, base::phrase("a saved run is at most 4 MiB"))};
         }
         if (nextLine() != kFirstLine) {
             return base::Error{
-                atLine(1, base::sentence("a saved run begins with \"{0}\"", kFirstLine))};
+                atLine(1, base::phrase("a saved run begins with \"{0}\"", kFirstLine))};
         }
         while (!m_rest.empty()) {
             const std::string_view line = nextLine();
             if (line == "script") {
-                return whole();
+                return finish();
             }
-            if (auto why = readHead(line)) {
-                return base::Error{atLine(m_line, *why)};
+            if (auto error = readHeaderLine(line)) {
+                return base::Error{atLine(m_line, *error)};
             }
         }
         return base::Error{atLine(
-            m_line, base::sentence("the line \"script\" is missing, with the script below it"))};
+            m_line, base::phrase("the line \"script\" is missing, with the script below it"))};
     }
 
 private:
@@ -72,63 +73,63 @@ private:
         return line;
     }
 
-    std::optional<base::Sentence> readHead(std::string_view line) {
+    std::optional<base::Phrase> readHeaderLine(std::string_view line) {
         const HostNames names(kMaxHosts);
-        LineReader words(line, names);
-        if (words.done() || words.peek().starts_with('#')) {
+        TokenReader reader(line, names);
+        if (reader.atEnd() || reader.peek().starts_with('#')) {
             return std::nullopt;
         }
-        if (words.take("intervention") || words.take("poke")) {
-            return readPlacedIntervention(words);
+        if (reader.take("intervention") || reader.take("poke")) {
+            return readRecordedAction(reader);
         }
-        if (words.take("name")) {
-            m_run.name = words.rest();
-        } else if (words.take("nodes")) {
-            m_run.overrides.nodes = words.number(base::sentence("a number of nodes"));
+        if (reader.take("name")) {
+            m_run.name = reader.rest();
+        } else if (reader.take("nodes")) {
+            m_run.overrides.nodes = reader.number(base::phrase("a number of nodes"));
             if (*m_run.overrides.nodes < 1 || *m_run.overrides.nodes > kMaxHosts) {
-                words.fail(base::sentence("a cluster has 1 to {0} nodes", kMaxHosts));
+                reader.fail(base::phrase("a cluster has 1 to {0} nodes", kMaxHosts));
             }
-        } else if (words.take("seed")) {
-            m_run.overrides.seed = words.number(base::sentence("a seed"));
-        } else if (words.take("end")) {
-            m_run.end = readPlace(words);
-            m_ended = true;
-        } else if (words.take("hash")) {
-            m_run.hash = readHash(words);
-            m_hashed = true;
+        } else if (reader.take("seed")) {
+            m_run.overrides.seed = reader.number(base::phrase("a seed"));
+        } else if (reader.take("end")) {
+            m_run.end = readPosition(reader);
+            m_hasEnd = true;
+        } else if (reader.take("hash")) {
+            m_run.hash = readHash(reader);
+            m_hasHash = true;
         } else {
-            return base::sentence("no line of a saved run begins with \"{0}\"", words.peek());
+            return base::phrase("no line of a saved run begins with \"{0}\"", reader.peek());
         }
-        words.end();
-        return words.error();
+        reader.expectEnd();
+        return reader.error();
     }
 
-    std::optional<base::Sentence> readPlacedIntervention(LineReader& words) {
-        const RunPosition place = readPlace(words);
-        const std::string what = words.rest();
-        if (words.error()) {
-            return words.error();
+    std::optional<base::Phrase> readRecordedAction(TokenReader& reader) {
+        const RunPosition position = readPosition(reader);
+        const std::string text = reader.rest();
+        if (reader.error()) {
+            return reader.error();
         }
-        if (m_run.interventions.size() >= kMaxInterventions) {
-            return base::sentence("a run has at most {0} interventions", kMaxInterventions);
+        if (m_run.actions.size() >= kMaxLabActions) {
+            return base::phrase("a run has at most {0} interventions", kMaxLabActions);
         }
-        if (!m_run.interventions.empty() && (place.steps < m_run.interventions.back().place.steps ||
-                                             place.at < m_run.interventions.back().place.at)) {
-            return base::sentence("interventions stand in the order in which they were done");
+        if (!m_run.actions.empty() && (position.steps < m_run.actions.back().position.steps ||
+                                       position.at < m_run.actions.back().position.at)) {
+            return base::phrase("interventions stand in the order in which they were done");
         }
-        auto intervention = readIntervention(what);
-        if (!intervention) {
-            return intervention.error().sentence();
+        auto action = readAction(text);
+        if (!action) {
+            return action.error().phrase();
         }
-        m_run.interventions.push_back({place, *std::move(intervention)});
+        m_run.actions.push_back({position, *std::move(action)});
         return std::nullopt;
     }
 
-    base::Result<SavedRun> whole() {
-        if (!m_ended || !m_hashed) {
+    base::Result<SavedRun> finish() {
+        if (!m_hasEnd || !m_hasHash) {
             return base::Error{
-                atLine(m_line, m_ended ? base::sentence("above this line \"hash\" is missing")
-                                       : base::sentence("above this line \"end\" is missing"))};
+                atLine(m_line, m_hasEnd ? base::phrase("above this line \"hash\" is missing")
+                                        : base::phrase("above this line \"end\" is missing"))};
         }
         m_run.script = std::string(m_rest);
         // Empty lines above, so that an error counts from the top of the file.
@@ -143,13 +144,13 @@ private:
     std::string_view m_rest;
     std::size_t m_line = 0;
     SavedRun m_run;
-    bool m_ended = false;
-    bool m_hashed = false;
+    bool m_hasEnd = false;
+    bool m_hasHash = false;
 };
 
 }  // namespace
 
-std::string hashText(std::uint64_t hash) {
+std::string formatHash(std::uint64_t hash) {
     char text[20];
     std::snprintf(text, sizeof text, "%016llx", static_cast<unsigned long long>(hash));
     return text;
@@ -163,11 +164,11 @@ std::string writeRun(const SavedRun& run) {
     if (run.overrides.seed) {
         text += "seed " + std::to_string(*run.overrides.seed) + "\n";
     }
-    for (const PlacedIntervention& intervention : run.interventions) {
-        text += "intervention " + placeText(intervention.place) + " " +
-                interventionText(intervention.intervention) + "\n";
+    for (const RecordedAction& action : run.actions) {
+        text += "intervention " + formatPosition(action.position) + " " +
+                formatAction(action.action) + "\n";
     }
-    text += "end " + placeText(run.end) + "\nhash " + hashText(run.hash) + "\nscript\n";
+    text += "end " + formatPosition(run.end) + "\nhash " + formatHash(run.hash) + "\nscript\n";
     return text + run.script;
 }
 
@@ -175,7 +176,7 @@ base::Result<SavedRun> readRun(std::string_view text) {
     return RunReader(text).read();
 }
 
-base::Result<std::shared_ptr<const Script>> scriptOf(const SavedRun& run) {
+base::Result<std::shared_ptr<const Script>> parseSavedScript(const SavedRun& run) {
     auto script = readScript(run.script, run.overrides);
     if (!script) {
         return base::Error{script.error()};
@@ -183,16 +184,15 @@ base::Result<std::shared_ptr<const Script>> scriptOf(const SavedRun& run) {
     return std::shared_ptr<const Script>(std::make_shared<Script>(*std::move(script)));
 }
 
-SavedRun savedRun(const Execution& run, std::string name, std::string script,
-                  const ScriptOverrides& overrides) {
+SavedRun makeSavedRun(const Execution& run, std::string name, std::string script,
+                      const ScriptOverrides& overrides) {
     SavedRun saved;
     saved.name = std::move(name);
     saved.overrides = overrides;
     saved.script = std::move(script);
-    saved.interventions.assign(
-        run.interventions().begin(),
-        run.interventions().begin() + static_cast<std::ptrdiff_t>(run.intervened()));
-    saved.end = run.place();
+    saved.actions.assign(run.actions().begin(),
+                         run.actions().begin() + static_cast<std::ptrdiff_t>(run.appliedCount()));
+    saved.end = run.position();
     saved.hash = run.cluster().traceHash();
     return saved;
 }

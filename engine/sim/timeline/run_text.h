@@ -22,7 +22,7 @@ struct SavedRun {
     ScriptOverrides overrides;
     /// As the person wrote it; everything that is decided before the run stands in it.
     std::string script;
-    std::vector<PlacedIntervention> interventions;
+    std::vector<RecordedAction> actions;
     RunPosition end;
     std::uint64_t hash = 0;
 };
@@ -46,13 +46,13 @@ std::string writeRun(const SavedRun& run);
 base::Result<SavedRun> readRun(std::string_view text);
 
 /// The script of a run that readRun has read.
-base::Result<std::shared_ptr<const Script>> scriptOf(const SavedRun& run);
+base::Result<std::shared_ptr<const Script>> parseSavedScript(const SavedRun& run);
 
 /// Sixteen hexadecimal digits.
-std::string hashText(std::uint64_t hash);
+std::string formatHash(std::uint64_t hash);
 
 /// The run as it is where `run` stands now.
-SavedRun savedRun(const Execution& run, std::string name, std::string script,
-                  const ScriptOverrides& overrides);
+SavedRun makeSavedRun(const Execution& run, std::string name, std::string script,
+                      const ScriptOverrides& overrides);
 
 }  // namespace swimscope::sim

@@ -13,9 +13,9 @@ struct SpreadFormula {
     double loss = 0;
 
     /// The share that knows so many seconds after the first did: a logistic curve.
-    double shareAfter(double seconds) const;
+    double coverageAfter(double seconds) const;
     /// When a share between 0 and 1 knows; infinite where nobody tells anybody.
-    double secondsTo(double share) const;
+    double secondsTo(double fraction) const;
 };
 
 }  // namespace swimscope::sim

@@ -9,48 +9,46 @@ namespace swimscope::sim {
 
 namespace {
 
-bool isPast(const RunPosition& place, const Goal& goal) {
-    return place.at > goal.until || place.steps > goal.steps;
+bool isPast(const RunPosition& position, const RunGoal& goal) {
+    return position.at > goal.until || position.steps > goal.steps;
 }
 
-std::string nameFor(const char* how, const PlacedIntervention& intervention) {
+std::string makeBranchName(const char* prefix, const RecordedAction& action) {
     char at[32];
     std::snprintf(at, sizeof at, " at %.3f s",
-                  base::toSeconds(intervention.place.at.time_since_epoch()));
-    return how + interventionText(intervention.intervention) + at;
+                  base::toSeconds(action.position.at.time_since_epoch()));
+    return prefix + formatAction(action.action) + at;
 }
 
-bool same(const PlacedIntervention& a, const PlacedIntervention& b) {
-    return a.place == b.place &&
-           interventionText(a.intervention) == interventionText(b.intervention);
+bool actionsEqual(const RecordedAction& a, const RecordedAction& b) {
+    return a.position == b.position && formatAction(a.action) == formatAction(b.action);
 }
 
 }  // namespace
 
-Timeline::Timeline(std::shared_ptr<const Script> script,
-                   std::vector<PlacedIntervention> interventions)
-    : m_script(std::move(script)), m_run(std::make_unique<Execution>(m_script, interventions)) {
-    m_branches.push_back({1, kNoBranch, {}, "main", std::move(interventions), {}, {}});
+Timeline::Timeline(std::shared_ptr<const Script> script, std::vector<RecordedAction> actions)
+    : m_script(std::move(script)), m_run(std::make_unique<Execution>(m_script, actions)) {
+    m_branches.push_back({1, kNoBranch, {}, "main", std::move(actions), {}, {}});
     m_branch = 1;
 }
 
 Timeline::~Timeline() = default;
 
-void Timeline::setHeard(Execution::ReportHandler heard) {
-    m_heard = std::move(heard);
-    m_run->setHeard(m_heard);
+void Timeline::setEventHandler(Execution::EventHandler handler) {
+    m_eventHandler = std::move(handler);
+    m_run->setEventHandler(m_eventHandler);
 }
 
-bool Timeline::advance(const Goal& goal, std::uint64_t budget) {
+bool Timeline::advance(const RunGoal& goal, std::uint64_t budget) {
     const bool done = m_run->advance(goal, budget);
-    remember();
+    updateBranch();
     return done;
 }
 
-void Timeline::remember() {
+void Timeline::updateBranch() {
     Branch& branch = at(m_branch);
-    branch.end = std::max(branch.end, m_run->place());
-    const auto& marks = m_run->notes().marks();
+    branch.end = std::max(branch.end, m_run->position());
+    const auto& marks = m_run->log().marks();
     if (marks.size() > branch.marks.size()) {
         branch.marks.insert(branch.marks.end(),
                             marks.begin() + static_cast<std::ptrdiff_t>(branch.marks.size()),
@@ -58,27 +56,27 @@ void Timeline::remember() {
     }
 }
 
-bool Timeline::canGoForward(BranchId branch, const Goal& goal) const {
-    return branch == m_branch && !isPast(m_run->place(), goal);
+bool Timeline::canGoForward(BranchId branch, const RunGoal& goal) const {
+    return branch == m_branch && !isPast(m_run->position(), goal);
 }
 
-base::Status Timeline::seek(BranchId branch, const Goal& goal) {
-    if (!known(branch)) {
-        return base::Error{base::sentence("there is no branch {0}", branch)};
+base::Status Timeline::seek(BranchId branch, const RunGoal& goal) {
+    if (!hasBranch(branch)) {
+        return base::Error{base::phrase("there is no branch {0}", branch)};
     }
-    cancel();
-    SeekTime seek{branch, goal, nullptr, m_run->place()};
+    cancelSeek();
+    PendingSeek seek{branch, goal, nullptr, m_run->position()};
     if (canGoForward(branch, goal)) {
-        m_run->setHeard({});
+        m_run->setEventHandler({});
     } else {
-        seek.run = std::make_unique<Execution>(m_script, at(branch).interventions);
+        seek.run = std::make_unique<Execution>(m_script, at(branch).actions);
         seek.from = {};
     }
     m_seek = std::move(seek);
     return {};
 }
 
-bool Timeline::work(std::uint64_t budget) {
+bool Timeline::advanceSeek(std::uint64_t budget) {
     if (!m_seek) {
         return true;
     }
@@ -91,119 +89,118 @@ bool Timeline::work(std::uint64_t budget) {
         m_branch = m_seek->branch;
     }
     m_seek.reset();
-    m_run->setHeard(m_heard);
-    remember();
+    m_run->setEventHandler(m_eventHandler);
+    updateBranch();
     return true;
 }
 
-double Timeline::progress() const {
+double Timeline::seekProgress() const {
     if (!m_seek) {
         return 1;
     }
     const Execution& run = m_seek->run ? *m_seek->run : *m_run;
     const RunPosition from = m_seek->from;
-    const RunPosition now = run.place();
-    const Goal& goal = m_seek->goal;
-    const auto share = [](double done, double all) { return all <= 0 ? 1.0 : done / all; };
+    const RunPosition now = run.position();
+    const RunGoal& goal = m_seek->goal;
+    const auto fraction = [](double done, double all) { return all <= 0 ? 1.0 : done / all; };
     if (goal.until != base::Instant::max()) {
         return std::clamp(
-            share(base::toSeconds(now.at - from.at), base::toSeconds(goal.until - from.at)), 0.0,
+            fraction(base::toSeconds(now.at - from.at), base::toSeconds(goal.until - from.at)), 0.0,
             1.0);
     }
-    return std::clamp(share(static_cast<double>(now.steps - from.steps),
-                            static_cast<double>(goal.steps - from.steps)),
+    return std::clamp(fraction(static_cast<double>(now.steps - from.steps),
+                               static_cast<double>(goal.steps - from.steps)),
                       0.0, 1.0);
 }
 
-void Timeline::cancel() {
+void Timeline::cancelSeek() {
     if (m_seek) {
         m_seek.reset();
-        m_run->setHeard(m_heard);
-        remember();
+        m_run->setEventHandler(m_eventHandler);
+        updateBranch();
     }
 }
 
-BranchId Timeline::add(std::string name, std::vector<PlacedIntervention> interventions) {
+BranchId Timeline::addBranch(std::string name, std::vector<RecordedAction> actions) {
     Branch branch;
     branch.id = static_cast<BranchId>(m_branches.size() + 1);
     branch.parent = m_branch;
-    branch.fork = m_run->place();
+    branch.fork = m_run->position();
     branch.end = branch.fork;
     branch.name = std::move(name);
-    branch.interventions = std::move(interventions);
+    branch.actions = std::move(actions);
     m_branches.push_back(std::move(branch));
     return m_branches.back().id;
 }
 
-BranchId Timeline::findWith(const std::vector<PlacedIntervention>& interventions) const {
+BranchId Timeline::findBranch(const std::vector<RecordedAction>& actions) const {
     const auto found =
-        std::find_if(m_branches.begin(), m_branches.end(), [&interventions](const Branch& branch) {
-            return std::equal(branch.interventions.begin(), branch.interventions.end(),
-                              interventions.begin(), interventions.end(), same);
+        std::find_if(m_branches.begin(), m_branches.end(), [&actions](const Branch& branch) {
+            return std::equal(branch.actions.begin(), branch.actions.end(), actions.begin(),
+                              actions.end(), actionsEqual);
         });
     return found == m_branches.end() ? kNoBranch : found->id;
 }
 
-base::Status Timeline::intervene(const Intervention& intervention) {
-    cancel();
-    Branch& here = at(m_branch);
+base::Status Timeline::applyAction(const LabAction& action) {
+    cancelSeek();
+    Branch& current = at(m_branch);
     const bool futureKnown =
-        m_run->place() < here.end || m_run->intervened() < here.interventions.size();
+        m_run->position() < current.end || m_run->appliedCount() < current.actions.size();
     if (futureKnown && m_branches.size() >= kMaxBranches) {
-        return base::Error{base::sentence("a lab remembers {0} branches", kMaxBranches)};
+        return base::Error{base::phrase("a lab remembers {0} branches", kMaxBranches)};
     }
-    if (auto status = m_run->intervene(intervention); !status) {
+    if (auto status = m_run->applyAction(action); !status) {
         return status;
     }
     m_undone.clear();
     if (futureKnown) {
-        m_branch = add(nameFor("", m_run->interventions().back()), m_run->interventions());
+        m_branch = addBranch(makeBranchName("", m_run->actions().back()), m_run->actions());
     } else {
-        here.interventions = m_run->interventions();
+        current.actions = m_run->actions();
     }
-    remember();
+    updateBranch();
     return {};
 }
 
 base::Status Timeline::undo() {
-    cancel();
+    cancelSeek();
     if (!canUndo()) {
-        return base::Error{base::sentence("nothing has been done here that could be undone")};
+        return base::Error{base::phrase("nothing has been done here that could be undone")};
     }
-    const std::size_t last = m_run->intervened() - 1;
-    const PlacedIntervention undone = m_run->interventions()[last];
-    const std::vector<PlacedIntervention> before(
-        m_run->interventions().begin(),
-        m_run->interventions().begin() + static_cast<std::ptrdiff_t>(last));
-    BranchId without = findWith(before);
+    const std::size_t last = m_run->appliedCount() - 1;
+    const RecordedAction undone = m_run->actions()[last];
+    const std::vector<RecordedAction> before(
+        m_run->actions().begin(), m_run->actions().begin() + static_cast<std::ptrdiff_t>(last));
+    BranchId without = findBranch(before);
     if (without == kNoBranch) {
         if (m_branches.size() >= kMaxBranches) {
-            return base::Error{base::sentence("a lab remembers {0} branches", kMaxBranches)};
+            return base::Error{base::phrase("a lab remembers {0} branches", kMaxBranches)};
         }
-        without = add(nameFor("without ", undone), before);
-        at(without).fork = undone.place;
-        at(without).end = undone.place;
+        without = addBranch(makeBranchName("without ", undone), before);
+        at(without).fork = undone.position;
+        at(without).end = undone.position;
     }
-    m_undone.emplace_back(m_branch, undone.place);
-    return seek(without, Goal::at(undone.place));
+    m_undone.emplace_back(m_branch, undone.position);
+    return seek(without, RunGoal::at(undone.position));
 }
 
 base::Status Timeline::redo() {
-    cancel();
+    cancelSeek();
     if (!canRedo()) {
-        return base::Error{base::sentence("nothing has been undone that could be done again")};
+        return base::Error{base::phrase("nothing has been undone that could be done again")};
     }
-    const auto [branch, place] = m_undone.back();
+    const auto [branch, position] = m_undone.back();
     m_undone.pop_back();
-    return seek(branch, Goal::at(place));
+    return seek(branch, RunGoal::at(position));
 }
 
 base::Status Timeline::rename(BranchId branch, std::string name) {
-    if (!known(branch)) {
-        return base::Error{base::sentence("there is no branch {0}", branch)};
+    if (!hasBranch(branch)) {
+        return base::Error{base::phrase("there is no branch {0}", branch)};
     }
     if (name.empty() || name.find('\n') != std::string::npos) {
-        return base::Error{base::sentence("the name of a branch is one line")};
+        return base::Error{base::phrase("the name of a branch is one line")};
     }
     at(branch).name = std::move(name);
     return {};

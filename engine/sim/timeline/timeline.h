@@ -25,7 +25,7 @@ struct Branch {
     /// Where it leaves its parent.
     RunPosition fork;
     std::string name;
-    std::vector<PlacedIntervention> interventions;
+    std::vector<RecordedAction> actions;
     /// The furthest place that has been seen of it.
     RunPosition end;
     std::vector<Mark> marks;
@@ -38,7 +38,7 @@ struct Branch {
 class Timeline {
 public:
     explicit Timeline(std::shared_ptr<const Script> script,
-                      std::vector<PlacedIntervention> interventions = {});
+                      std::vector<RecordedAction> actions = {});
     ~Timeline();
 
     const std::shared_ptr<const Script>& script() const { return m_script; }
@@ -48,56 +48,56 @@ public:
     /// The end of what is known of the present branch.
     RunPosition end() const { return branch().end; }
     /// Who hears the nodes; seeking is silent.
-    void setHeard(Execution::ReportHandler heard);
+    void setEventHandler(Execution::EventHandler handler);
 
     /// Goes on along the branch; true when the goal is reached. Not while seeking.
-    bool advance(const Goal& goal, std::uint64_t budget);
+    bool advance(const RunGoal& goal, std::uint64_t budget);
 
     /// Begins to go to another place of a branch; the present run stays until it is found. An error
     /// when there is no such branch.
-    base::Status seek(BranchId branch, const Goal& goal);
-    bool seeking() const { return m_seek.has_value(); }
+    base::Status seek(BranchId branch, const RunGoal& goal);
+    bool isSeeking() const { return m_seek.has_value(); }
     /// Goes on seeking; true when done, whereupon the run is the one that was sought.
-    bool work(std::uint64_t budget);
+    bool advanceSeek(std::uint64_t budget);
     /// How far the seeking is, from 0 to 1.
-    double progress() const;
+    double seekProgress() const;
     /// Stays where it was, or where it got to when the way led forward.
-    void cancel();
+    void cancelSeek();
 
     /// An error is one sentence, and nothing has changed.
-    base::Status intervene(const Intervention& intervention);
+    base::Status applyAction(const LabAction& action);
     /// Begins to go to the place of the last intervention, in a branch without it.
     base::Status undo();
     /// Begins to go back to behind the intervention that was undone last.
     base::Status redo();
-    bool canUndo() const { return m_run->intervened() > 0; }
+    bool canUndo() const { return m_run->appliedCount() > 0; }
     bool canRedo() const { return !m_undone.empty(); }
     base::Status rename(BranchId branch, std::string name);
 
 private:
-    struct SeekTime {
+    struct PendingSeek {
         BranchId branch = kNoBranch;
-        Goal goal;
+        RunGoal goal;
         /// None: the present run goes forward.
         std::unique_ptr<Execution> run;
         RunPosition from;
     };
 
     Branch& at(BranchId id) { return m_branches[id - 1]; }
-    bool known(BranchId id) const { return id >= 1 && id <= m_branches.size(); }
-    BranchId add(std::string name, std::vector<PlacedIntervention> interventions);
-    BranchId findWith(const std::vector<PlacedIntervention>& interventions) const;
-    bool canGoForward(BranchId branch, const Goal& goal) const;
-    void remember();
+    bool hasBranch(BranchId id) const { return id >= 1 && id <= m_branches.size(); }
+    BranchId addBranch(std::string name, std::vector<RecordedAction> actions);
+    BranchId findBranch(const std::vector<RecordedAction>& actions) const;
+    bool canGoForward(BranchId branch, const RunGoal& goal) const;
+    void updateBranch();
 
     std::shared_ptr<const Script> m_script;
     std::unique_ptr<Execution> m_run;
     std::vector<Branch> m_branches;
     BranchId m_branch = kNoBranch;
-    std::optional<SeekTime> m_seek;
+    std::optional<PendingSeek> m_seek;
     /// Branches and places of undone interventions, the latest last.
     std::vector<std::pair<BranchId, RunPosition>> m_undone;
-    Execution::ReportHandler m_heard;
+    Execution::EventHandler m_eventHandler;
 };
 
 }  // namespace swimscope::sim

@@ -8,66 +8,69 @@ namespace swimscope::sim {
 
 namespace {
 
-base::Instant earlierBy(base::Instant when, base::Duration by) {
-    return when - std::min(by, when - base::Instant{});
+base::Instant earlierBy(base::Instant when, base::Duration offset) {
+    return when - std::min(offset, when - base::Instant{});
 }
 
 }  // namespace
 
 void TraceRecorder::restart(const Timeline& timeline) {
     m_follower.restart(timeline);
-    m_watch = nullptr;
+    m_collector = nullptr;
     m_done = false;
 }
 
-void TraceRecorder::follow(const Timeline& timeline) {
-    if (!m_follower.follow(timeline)) {
+void TraceRecorder::sync(const Timeline& timeline) {
+    if (!m_follower.sync(timeline)) {
         restart(timeline);
     }
 }
 
-bool TraceRecorder::canGoOn(const TraceWindow& window) const {
-    return m_watch == nullptr
-               ? m_follower.place().at <= earlierBy(window.from, kTraceLead)
-               : window.subject == m_window.subject && window.from >= m_watch->began();
+bool TraceRecorder::canReuseRun(const TraceWindow& window) const {
+    return m_collector == nullptr
+               ? m_follower.position().at <= earlierBy(window.from, kTraceLead)
+               : window.subject == m_window.subject && window.from >= m_collector->startedAt();
 }
 
-void TraceRecorder::tell(const Timeline& timeline, const TraceWindow& window) {
-    const bool goesOn = canGoOn(window);
+void TraceRecorder::setWindow(const Timeline& timeline, const TraceWindow& window) {
+    const bool reusable = canReuseRun(window);
     m_window = window;
-    m_shown = nullptr;
+    m_snapshot = nullptr;
     m_done = false;
-    if (!goesOn) {
+    if (!reusable) {
         return restart(timeline);
     }
-    if (m_watch != nullptr) {
-        const base::Duration kept = std::max(window.to - window.from, kTraceLead);
-        m_watch->forgetBefore(earlierBy(window.from, kept));
+    if (m_collector != nullptr) {
+        const base::Duration margin = std::max(window.to - window.from, kTraceLead);
+        m_collector->discardBefore(earlierBy(window.from, margin));
     }
-    follow(timeline);
+    sync(timeline);
 }
 
-base::Instant TraceRecorder::beginning() const {
+base::Instant TraceRecorder::recordingStart() const {
     return earlierBy(m_window.from, kTraceLead);
 }
 
-Goal TraceRecorder::goal() const {
-    return m_follower.known().at <= m_window.to ? Goal::at(m_follower.known()) : Goal{m_window.to};
+RunGoal TraceRecorder::goal() const {
+    return m_follower.knownEnd().at <= m_window.to ? RunGoal::at(m_follower.knownEnd())
+                                                   : RunGoal{m_window.to};
 }
 
-bool TraceRecorder::work(std::uint64_t budget) {
-    if (m_watch == nullptr) {
-        const Goal start{std::min(beginning(), m_follower.known().at)};
+bool TraceRecorder::advance(std::uint64_t budget) {
+    if (m_collector == nullptr) {
+        const RunGoal start{std::min(recordingStart(), m_follower.knownEnd().at)};
         if (!m_follower.advance(start, budget)) {
             return false;
         }
-        m_watch = std::make_unique<TraceWatch>(m_follower.run()->cluster(), m_window.subject);
-        m_follower.run()->watch(m_watch.get());
+        m_collector =
+            std::make_unique<TraceCollector>(m_follower.run()->cluster(), m_window.subject);
+        m_follower.run()->addListener(m_collector.get());
     }
     for (std::uint64_t i = 0; i < budget; ++i) {
-        const bool there = m_follower.place().at > m_window.to || m_follower.advance(goal(), 1);
-        m_watch->look();
-        if (there) {
+        const bool reached =
+            m_follower.position().at > m_window.to || m_follower.advance(goal(), 1);
+        m_collector->update();
+        if (reached) {
             m_done = true;
             return true;
         }
@@ -75,28 +78,28 @@ bool TraceRecorder::work(std::uint64_t budget) {
     return false;
 }
 
-std::shared_ptr<const MessageTrace> TraceRecorder::picture() {
-    if (m_done && m_shown != nullptr && !m_shown->progress &&
-        m_shownChanges == m_watch->changes() &&
-        m_shown->until == std::min(m_follower.place().at, m_window.to)) {
-        return m_shown;
+std::shared_ptr<const MessageTrace> TraceRecorder::snapshot() {
+    if (m_done && m_snapshot != nullptr && !m_snapshot->progress &&
+        m_snapshotChanges == m_collector->changes() &&
+        m_snapshot->until == std::min(m_follower.position().at, m_window.to)) {
+        return m_snapshot;
     }
-    auto shown = std::make_shared<MessageTrace>();
-    shown->number = ++m_number;
-    shown->window = m_window;
+    auto result = std::make_shared<MessageTrace>();
+    result->revision = ++m_revision;
+    result->window = m_window;
     if (m_done) {
-        shown->until = std::min(m_follower.place().at, m_window.to);
-        m_watch->tell(*shown);
-        m_shownChanges = m_watch->changes();
+        result->until = std::min(m_follower.position().at, m_window.to);
+        m_collector->fillTrace(*result);
+        m_snapshotChanges = m_collector->changes();
     } else {
-        const double whole =
-            base::toSeconds(std::min(m_window.to, std::max(m_follower.known().at, base::Instant{}))
-                                .time_since_epoch());
-        const double done = base::toSeconds(m_follower.place().at.time_since_epoch());
-        shown->progress = whole <= 0 ? 1 : std::clamp(done / whole, 0.0, 1.0);
+        const double whole = base::toSeconds(
+            std::min(m_window.to, std::max(m_follower.knownEnd().at, base::Instant{}))
+                .time_since_epoch());
+        const double done = base::toSeconds(m_follower.position().at.time_since_epoch());
+        result->progress = whole <= 0 ? 1 : std::clamp(done / whole, 0.0, 1.0);
     }
-    m_shown = shown;
-    return m_shown;
+    m_snapshot = result;
+    return m_snapshot;
 }
 
 }  // namespace swimscope::sim

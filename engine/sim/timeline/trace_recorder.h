@@ -21,30 +21,30 @@ public:
     }
 
     /// Another window or subject from now on.
-    void tell(const Timeline& timeline, const TraceWindow& window);
+    void setWindow(const Timeline& timeline, const TraceWindow& window);
     /// Looks how far the branch is known.
-    void follow(const Timeline& timeline);
+    void sync(const Timeline& timeline);
     /// Goes on; true when there is nothing more to do for now.
-    bool work(std::uint64_t budget);
+    bool advance(std::uint64_t budget);
     /// The same one while there is nothing new.
-    std::shared_ptr<const MessageTrace> picture();
+    std::shared_ptr<const MessageTrace> snapshot();
 
 private:
-    bool canGoOn(const TraceWindow& window) const;
+    bool canReuseRun(const TraceWindow& window) const;
     void restart(const Timeline& timeline);
     /// From here on everything is written down; a little before the window, for what is under way
     /// when it begins.
-    base::Instant beginning() const;
-    Goal goal() const;
+    base::Instant recordingStart() const;
+    RunGoal goal() const;
 
     TraceWindow m_window;
     /// Outlives the run that it watches.
-    std::unique_ptr<TraceWatch> m_watch;
+    std::unique_ptr<TraceCollector> m_collector;
     BranchFollower m_follower;
     bool m_done = false;
-    std::shared_ptr<const MessageTrace> m_shown;
-    std::uint64_t m_shownChanges = 0;
-    std::uint64_t m_number = 0;
+    std::shared_ptr<const MessageTrace> m_snapshot;
+    std::uint64_t m_snapshotChanges = 0;
+    std::uint64_t m_revision = 0;
 };
 
 }  // namespace swimscope::sim

@@ -10,78 +10,79 @@ namespace swimscope::sim {
 namespace {
 
 /// What a datagram is about, and what it says of one member.
-class Reading final : public wire::PacketSink {
+class PacketSummary final : public wire::PacketSink {
 public:
-    explicit Reading(std::string_view name) : m_name(name) {}
+    explicit PacketSummary(std::string_view name) : m_name(name) {}
 
     void message(wire::MessageType type, base::BytesView body) override {
         wire::Scratch scratch;
         switch (type) {
             case wire::MessageType::Ping:
-                return probe(MessageKind::Ping, wire::decodePing(body, scratch));
+                return handleProbe(MessageKind::Ping, wire::decodePing(body, scratch));
             case wire::MessageType::IndirectPing:
-                return probe(MessageKind::IndirectPing, wire::decodeIndirectPing(body, scratch));
+                return handleProbe(MessageKind::IndirectPing,
+                                   wire::decodeIndirectPing(body, scratch));
             case wire::MessageType::Ack:
-                return answer(MessageKind::Ack, wire::decodeAck(body, scratch));
+                return handleReply(MessageKind::Ack, wire::decodeAck(body, scratch));
             case wire::MessageType::Nack:
-                return answer(MessageKind::Nack, wire::decodeNack(body, scratch));
+                return handleReply(MessageKind::Nack, wire::decodeNack(body, scratch));
             case wire::MessageType::Alive:
-                return news(swim::State::Alive, wire::decodeAlive(body, scratch));
+                return handleUpdate(swim::State::Alive, wire::decodeAlive(body, scratch));
             case wire::MessageType::Suspect:
-                return news(swim::State::Suspect, wire::decodeSuspect(body, scratch));
+                return handleUpdate(swim::State::Suspect, wire::decodeSuspect(body, scratch));
             case wire::MessageType::Dead:
-                return gone(wire::decodeDead(body, scratch));
+                return handleDead(wire::decodeDead(body, scratch));
             default:
                 return;
         }
     }
-    void fault(wire::PacketFault, const base::Words&, base::BytesView) override {}
+    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
 
     std::optional<MessageKind> kind;
-    std::uint32_t number = 0;
+    std::uint32_t seqNo = 0;
     bool namesTarget = false;
-    std::optional<TraceWord> says;
+    std::optional<TraceUpdate> subjectUpdate;
 
 private:
     template <typename Read>
-    void probe(MessageKind what, const Read& read) {
+    void handleProbe(MessageKind messageKind, const Read& read) {
         if (read && !kind) {
-            kind = what;
-            number = read->seqNo;
+            kind = messageKind;
+            seqNo = read->seqNo;
             namesTarget = read->node == m_name;
         }
     }
     template <typename Read>
-    void answer(MessageKind what, const Read& read) {
+    void handleReply(MessageKind messageKind, const Read& read) {
         if (read && !kind) {
-            kind = what;
-            number = read->seqNo;
+            kind = messageKind;
+            seqNo = read->seqNo;
         }
     }
     template <typename Read>
-    void news(swim::State state, const Read& read) {
+    void handleUpdate(swim::State state, const Read& read) {
         if (read && read->node == m_name) {
-            says = TraceWord{state, read->incarnation};
+            subjectUpdate = TraceUpdate{state, read->incarnation};
         }
     }
     template <typename Read>
-    void gone(const Read& read) {
+    void handleDead(const Read& read) {
         if (read) {
-            news(read->node == read->from ? swim::State::Left : swim::State::Dead, read);
+            handleUpdate(read->node == read->from ? swim::State::Left : swim::State::Dead, read);
         }
     }
 
     std::string_view m_name;
 };
 
-bool isSameBelief(const TraceBelief& one, const TraceBelief& other) {
-    return one.state == other.state && one.incarnation == other.incarnation;
+bool isSameState(const TraceStateChange& first, const TraceStateChange& other) {
+    return first.state == other.state && first.incarnation == other.incarnation;
 }
 
 /// Of entries by time those within the window, and of each host what held when it began.
 template <typename Entry, typename HostOf>
-std::vector<Entry> within(const std::vector<Entry>& all, base::Instant from, base::Instant until,
-                          HostOf hostOf) {
+std::vector<Entry> sliceWindow(const std::vector<Entry>& all, base::Instant from,
+                               base::Instant until, HostOf hostOf) {
     std::map<HostId, Entry> first;
     std::vector<Entry> later;
     for (const Entry& entry : all) {
@@ -91,37 +92,37 @@ std::vector<Entry> within(const std::vector<Entry>& all, base::Instant from, bas
             later.push_back(entry);
         }
     }
-    std::vector<Entry> told;
+    std::vector<Entry> result;
     for (auto& [host, entry] : first) {
         entry.at = from;
-        told.push_back(entry);
+        result.push_back(entry);
     }
-    told.insert(told.end(), later.begin(), later.end());
-    return told;
+    result.insert(result.end(), later.begin(), later.end());
+    return result;
 }
 
 }  // namespace
 
-TraceWatch::TraceWatch(const Cluster& cluster, HostId subject)
+TraceCollector::TraceCollector(const Cluster& cluster, HostId subject)
     : m_cluster(cluster),
       m_subject(subject),
-      m_began(cluster.now()),
-      m_pieces(cluster.traffic().streamMessages),
+      m_startedAt(cluster.now()),
+      m_segmentCount(cluster.traffic().streamMessages),
       m_security(cluster.options().secrets.security()) {
-    learnName();
-    cluster.forEachMessage([this](const MessageView& message) { sent(message); });
-    compareTruths();
-    compareAll();
+    resolveSubjectName();
+    cluster.forEachMessage([this](const MessageView& message) { onMessageSent(message); });
+    updateStatuses();
+    updateAllStates();
 }
 
 /// Hosts may come later than we do.
-void TraceWatch::learnName() {
+void TraceCollector::resolveSubjectName() {
     if (m_name.empty() && indexOf(m_subject) < m_cluster.size()) {
         m_name = m_cluster.host(m_subject).name();
     }
 }
 
-TraceMessage TraceWatch::read(const MessageView& view) {
+TraceMessage TraceCollector::makeTraceMessage(const MessageView& view) {
     TraceMessage message;
     message.serial = view.serial;
     message.kind = view.kind;
@@ -135,206 +136,207 @@ TraceMessage TraceWatch::read(const MessageView& view) {
         readDatagram(view, message);
     } else if (view.bytes.empty() && view.size > 0) {
         // A whole table goes over, with the row about the subject.
-        const TraceBelief row = beliefOf(view.from);
+        const TraceStateChange row = lookUpState(view.from);
         if (row.state) {
-            message.says = TraceWord{*row.state, row.incarnation};
+            message.update = TraceUpdate{*row.state, row.incarnation};
         }
     }
     return message;
 }
 
-void TraceWatch::readDatagram(const MessageView& view, TraceMessage& message) {
-    Reading reading(m_name);
-    m_decoder.decode(view.bytes, m_security, reading);
-    message.kind = reading.kind.value_or(view.kind);
-    message.probe = reading.number;
-    message.says = reading.says;
-    if (reading.namesTarget) {
+void TraceCollector::readDatagram(const MessageView& view, TraceMessage& message) {
+    PacketSummary summary(m_name);
+    m_decoder.decode(view.bytes, m_security, summary);
+    message.kind = summary.kind.value_or(view.kind);
+    message.probeSeqNo = summary.seqNo;
+    message.update = summary.subjectUpdate;
+    if (summary.namesTarget) {
         message.aboutSubject = true;
-        m_probes.insert({view.from, reading.number});
+        m_probes.insert({view.from, summary.seqNo});
         if (m_probes.size() > kMaxTraceMessages) {
             m_probes.erase(m_probes.begin());
         }
     } else if (message.kind == MessageKind::Ack || message.kind == MessageKind::Nack) {
-        message.aboutSubject = message.aboutSubject || m_probes.contains({view.to, reading.number});
+        message.aboutSubject = message.aboutSubject || m_probes.contains({view.to, summary.seqNo});
     }
 }
 
-void TraceWatch::put(TraceMessage message) {
+void TraceCollector::store(TraceMessage message) {
     ++m_changes;
-    const bool about = message.aboutSubject || message.says.has_value();
-    Shelf& shelf = about ? m_about : m_others;
-    if (shelf.messages.size() >= kMaxTraceMessages / 2) {
-        ++shelf.leftOut;
+    const bool about = message.aboutSubject || message.update.has_value();
+    MessageBuffer& buffer = about ? m_subjectMessages : m_otherMessages;
+    if (buffer.messages.size() >= kMaxTraceMessages / 2) {
+        ++buffer.omitted;
         return;
     }
     if (message.serial != 0 && !message.lost) {
-        m_air[message.serial] = {about, shelf.gone + shelf.messages.size()};
+        m_inFlight[message.serial] = {about, buffer.discarded + buffer.messages.size()};
     }
-    shelf.messages.push_back(message);
+    buffer.messages.push_back(message);
 }
 
-TraceMessage* TraceWatch::inTheAir(std::uint64_t serial) {
-    const auto found = m_air.find(serial);
-    if (found == m_air.end()) {
+TraceMessage* TraceCollector::takeInFlight(std::uint64_t serial) {
+    const auto found = m_inFlight.find(serial);
+    if (found == m_inFlight.end()) {
         return nullptr;
     }
-    const Spot spot = found->second;
-    m_air.erase(found);
-    Shelf& shelf = spot.about ? m_about : m_others;
-    return spot.number < shelf.gone ? nullptr : &shelf.messages[spot.number - shelf.gone];
+    const BufferRef ref = found->second;
+    m_inFlight.erase(found);
+    MessageBuffer& buffer = ref.aboutSubject ? m_subjectMessages : m_otherMessages;
+    return ref.number < buffer.discarded ? nullptr
+                                         : &buffer.messages[ref.number - buffer.discarded];
 }
 
-void TraceWatch::sent(const MessageView& message) {
-    put(read(message));
+void TraceCollector::onMessageSent(const MessageView& message) {
+    store(makeTraceMessage(message));
 }
 
-void TraceWatch::lost(const MessageView& view) {
+void TraceCollector::onMessageLost(const MessageView& view) {
     ++m_changes;
     if (view.serial == 0) {
-        TraceMessage message = read(view);
+        TraceMessage message = makeTraceMessage(view);
         message.arrival.reset();
         message.lost = true;
-        return put(message);
+        return store(message);
     }
-    if (TraceMessage* message = inTheAir(view.serial)) {
+    if (TraceMessage* message = takeInFlight(view.serial)) {
         message->arrival = m_cluster.now();
         message->lost = true;
     }
 }
 
-void TraceWatch::arrived(const MessageView& view) {
+void TraceCollector::onMessageArrived(const MessageView& view) {
     ++m_changes;
-    m_touched.push_back(view.to);
-    if (TraceMessage* message = inTheAir(view.serial)) {
+    m_dirty.push_back(view.to);
+    if (TraceMessage* message = takeInFlight(view.serial)) {
         message->arrival = m_cluster.now();
     }
 }
 
-void TraceWatch::reported(const observe::Report& report) {
-    m_touched.push_back(report.observer);
+void TraceCollector::onEvent(const observe::EventRecord& record) {
+    m_dirty.push_back(record.observer);
 }
 
-void TraceWatch::applied(base::Instant, const Fault&) {
-    compareTruths();
-    compareAll();
+void TraceCollector::onFaultApplied(base::Instant, const Fault&) {
+    updateStatuses();
+    updateAllStates();
 }
 
-void TraceWatch::look() {
-    for (const HostId host : m_touched) {
-        if (!isOutside(host)) {
-            compareBelief(host);
+void TraceCollector::update() {
+    for (const HostId host : m_dirty) {
+        if (!isAttached(host)) {
+            updateState(host);
         }
     }
-    m_touched.clear();
-    findPieces();
-    if (m_cluster.now() >= m_nextLook) {
-        compareTruths();
-        compareAll();
+    m_dirty.clear();
+    collectSegments();
+    if (m_cluster.now() >= m_nextFullScan) {
+        updateStatuses();
+        updateAllStates();
     }
 }
 
-void TraceWatch::findPieces() {
-    const std::uint64_t pieces = m_cluster.traffic().streamMessages;
-    if (pieces == m_pieces) {
+void TraceCollector::collectSegments() {
+    const std::uint64_t segments = m_cluster.traffic().streamMessages;
+    if (segments == m_segmentCount) {
         return;
     }
-    m_pieces = pieces;
-    if (m_piecesAt != m_cluster.now()) {
-        m_piecesAt = m_cluster.now();
-        m_piecesNow.clear();
+    m_segmentCount = segments;
+    if (m_segmentsAt != m_cluster.now()) {
+        m_segmentsAt = m_cluster.now();
+        m_currentSegments.clear();
     }
-    std::vector<TraceMessage> before = m_piecesNow;
+    std::vector<TraceMessage> before = m_currentSegments;
     m_cluster.forEachMessage([this, &before](const MessageView& view) {
-        if (view.serial != 0 || view.sent != m_piecesAt) {
+        if (view.serial != 0 || view.sent != m_segmentsAt) {
             return;
         }
-        const TraceMessage message = read(view);
+        const TraceMessage message = makeTraceMessage(view);
         const auto known = std::find(before.begin(), before.end(), message);
         if (known != before.end()) {
             before.erase(known);
             return;
         }
-        m_piecesNow.push_back(message);
-        put(message);
+        m_currentSegments.push_back(message);
+        store(message);
     });
 }
 
-TraceBelief TraceWatch::beliefOf(HostId id) const {
-    TraceBelief belief{m_cluster.now(), id, std::nullopt, 0};
-    if (isOutside(id) || !m_cluster.host(id).running()) {
-        return belief;
+TraceStateChange TraceCollector::lookUpState(HostId id) const {
+    TraceStateChange entry{m_cluster.now(), id, std::nullopt, 0};
+    if (isAttached(id) || !m_cluster.host(id).running()) {
+        return entry;
     }
     const swim::MemberTable& table = m_cluster.host(id).node().table();
     if (const swim::Slot slot = table.find(m_name); slot != swim::MemberTable::kNone) {
-        belief.state = table.state(slot);
-        belief.incarnation = table.incarnation(slot);
+        entry.state = table.state(slot);
+        entry.incarnation = table.incarnation(slot);
     }
-    return belief;
+    return entry;
 }
 
-void TraceWatch::compareBelief(HostId host) {
-    const TraceBelief now = beliefOf(host);
+void TraceCollector::updateState(HostId host) {
+    const TraceStateChange now = lookUpState(host);
     const std::size_t index = indexOf(host);
-    if (index < m_believed.size() && isSameBelief(m_believed[index], now)) {
+    if (index < m_lastStates.size() && isSameState(m_lastStates[index], now)) {
         return;
     }
-    if (index >= m_believed.size()) {
-        m_believed.resize(index + 1);
+    if (index >= m_lastStates.size()) {
+        m_lastStates.resize(index + 1);
     }
-    m_believed[index] = now;
-    if (m_beliefs.size() < kMaxTraceBeliefs) {
-        m_beliefs.push_back(now);
+    m_lastStates[index] = now;
+    if (m_stateChanges.size() < kMaxTraceChanges) {
+        m_stateChanges.push_back(now);
         ++m_changes;
     }
 }
 
-void TraceWatch::compareAll() {
-    learnName();
-    m_nextLook = m_cluster.now() + kHearingInterval;
+void TraceCollector::updateAllStates() {
+    resolveSubjectName();
+    m_nextFullScan = m_cluster.now() + kCoverageInterval;
     for (std::size_t i = 0; i < m_cluster.size(); ++i) {
-        compareBelief(static_cast<HostId>(i + 1));
+        updateState(static_cast<HostId>(i + 1));
     }
 }
 
-void TraceWatch::compareTruths() {
+void TraceCollector::updateStatuses() {
     for (std::size_t i = 0; i < m_cluster.size(); ++i) {
         const auto host = static_cast<HostId>(i + 1);
-        const LabTruth now = truthOf(m_cluster, host);
-        if (i < m_true.size() && m_true[i] == now) {
+        const HostStatus now = hostStatus(m_cluster, host);
+        if (i < m_lastStatuses.size() && m_lastStatuses[i] == now) {
             continue;
         }
-        m_true.resize(std::max(m_true.size(), i + 1));
-        m_true[i] = now;
-        if (m_truths.size() < kMaxTraceBeliefs) {
-            m_truths.push_back({m_cluster.now(), host, now});
+        m_lastStatuses.resize(std::max(m_lastStatuses.size(), i + 1));
+        m_lastStatuses[i] = now;
+        if (m_statusChanges.size() < kMaxTraceChanges) {
+            m_statusChanges.push_back({m_cluster.now(), host, now});
             ++m_changes;
         }
     }
 }
 
-void TraceWatch::forgetBefore(base::Instant when) {
-    for (Shelf* shelf : {&m_about, &m_others}) {
-        while (!shelf->messages.empty() &&
-               std::max(shelf->messages.front().sent,
-                        shelf->messages.front().arrival.value_or(base::Instant{})) < when) {
-            shelf->messages.pop_front();
-            ++shelf->gone;
+void TraceCollector::discardBefore(base::Instant when) {
+    for (MessageBuffer* buffer : {&m_subjectMessages, &m_otherMessages}) {
+        while (!buffer->messages.empty() &&
+               std::max(buffer->messages.front().sent,
+                        buffer->messages.front().arrival.value_or(base::Instant{})) < when) {
+            buffer->messages.pop_front();
+            ++buffer->discarded;
         }
-        shelf->leftOut = 0;
+        buffer->omitted = 0;
     }
-    m_beliefs = within(m_beliefs, when, base::Instant::max(),
-                       [](const TraceBelief& one) { return one.observer; });
-    m_truths = within(m_truths, when, base::Instant::max(),
-                      [](const TraceTruth& one) { return one.host; });
-    m_began = std::max(m_began, when);
+    m_stateChanges = sliceWindow(m_stateChanges, when, base::Instant::max(),
+                                 [](const TraceStateChange& item) { return item.observer; });
+    m_statusChanges = sliceWindow(m_statusChanges, when, base::Instant::max(),
+                                  [](const TraceStatusChange& item) { return item.host; });
+    m_startedAt = std::max(m_startedAt, when);
 }
 
-void TraceWatch::tell(MessageTrace& trace) const {
+void TraceCollector::fillTrace(MessageTrace& trace) const {
     const base::Instant from = trace.window.from;
     trace.messages.clear();
-    for (const Shelf* shelf : {&m_about, &m_others}) {
-        for (const TraceMessage& message : shelf->messages) {
+    for (const MessageBuffer* buffer : {&m_subjectMessages, &m_otherMessages}) {
+        for (const TraceMessage& message : buffer->messages) {
             if (message.sent <= trace.until && message.arrival.value_or(message.sent) >= from) {
                 trace.messages.push_back(message);
             }
@@ -342,11 +344,11 @@ void TraceWatch::tell(MessageTrace& trace) const {
     }
     std::stable_sort(trace.messages.begin(), trace.messages.end(),
                      [](const TraceMessage& a, const TraceMessage& b) { return a.sent < b.sent; });
-    trace.messagesLeftOut = m_about.leftOut + m_others.leftOut;
-    trace.beliefs =
-        within(m_beliefs, from, trace.until, [](const TraceBelief& one) { return one.observer; });
-    trace.truths =
-        within(m_truths, from, trace.until, [](const TraceTruth& one) { return one.host; });
+    trace.omittedMessages = m_subjectMessages.omitted + m_otherMessages.omitted;
+    trace.stateChanges = sliceWindow(m_stateChanges, from, trace.until,
+                                     [](const TraceStateChange& item) { return item.observer; });
+    trace.statusChanges = sliceWindow(m_statusChanges, from, trace.until,
+                                      [](const TraceStatusChange& item) { return item.host; });
 }
 
 }  // namespace swimscope::sim

@@ -26,10 +26,10 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kAskedWidth = 280;
+constexpr int kQuestionWidth = 280;
 /// Reasons are whole sentences.
-constexpr int kReasonsWidth = 440;
-constexpr std::size_t kProblemsShown = 2;
+constexpr int kExplanationWidth = 440;
+constexpr std::size_t kMaxProblems = 2;
 
 }  // namespace
 
@@ -43,34 +43,36 @@ LessonCard::LessonCard(LabModel& model, QWidget* parent)
     m_body = new QWidget(this);
     m_sides = new QHBoxLayout(m_body);
     m_sides->setContentsMargins(0, 0, 0, 0);
-    m_sides->addWidget(makeTold(), 1);
+    m_sides->addWidget(makeCaptionArea(), 1);
     m_prediction = new PredictionPanel(*m_guide, m_body);
     m_sides->addWidget(m_prediction);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 8, 12, 10);
     column->setSpacing(6);
-    column->addWidget(makeHead());
+    column->addWidget(makeHeader());
     setNarrow(false);
     column->addWidget(m_body);
     connect(m_guide, &LessonGuide::changed, this, &LessonCard::refresh);
-    connect(m_cues, &LessonCues::looked, this, &LessonCard::told);
-    connect(m_progress, &LessonProgress::chosen, this, [this](int step) {
-        if (const auto at = m_guide->timeOf(static_cast<std::size_t>(step))) {
-            m_cues->leadTo(*at);
+    connect(m_cues, &LessonCues::nodeSelected, this, &LessonCard::stepChanged);
+    connect(m_progress, &LessonProgress::stepSelected, this, [this](int step) {
+        if (const auto at = m_guide->stepTime(static_cast<std::size_t>(step))) {
+            m_cues->seekTo(*at);
         }
     });
     connect(&model, &LabModel::nodesChanged, this, &LessonCard::refresh);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* LessonCard::makeHead() {
+QWidget* LessonCard::makeHeader() {
     auto* head = new QWidget(this);
     m_step = makeLabel(head, QStringLiteral("lessonStep"), TypeRole::SmallStrong);
     m_title = makeLabel(head, QStringLiteral("lessonTitle"), TypeRole::Small, "secondary");
     m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_progress = new LessonProgress(head);
-    m_asText = makeIconButton(head, QStringLiteral("lessonAsText"), QStringLiteral("details"));
-    m_fold = makeIconButton(head, QStringLiteral("lessonFold"), QStringLiteral("chevron-down"));
+    m_transcriptButton =
+        makeIconButton(head, QStringLiteral("lessonAsText"), QStringLiteral("details"));
+    m_collapseButton =
+        makeIconButton(head, QStringLiteral("lessonFold"), QStringLiteral("chevron-down"));
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
@@ -78,163 +80,165 @@ QWidget* LessonCard::makeHead() {
     row->addWidget(m_title, 1);
     row->addWidget(m_progress);
     row->addSpacing(4);
-    row->addWidget(m_asText);
-    row->addWidget(m_fold);
-    connect(m_fold, &QToolButton::clicked, this, [this] { setCollapsed(!m_collapsed); });
-    connect(m_asText, &QToolButton::clicked, this, &LessonCard::showWhole);
+    row->addWidget(m_transcriptButton);
+    row->addWidget(m_collapseButton);
+    connect(m_collapseButton, &QToolButton::clicked, this, [this] { setCollapsed(!m_collapsed); });
+    connect(m_transcriptButton, &QToolButton::clicked, this, &LessonCard::showTranscript);
     return head;
 }
 
-QWidget* LessonCard::makeTold() {
-    auto* told = new QWidget(m_body);
-    m_caption = makeLabel(told, QStringLiteral("lessonCaption"), TypeRole::Body);
+QWidget* LessonCard::makeCaptionArea() {
+    auto* area = new QWidget(m_body);
+    m_caption = makeLabel(area, QStringLiteral("lessonCaption"), TypeRole::Body);
     QFont large = typeFont(TypeRole::Title);
     large.setWeight(QFont::Normal);
     m_caption->setFont(large);
     m_caption->setWordWrap(true);
     m_caption->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* column = new QVBoxLayout(told);
+    auto* column = new QVBoxLayout(area);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
     column->addWidget(m_caption);
     column->addStretch(1);
-    column->addWidget(makeClaims());
-    return told;
+    column->addWidget(makeAssertionArea());
+    return area;
 }
 
-QWidget* LessonCard::makeClaims() {
-    m_claims = new QWidget(m_body);
-    auto* tick = new GlyphLabel(Glyph::Ok, scaled(12), m_claims);
-    m_held = makeLabel(m_claims, QStringLiteral("lessonHeld"), TypeRole::Small, "ok");
-    m_held->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+QWidget* LessonCard::makeAssertionArea() {
+    m_assertionRow = new QWidget(m_body);
+    auto* tick = new GlyphLabel(Glyph::Ok, scaled(12), m_assertionRow);
+    m_passedLabel = makeLabel(m_assertionRow, QStringLiteral("lessonHeld"), TypeRole::Small, "ok");
+    m_passedLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_problems = makeLabel(m_body, QStringLiteral("lessonProblems"), TypeRole::Small, "error");
     m_problems->setWordWrap(true);
-    auto* row = new QHBoxLayout(m_claims);
+    auto* row = new QHBoxLayout(m_assertionRow);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(6);
     row->addWidget(tick);
-    row->addWidget(m_held, 1);
-    auto* both = new QWidget(m_body);
-    auto* column = new QVBoxLayout(both);
+    row->addWidget(m_passedLabel, 1);
+    auto* container = new QWidget(m_body);
+    auto* column = new QVBoxLayout(container);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(4);
-    column->addWidget(m_claims);
+    column->addWidget(m_assertionRow);
     column->addWidget(m_problems);
-    return both;
+    return container;
 }
 
 void LessonCard::setCollapsed(bool collapsed) {
     m_collapsed = collapsed;
     m_body->setVisible(!collapsed);
-    m_fold->setIcon(icon(collapsed ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down"),
-                         IconTone::Secondary));
-    const QString word = collapsed ? tr("Show the lesson") : tr("Fold the lesson");
-    m_fold->setToolTip(word);
-    m_fold->setAccessibleName(word);
+    m_collapseButton->setIcon(
+        icon(collapsed ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down"),
+             IconTone::Secondary));
+    const QString label = collapsed ? tr("Show the lesson") : tr("Fold the lesson");
+    m_collapseButton->setToolTip(label);
+    m_collapseButton->setAccessibleName(label);
 }
 
-bool LessonCard::tells() const {
-    return m_guide->tells();
+bool LessonCard::hasLesson() const {
+    return m_guide->hasSteps();
 }
 
 void LessonCard::setNarrow(bool narrow) {
     m_sides->setDirection(narrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_sides->setSpacing(narrow ? 12 : 24);
     m_progress->setVisible(!narrow);
-    fitPrediction();
+    updatePredictionWidth();
 }
 
-void LessonCard::fitPrediction() {
+void LessonCard::updatePredictionWidth() {
     const bool narrow = m_sides->direction() == QBoxLayout::TopToBottom;
-    const int width = scaled(m_prediction->givesReasons() ? kReasonsWidth : kAskedWidth);
+    const int width = scaled(m_prediction->hasExplanation() ? kExplanationWidth : kQuestionWidth);
     m_prediction->setMinimumWidth(narrow ? 0 : width);
     m_prediction->setMaximumWidth(narrow ? QWIDGETSIZE_MAX : width);
 }
 
 void LessonCard::refresh() {
-    setVisible(m_guide->tells());
-    if (!m_guide->tells()) {
-        return Q_EMIT captioned({});
+    setVisible(m_guide->hasSteps());
+    if (!m_guide->hasSteps()) {
+        return Q_EMIT captionChanged({});
     }
-    showTold();
+    updateCaption();
     // A question stays where it can be seen, and so do its reasons.
-    if ((m_guide->waits() || m_guide->explains()) && m_collapsed) {
+    if ((m_guide->isAwaitingAnswer() || m_guide->isShowingExplanation()) && m_collapsed) {
         setCollapsed(false);
     }
     m_prediction->refresh();
-    fitPrediction();
-    showClaims();
-    const std::pair last(m_guide->step(), m_guide->waits() || m_guide->explains());
-    if (std::exchange(m_toldLast, last) != last) {
-        Q_EMIT told();
+    updatePredictionWidth();
+    updateAssertions();
+    const std::pair last(m_guide->step(),
+                         m_guide->isAwaitingAnswer() || m_guide->isShowingExplanation());
+    if (std::exchange(m_lastStep, last) != last) {
+        Q_EMIT stepChanged();
     }
 }
 
-void LessonCard::showTold() {
+void LessonCard::updateCaption() {
     const auto step = static_cast<int>(m_guide->step());
-    const auto steps = static_cast<int>(m_guide->steps());
-    m_step->setText(m_guide->over() ? tr("The lesson is over; the lab can run on")
-                                    : tr("Step %1 of %2").arg(std::max(1, step)).arg(steps));
-    m_title->setText(LessonText::of(m_guide->script()->title));
+    const auto steps = static_cast<int>(m_guide->stepCount());
+    m_step->setText(m_guide->isFinished() ? tr("The lesson is over; the lab can run on")
+                                          : tr("Step %1 of %2").arg(std::max(1, step)).arg(steps));
+    m_title->setText(LessonText::localize(m_guide->script()->title));
     m_progress->setSteps(step, steps);
     const sim::Caption* caption = m_guide->caption();
-    const QString text = caption != nullptr ? LessonText::of(caption->text)
+    const QString text = caption != nullptr ? LessonText::localize(caption->text)
                                             : tr("The lesson begins when the lab runs.");
     m_caption->setText(text);
     m_caption->setAccessibleName(text);
-    Q_EMIT captioned(text);
+    Q_EMIT captionChanged(text);
 }
 
-void LessonCard::showClaims() {
-    QStringList held;
-    for (const LessonGuide::Held& each : m_guide->held()) {
+void LessonCard::updateAssertions() {
+    QStringList passed;
+    for (const LessonGuide::PassedAssertion& each : m_guide->passedAssertions()) {
         // What was so then need not be so now.
-        held << tr("at %1: %2")
-                    .arg(TimeText::span(each.at.time_since_epoch()),
-                         LessonText::claim(m_model, *each.claim));
+        passed << tr("at %1: %2")
+                      .arg(TimeText::formatDuration(each.at.time_since_epoch()),
+                           LessonText::formatAssertion(m_model, *each.assertion));
     }
-    m_claims->setVisible(!held.isEmpty());
-    if (!held.isEmpty()) {
-        m_held->setText(tr("%1 of %2 held, %3")
-                            .arg(QString::number(held.size()), QString::number(m_guide->claims()),
-                                 held.last()));
-        m_held->setToolTip(TextFormat::toolTip(held.join(QLatin1Char('\n'))));
+    m_assertionRow->setVisible(!passed.isEmpty());
+    if (!passed.isEmpty()) {
+        m_passedLabel->setText(tr("%1 of %2 held, %3")
+                                   .arg(QString::number(passed.size()),
+                                        QString::number(m_guide->assertionCount()), passed.last()));
+        m_passedLabel->setToolTip(TextFormat::toolTip(passed.join(QLatin1Char('\n'))));
     }
     QStringList problems;
-    const auto& said = m_model.frame().problems;
-    for (std::size_t i = 0; i < std::min(said.size(), kProblemsShown); ++i) {
-        problems << engineText(said[i]);
+    const auto& failures = m_model.frame().problems;
+    for (std::size_t i = 0; i < std::min(failures.size(), kMaxProblems); ++i) {
+        problems << engineText(failures[i]);
     }
-    if (said.size() > kProblemsShown) {
-        problems << tr("and %n more", nullptr, static_cast<int>(said.size() - kProblemsShown));
+    if (failures.size() > kMaxProblems) {
+        problems << tr("and %n more", nullptr, static_cast<int>(failures.size() - kMaxProblems));
     }
     m_problems->setText(problems.join(QLatin1Char('\n')));
     m_problems->setVisible(!problems.isEmpty());
 }
 
-void LessonCard::showWhole() {
-    if (m_whole == nullptr) {
-        m_whole = new QDialog(this);
-        m_whole->setObjectName(QStringLiteral("lessonWhole"));
-        m_wholeText = new QPlainTextEdit(m_whole);
-        m_wholeText->setObjectName(QStringLiteral("lessonWholeText"));
-        m_wholeText->setReadOnly(true);
-        auto* column = new QVBoxLayout(m_whole);
+void LessonCard::showTranscript() {
+    if (m_transcriptDialog == nullptr) {
+        m_transcriptDialog = new QDialog(this);
+        m_transcriptDialog->setObjectName(QStringLiteral("lessonWhole"));
+        m_transcriptText = new QPlainTextEdit(m_transcriptDialog);
+        m_transcriptText->setObjectName(QStringLiteral("lessonWholeText"));
+        m_transcriptText->setReadOnly(true);
+        auto* column = new QVBoxLayout(m_transcriptDialog);
         column->setContentsMargins(0, 0, 0, 0);
-        column->addWidget(m_wholeText);
-        m_whole->resize(scaled(560), scaled(420));
+        column->addWidget(m_transcriptText);
+        m_transcriptDialog->resize(scaled(560), scaled(420));
     }
-    m_whole->setWindowTitle(LessonText::of(m_guide->script()->title));
-    m_wholeText->setAccessibleName(tr("The whole lesson"));
-    m_wholeText->setPlainText(LessonText::whole(m_model, *m_guide->script()));
-    m_whole->show();
-    m_whole->raise();
+    m_transcriptDialog->setWindowTitle(LessonText::localize(m_guide->script()->title));
+    m_transcriptText->setAccessibleName(tr("The whole lesson"));
+    m_transcriptText->setPlainText(LessonText::formatTranscript(m_model, *m_guide->script()));
+    m_transcriptDialog->show();
+    m_transcriptDialog->raise();
 }
 
 void LessonCard::retranslate() {
     setAccessibleName(tr("Lesson"));
-    m_asText->setToolTip(tr("Show as text"));
-    m_asText->setAccessibleName(tr("Show as text"));
+    m_transcriptButton->setToolTip(tr("Show as text"));
+    m_transcriptButton->setAccessibleName(tr("Show as text"));
     setCollapsed(m_collapsed);
     refresh();
 }

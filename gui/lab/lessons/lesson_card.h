@@ -29,7 +29,7 @@ public:
     void setCollapsed(bool collapsed);
     bool collapsed() const { return m_collapsed; }
     /// There is a script that tells people something.
-    bool tells() const;
+    bool hasLesson() const;
     /// One below the other what else stands side by side.
     void setNarrow(bool narrow);
     PredictionPanel& prediction() const { return *m_prediction; }
@@ -37,19 +37,19 @@ public:
 
 Q_SIGNALS:
     /// Something else is told or asked.
-    void told();
+    void stepChanged();
     /// What stands there now, for pages on which the card does not; empty without a lesson.
-    void captioned(const QString& caption);
+    void captionChanged(const QString& caption);
 
 private:
-    QWidget* makeHead();
-    QWidget* makeTold();
-    QWidget* makeClaims();
+    QWidget* makeHeader();
+    QWidget* makeCaptionArea();
+    QWidget* makeAssertionArea();
     void refresh();
-    void showTold();
-    void fitPrediction();
-    void showClaims();
-    void showWhole();
+    void updateCaption();
+    void updatePredictionWidth();
+    void updateAssertions();
+    void showTranscript();
     void retranslate();
 
     LabModel& m_model;
@@ -58,19 +58,19 @@ private:
     QLabel* m_step;
     QLabel* m_title;
     LessonProgress* m_progress;
-    QToolButton* m_asText;
-    QToolButton* m_fold;
+    QToolButton* m_transcriptButton;
+    QToolButton* m_collapseButton;
     QWidget* m_body;
     QBoxLayout* m_sides;
     QLabel* m_caption;
-    QWidget* m_claims;
-    QLabel* m_held;
+    QWidget* m_assertionRow;
+    QLabel* m_passedLabel;
     QLabel* m_problems;
     PredictionPanel* m_prediction;
     bool m_collapsed = false;
-    std::pair<std::size_t, bool> m_toldLast;
-    QDialog* m_whole = nullptr;
-    QPlainTextEdit* m_wholeText = nullptr;
+    std::pair<std::size_t, bool> m_lastStep;
+    QDialog* m_transcriptDialog = nullptr;
+    QPlainTextEdit* m_transcriptText = nullptr;
 };
 
 }  // namespace swimscope::gui

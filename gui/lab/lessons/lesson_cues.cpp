@@ -10,7 +10,7 @@ namespace swimscope::gui {
 
 namespace {
 
-bool beginsNews(sim::MarkKind kind) {
+bool startsGossip(sim::MarkKind kind) {
     return kind != sim::MarkKind::Killed && kind != sim::MarkKind::Leaving &&
            kind != sim::MarkKind::Message;
 }
@@ -21,102 +21,103 @@ LessonCues::LessonCues(LabModel& model, QObject* parent) : QObject(parent), m_mo
     connect(&model, &LabModel::frameChanged, this, &LessonCues::onFrame);
 }
 
-void LessonCues::learnScript() {
+void LessonCues::loadScript() {
     m_script = m_model.frame().script;
     m_marks = nullptr;
     m_cues.clear();
-    m_before = base::Instant(base::Duration(-1));
+    m_lastTime = base::Instant(base::Duration(-1));
     m_speed = 1;
-    m_jumps = false;
-    m_way.reset();
+    m_seeking = false;
+    m_pendingSeek.reset();
     if (m_script == nullptr) {
         return;
     }
-    auto opening = sim::ShowView::View::Map;
-    bool tells = false;
+    auto opening = sim::ShowViewCue::View::Map;
+    bool hasCaptions = false;
     for (const sim::ScriptEntry& entry : m_script->entries) {
-        tells = tells || std::holds_alternative<sim::Caption>(entry.what);
-        if (const auto* cue = std::get_if<sim::Cue>(&entry.what)) {
-            m_cues.push_back({entry.when ? kNeverYet : entry.at, &entry});
-            const auto* view = std::get_if<sim::ShowView>(cue);
+        hasCaptions = hasCaptions || std::holds_alternative<sim::Caption>(entry.content);
+        if (const auto* cue = std::get_if<sim::Cue>(&entry.content)) {
+            m_cues.push_back({entry.trigger ? kNotTriggered : entry.at, &entry});
+            const auto* view = std::get_if<sim::ShowViewCue>(cue);
             opening = view != nullptr && entry.at == base::Instant{} ? view->view : opening;
         }
     }
-    if (tells) {
-        Q_EMIT viewWanted(opening);
+    if (hasCaptions) {
+        Q_EMIT viewRequested(opening);
     }
 }
 
 void LessonCues::onFrame() {
     const sim::LabFrame& frame = m_model.frame();
     if (frame.script != m_script) {
-        learnScript();
+        loadScript();
     }
     if (frame.marks != m_marks) {
         m_marks = frame.marks;
-        timeSteps(m_cues, m_marks.get());
+        resolveStepTimes(m_cues, m_marks.get());
     }
-    const base::Instant before = m_before;
-    m_before = frame.now;
+    const base::Instant before = m_lastTime;
+    m_lastTime = frame.now;
     // In a jump nobody watches; where it ends, the speed is that of the place.
-    if (std::exchange(m_jumps, frame.seeking.has_value()) && !m_jumps) {
-        playAt(speedThere());
+    if (std::exchange(m_seeking, frame.seekProgress.has_value()) && !m_seeking) {
+        playAt(scriptedSpeed());
     }
-    if (hasArrived()) {
-        m_way.reset();
-        return showPlace();
+    if (hasReachedTarget()) {
+        m_pendingSeek.reset();
+        return applyLatestCues();
     }
-    if (!frame.running || m_jumps) {
+    if (!frame.running || m_seeking) {
         return;
     }
     // Obeying one may bring the next frame.
     const std::vector<LessonStep> cues = m_cues;
     for (const LessonStep& cue : cues) {
         if (cue.at > before && cue.at <= frame.now) {
-            obey(std::get<sim::Cue>(cue.entry->what));
+            applyCue(std::get<sim::Cue>(cue.entry->content));
         }
     }
 }
 
-void LessonCues::obey(const sim::Cue& cue) {
-    if (const auto* look = std::get_if<sim::LookAt>(&cue)) {
-        m_model.select({look->host});
-        Q_EMIT looked();
-    } else if (const auto* seen = std::get_if<sim::SeenBy>(&cue)) {
+void LessonCues::applyCue(const sim::Cue& cue) {
+    if (const auto* focus = std::get_if<sim::SelectNodeCue>(&cue)) {
+        m_model.select({focus->host});
+        Q_EMIT nodeSelected();
+    } else if (const auto* seen = std::get_if<sim::ViewpointCue>(&cue)) {
         m_model.request(sim::SetViewpoint{seen->host});
-    } else if (const auto* view = std::get_if<sim::ShowView>(&cue)) {
-        Q_EMIT viewWanted(view->view);
-    } else if (const auto* play = std::get_if<sim::PlayAt>(&cue)) {
+    } else if (const auto* view = std::get_if<sim::ShowViewCue>(&cue)) {
+        Q_EMIT viewRequested(view->view);
+    } else if (const auto* play = std::get_if<sim::SpeedCue>(&cue)) {
         playAt(play->speed);
-    } else if (const auto* mark = std::get_if<sim::MarkKnowers>(&cue)) {
-        markKnowers(mark->about);
+    } else if (const auto* mark = std::get_if<sim::HighlightInformedCue>(&cue)) {
+        highlightInformedNodes(mark->subject);
     } else {
-        m_model.request(sim::Halt{});
+        m_model.request(sim::PausePlayback{});
     }
 }
 
-void LessonCues::leadTo(base::Instant at) {
-    m_way = Way{m_model.frame().now, at};
+void LessonCues::seekTo(base::Instant at) {
+    m_pendingSeek = SeekRange{m_model.frame().now, at};
     m_model.request(sim::SeekTime{at});
 }
 
-bool LessonCues::hasArrived() const {
-    return m_way && !m_jumps &&
-           (m_way->to < m_way->from ? m_before < m_way->from : m_before >= m_way->to);
+bool LessonCues::hasReachedTarget() const {
+    return m_pendingSeek && !m_seeking &&
+           (m_pendingSeek->to < m_pendingSeek->from ? m_lastTime < m_pendingSeek->from
+                                                    : m_lastTime >= m_pendingSeek->to);
 }
 
-void LessonCues::showPlace() {
+void LessonCues::applyLatestCues() {
     std::map<std::size_t, sim::Cue> last;
     for (const LessonStep& cue : m_cues) {
-        const sim::Cue& said = std::get<sim::Cue>(cue.entry->what);
-        const bool shows = !std::holds_alternative<sim::PlayAt>(said) &&
-                           !std::holds_alternative<sim::StopHere>(said);
-        if (shows && cue.at <= m_before) {
-            last.insert_or_assign(said.index(), said);
+        const sim::Cue& current = std::get<sim::Cue>(cue.entry->content);
+        const bool isVisual = !std::holds_alternative<sim::SpeedCue>(current) &&
+                              !std::holds_alternative<sim::PauseCue>(current);
+        if (isVisual && cue.at <= m_lastTime) {
+            last.insert_or_assign(current.index(), current);
         }
     }
     for (const auto& [kind, cue] : last) {
-        obey(cue);
+        applyCue(cue);
     }
 }
 
@@ -127,25 +128,25 @@ void LessonCues::playAt(double speed) {
     }
 }
 
-double LessonCues::speedThere() const {
+double LessonCues::scriptedSpeed() const {
     double speed = 1;
     for (const LessonStep& cue : m_cues) {
-        const auto* play = std::get_if<sim::PlayAt>(&std::get<sim::Cue>(cue.entry->what));
-        speed = play != nullptr && cue.at <= m_before ? play->speed : speed;
+        const auto* play = std::get_if<sim::SpeedCue>(&std::get<sim::Cue>(cue.entry->content));
+        speed = play != nullptr && cue.at <= m_lastTime ? play->speed : speed;
     }
     return speed;
 }
 
 /// Of the news that began last.
-void LessonCues::markKnowers(sim::HostId about) {
+void LessonCues::highlightInformedNodes(sim::HostId subject) {
     if (m_marks == nullptr) {
         return;
     }
     const auto last = std::find_if(m_marks->rbegin(), m_marks->rend(), [&](const sim::Mark& mark) {
-        return mark.host == about && mark.at <= m_model.frame().now && beginsNews(mark.kind);
+        return mark.host == subject && mark.at <= m_model.frame().now && startsGossip(mark.kind);
     });
     if (last != m_marks->rend()) {
-        m_model.request(sim::FollowDissemination{*last});
+        m_model.request(sim::TrackDissemination{*last});
     }
 }
 

@@ -15,10 +15,10 @@ namespace {
 constexpr base::Duration kOvershoot = std::chrono::milliseconds(100);
 
 /// The claim of that line did not hold.
-bool failed(const sim::LabFrame& frame, std::size_t line) {
+bool hasAssertionFailed(const sim::LabFrame& frame, std::size_t line) {
     return std::any_of(frame.problems.begin(), frame.problems.end(),
-                       [line](const base::Sentence& problem) {
-                           return LessonText::lineOf(problem.english()) == line;
+                       [line](const base::Phrase& problem) {
+                           return LessonText::parseLineNumber(problem.english()) == line;
                        });
 }
 
@@ -29,38 +29,40 @@ LessonGuide::LessonGuide(LabModel& model, QObject* parent) : QObject(parent), m_
     onFrame();
 }
 
-void LessonGuide::learnScript() {
+void LessonGuide::loadScript() {
     m_script = m_model.frame().script;
-    m_told.clear();
-    m_claims.clear();
+    m_steps.clear();
+    m_assertions.clear();
     m_answers.clear();
     m_marks = nullptr;
-    m_hold = Hold::None;
+    m_pauseReason = PauseReason::None;
     m_taskDone = false;
-    m_before = base::Instant(base::Duration(-1));
+    m_lastTime = base::Instant(base::Duration(-1));
     if (m_script == nullptr) {
         return;
     }
     for (const sim::ScriptEntry& entry : m_script->entries) {
-        if (std::holds_alternative<sim::Claim>(entry.what)) {
-            m_claims.push_back(&entry);
-        } else if (std::holds_alternative<sim::Caption>(entry.what) ||
-                   std::holds_alternative<sim::Prediction>(entry.what)) {
-            m_told.push_back({entry.at, &entry});
+        if (std::holds_alternative<sim::ScriptAssertion>(entry.content)) {
+            m_assertions.push_back(&entry);
+        } else if (std::holds_alternative<sim::Caption>(entry.content) ||
+                   std::holds_alternative<sim::Prediction>(entry.content)) {
+            m_steps.push_back({entry.at, &entry});
         }
     }
-    learnTimes();
+    updateStepTimes();
 }
 
-void LessonGuide::learnTimes() {
+void LessonGuide::updateStepTimes() {
     m_marks = m_model.frame().marks;
-    timeSteps(m_told, m_marks.get());
+    resolveStepTimes(m_steps, m_marks.get());
 }
 
-const sim::ScriptEntry* LessonGuide::reached(base::Instant before, base::Instant now) const {
-    for (const LessonStep& step : m_told) {
-        const bool asks = std::holds_alternative<sim::Prediction>(step.entry->what);
-        if (asks && step.at > before && step.at <= now && !m_answers.contains(step.entry->line)) {
+const sim::ScriptEntry* LessonGuide::findReachedQuestion(base::Instant before,
+                                                         base::Instant now) const {
+    for (const LessonStep& step : m_steps) {
+        const bool isQuestion = std::holds_alternative<sim::Prediction>(step.entry->content);
+        if (isQuestion && step.at > before && step.at <= now &&
+            !m_answers.contains(step.entry->line)) {
             return step.entry;
         }
     }
@@ -68,12 +70,13 @@ const sim::ScriptEntry* LessonGuide::reached(base::Instant before, base::Instant
 }
 
 /// Who predicted nothing is not stopped for reasons.
-const sim::Prediction* LessonGuide::judged(base::Instant before, base::Instant now) const {
-    for (const LessonStep& step : m_told) {
-        const auto* asked = std::get_if<sim::Prediction>(&step.entry->what);
-        if (asked != nullptr && asked->answered > before && asked->answered <= now &&
-            m_answers.contains(step.entry->line)) {
-            return asked;
+const sim::Prediction* LessonGuide::findRevealedQuestion(base::Instant before,
+                                                         base::Instant now) const {
+    for (const LessonStep& step : m_steps) {
+        const auto* prediction = std::get_if<sim::Prediction>(&step.entry->content);
+        if (prediction != nullptr && prediction->answeredAt > before &&
+            prediction->answeredAt <= now && m_answers.contains(step.entry->line)) {
+            return prediction;
         }
     }
     return nullptr;
@@ -81,87 +84,89 @@ const sim::Prediction* LessonGuide::judged(base::Instant before, base::Instant n
 
 void LessonGuide::onFrame() {
     const sim::LabFrame& frame = m_model.frame();
-    const bool another = frame.script != m_script;
-    if (another) {
-        learnScript();
+    const bool scriptChanged = frame.script != m_script;
+    if (scriptChanged) {
+        loadScript();
     } else if (frame.marks != m_marks) {
-        learnTimes();
+        updateStepTimes();
     }
     // On real sockets nothing can be stopped, and in a jump nobody watches.
-    const bool plays = frame.running && !frame.live && !frame.seeking;
-    const base::Instant before = m_before;
-    m_before = frame.now;
+    const bool isPlaying = frame.running && !frame.live && !frame.seekProgress;
+    const base::Instant before = m_lastTime;
+    m_lastTime = frame.now;
     if (frame.now < before) {
-        forgetAnswersAfter(frame.now);
+        clearAnswersAfter(frame.now);
     }
-    m_taskDone = over() && (m_taskDone || frame.taskDone);
-    if (m_hold != Hold::None) {
+    m_taskDone = isFinished() && (m_taskDone || frame.taskDone);
+    if (m_pauseReason != PauseReason::None) {
         m_stopped = m_stopped || !frame.running;
         // Somebody ran it on by other means, or went elsewhere.
-        const bool left = m_stopped && (frame.running || (!frame.seeking && !standsAtHold()));
-        m_hold = left ? Hold::None : m_hold;
-    } else if (plays) {
-        if (const sim::ScriptEntry* asked = reached(before, frame.now)) {
-            hold(Hold::Question, asked->at);
-        } else if (const sim::Prediction* told = judged(before, frame.now)) {
-            hold(Hold::Verdict, told->answered);
-        } else if (tells() && over() && before < base::Instant(m_script->duration)) {
-            hold(Hold::None, base::Instant(m_script->duration));
+        const bool left =
+            m_stopped && (frame.running || (!frame.seekProgress && !isAtPausePoint()));
+        m_pauseReason = left ? PauseReason::None : m_pauseReason;
+    } else if (isPlaying) {
+        if (const sim::ScriptEntry* prediction = findReachedQuestion(before, frame.now)) {
+            pauseAt(PauseReason::Question, prediction->at);
+        } else if (const sim::Prediction* revealed = findRevealedQuestion(before, frame.now)) {
+            pauseAt(PauseReason::Explanation, revealed->answeredAt);
+        } else if (hasSteps() && isFinished() && before < base::Instant(m_script->duration)) {
+            pauseAt(PauseReason::None, base::Instant(m_script->duration));
         }
     }
-    if (const Standing now = standing(); another || now != m_standing) {
-        m_standing = now;
+    if (const Progress now = progress(); scriptChanged || now != m_progress) {
+        m_progress = now;
         Q_EMIT changed();
     }
 }
 
-bool LessonGuide::standsAtHold() const {
-    const sim::ScriptEntry* asked = questionEntry();
-    return asked != nullptr && (waits() ? m_told[step() - 1].at == asked->at : answered());
+bool LessonGuide::isAtPausePoint() const {
+    const sim::ScriptEntry* prediction = questionEntry();
+    return prediction != nullptr &&
+           (isAwaitingAnswer() ? m_steps[step() - 1].at == prediction->at : isAnswerRevealed());
 }
 
-void LessonGuide::hold(Hold what, base::Instant at) {
-    m_hold = what;
+void LessonGuide::pauseAt(PauseReason reason, base::Instant at) {
+    m_pauseReason = reason;
     m_stopped = false;
     if (m_model.frame().now - at > kOvershoot) {
         m_model.request(sim::SeekTime{at, sim::kNoBranch});
     } else {
-        m_model.request(sim::Halt{});
+        m_model.request(sim::PausePlayback{});
     }
 }
 
-bool LessonGuide::over() const {
+bool LessonGuide::isFinished() const {
     return m_script != nullptr && m_model.frame().now >= base::Instant(m_script->duration);
 }
 
 const sim::Task* LessonGuide::task() const {
-    return over() && m_script->task ? &*m_script->task : nullptr;
+    return isFinished() && m_script->task ? &*m_script->task : nullptr;
 }
 
 std::size_t LessonGuide::step() const {
     const auto now = m_model.frame().now;
-    const auto later = std::find_if(m_told.begin(), m_told.end(),
+    const auto later = std::find_if(m_steps.begin(), m_steps.end(),
                                     [now](const LessonStep& step) { return step.at > now; });
-    return static_cast<std::size_t>(later - m_told.begin());
+    return static_cast<std::size_t>(later - m_steps.begin());
 }
 
-std::optional<base::Instant> LessonGuide::timeOf(std::size_t step) const {
-    const bool known = step < m_told.size() && m_told[step].at != kNeverYet;
-    return known ? std::optional(m_told[step].at) : std::nullopt;
+std::optional<base::Instant> LessonGuide::stepTime(std::size_t step) const {
+    const bool known = step < m_steps.size() && m_steps[step].at != kNotTriggered;
+    return known ? std::optional(m_steps[step].at) : std::nullopt;
 }
 
-LessonGuide::Standing LessonGuide::standing() const {
+LessonGuide::Progress LessonGuide::progress() const {
     const auto now = m_model.frame().now;
-    const auto checked = std::count_if(m_claims.begin(), m_claims.end(),
+    const auto checked = std::count_if(m_assertions.begin(), m_assertions.end(),
                                        [now](const auto* entry) { return entry->at <= now; });
-    return {step(),    static_cast<std::size_t>(checked),
-            m_hold,    m_model.frame().problems.size(),
-            over(),    answered(),
+    return {step(),        static_cast<std::size_t>(checked),
+            m_pauseReason, m_model.frame().problems.size(),
+            isFinished(),  isAnswerRevealed(),
             m_taskDone};
 }
 
-void LessonGuide::forgetAnswersAfter(base::Instant now) {
-    for (const LessonStep& step : m_told) {
+void LessonGuide::clearAnswersAfter(base::Instant now) {
+    for (const LessonStep& step : m_steps) {
         if (step.at > now) {
             m_answers.erase(step.entry->line);
         }
@@ -170,7 +175,7 @@ void LessonGuide::forgetAnswersAfter(base::Instant now) {
 
 const sim::Caption* LessonGuide::caption() const {
     for (std::size_t i = step(); i > 0; --i) {
-        if (const auto* caption = std::get_if<sim::Caption>(&m_told[i - 1].entry->what)) {
+        if (const auto* caption = std::get_if<sim::Caption>(&m_steps[i - 1].entry->content)) {
             return caption;
         }
     }
@@ -179,8 +184,8 @@ const sim::Caption* LessonGuide::caption() const {
 
 const sim::ScriptEntry* LessonGuide::questionEntry() const {
     for (std::size_t i = step(); i > 0; --i) {
-        if (std::holds_alternative<sim::Prediction>(m_told[i - 1].entry->what)) {
-            return m_told[i - 1].entry;
+        if (std::holds_alternative<sim::Prediction>(m_steps[i - 1].entry->content)) {
+            return m_steps[i - 1].entry;
         }
     }
     return nullptr;
@@ -188,12 +193,12 @@ const sim::ScriptEntry* LessonGuide::questionEntry() const {
 
 const sim::Prediction* LessonGuide::question() const {
     const sim::ScriptEntry* entry = questionEntry();
-    return entry == nullptr ? nullptr : &std::get<sim::Prediction>(entry->what);
+    return entry == nullptr ? nullptr : &std::get<sim::Prediction>(entry->content);
 }
 
-bool LessonGuide::answered() const {
-    const sim::Prediction* asked = question();
-    return asked != nullptr && m_model.frame().now >= asked->answered;
+bool LessonGuide::isAnswerRevealed() const {
+    const sim::Prediction* prediction = question();
+    return prediction != nullptr && m_model.frame().now >= prediction->answeredAt;
 }
 
 std::optional<int> LessonGuide::answer() const {
@@ -202,37 +207,38 @@ std::optional<int> LessonGuide::answer() const {
     return found == m_answers.end() ? std::nullopt : std::optional(found->second);
 }
 
-void LessonGuide::answerWith(int choice) {
+void LessonGuide::setAnswer(int choice) {
     if (const sim::ScriptEntry* entry = questionEntry()) {
         m_answers.try_emplace(entry->line, choice);
         Q_EMIT changed();
     }
 }
 
-void LessonGuide::playOn() {
-    m_hold = Hold::None;
-    m_model.request(sim::GoOn{});
+void LessonGuide::resume() {
+    m_pauseReason = PauseReason::None;
+    m_model.request(sim::ResumePlayback{});
     Q_EMIT changed();
 }
 
-std::vector<LessonGuide::Held> LessonGuide::held() const {
-    std::vector<Held> found;
-    for (const sim::ScriptEntry* entry : m_claims) {
-        if (entry->at <= m_model.frame().now && !failed(m_model.frame(), entry->line)) {
-            found.push_back({entry->at, &std::get<sim::Claim>(entry->what)});
+std::vector<LessonGuide::PassedAssertion> LessonGuide::passedAssertions() const {
+    std::vector<PassedAssertion> found;
+    for (const sim::ScriptEntry* entry : m_assertions) {
+        if (entry->at <= m_model.frame().now && !hasAssertionFailed(m_model.frame(), entry->line)) {
+            found.push_back({entry->at, &std::get<sim::ScriptAssertion>(entry->content)});
         }
     }
-    for (std::size_t i = 0; over() && i < m_script->atTheEnd.size(); ++i) {
-        const sim::ScriptEntry& entry = m_script->atTheEnd[i];
-        if (!failed(m_model.frame(), entry.line)) {
-            found.push_back({base::Instant(m_script->duration), &std::get<sim::Claim>(entry.what)});
+    for (std::size_t i = 0; isFinished() && i < m_script->finalAssertions.size(); ++i) {
+        const sim::ScriptEntry& entry = m_script->finalAssertions[i];
+        if (!hasAssertionFailed(m_model.frame(), entry.line)) {
+            found.push_back({base::Instant(m_script->duration),
+                             &std::get<sim::ScriptAssertion>(entry.content)});
         }
     }
     return found;
 }
 
-std::size_t LessonGuide::claims() const {
-    return m_claims.size() + (m_script != nullptr ? m_script->atTheEnd.size() : 0);
+std::size_t LessonGuide::assertionCount() const {
+    return m_assertions.size() + (m_script != nullptr ? m_script->finalAssertions.size() : 0);
 }
 
 }  // namespace swimscope::gui

@@ -11,12 +11,12 @@ class LessonProgress final : public QWidget {
 
 public:
     explicit LessonProgress(QWidget* parent = nullptr);
-    void setSteps(int done, int all);
+    void setSteps(int done, int total);
     QSize sizeHint() const override;
 
 Q_SIGNALS:
     /// Counted from 0.
-    void chosen(int step);
+    void stepSelected(int step);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -24,10 +24,10 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void choose(int step);
+    void selectStep(int step);
 
     int m_done = 0;
-    int m_all = 0;
+    int m_total = 0;
 };
 
 }  // namespace swimscope::gui

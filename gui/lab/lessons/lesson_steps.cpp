@@ -7,7 +7,7 @@ namespace swimscope::gui {
 namespace {
 
 /// What is written on the time line when somebody comes to hold a node for that state.
-sim::MarkKind markOf(swim::State state) {
+sim::MarkKind markKindForState(swim::State state) {
     switch (state) {
         case swim::State::Suspect:
             return sim::MarkKind::Suspected;
@@ -21,22 +21,22 @@ sim::MarkKind markOf(swim::State state) {
     return sim::MarkKind::Refuted;
 }
 
-base::Instant timeOfOccasion(const sim::ScriptEntry& entry, const std::vector<sim::Mark>* marks) {
+base::Instant findTriggerTime(const sim::ScriptEntry& entry, const std::vector<sim::Mark>* marks) {
     if (marks == nullptr) {
-        return kNeverYet;
+        return kNotTriggered;
     }
     const auto found = std::find_if(marks->begin(), marks->end(), [&entry](const sim::Mark& mark) {
-        return mark.at >= entry.at && mark.host == entry.when->host &&
-               mark.kind == markOf(entry.when->state);
+        return mark.at >= entry.at && mark.host == entry.trigger->host &&
+               mark.kind == markKindForState(entry.trigger->state);
     });
-    return found == marks->end() ? kNeverYet : found->at;
+    return found == marks->end() ? kNotTriggered : found->at;
 }
 
 }  // namespace
 
-void timeSteps(std::vector<LessonStep>& steps, const std::vector<sim::Mark>* marks) {
+void resolveStepTimes(std::vector<LessonStep>& steps, const std::vector<sim::Mark>* marks) {
     for (LessonStep& step : steps) {
-        step.at = step.entry->when ? timeOfOccasion(*step.entry, marks) : step.entry->at;
+        step.at = step.entry->trigger ? findTriggerTime(*step.entry, marks) : step.entry->at;
     }
     std::stable_sort(steps.begin(), steps.end(),
                      [](const LessonStep& a, const LessonStep& b) { return a.at < b.at; });

@@ -14,22 +14,22 @@ namespace swimscope::gui {
 namespace {
 
 template <typename... Cases>
-struct ClaimCases : Cases... {
+struct AssertionVisitor : Cases... {
     using Cases::operator()...;
 };
 template <typename... Cases>
-ClaimCases(Cases...) -> ClaimCases<Cases...>;
+AssertionVisitor(Cases...) -> AssertionVisitor<Cases...>;
 
 /// Chinese sets a blank beside Latin letters and none between its own; which of the two "everybody"
 /// stands for, a template cannot know.
-QString closedUp(QString text) {
+QString removeSpacesBetweenHan(QString text) {
     static const QRegularExpression blank(QStringLiteral("(?<=\\p{Han}) (?=\\p{Han})"));
     return text.remove(blank);
 }
 
 }  // namespace
 
-QString LessonText::of(const sim::Texts& texts) {
+QString LessonText::localize(const sim::Translations& texts) {
     const QString name = QLocale().name();
     for (const QString& language : {name, name.section(QLatin1Char('_'), 0, 0)}) {
         if (const auto found = texts.find(language.toStdString()); found != texts.end()) {
@@ -43,7 +43,7 @@ QString LessonText::of(const sim::Texts& texts) {
     return english == texts.end() ? QString() : QString::fromStdString(english->second);
 }
 
-QString LessonText::names(const LabModel& model, const std::vector<sim::HostId>& hosts) {
+QString LessonText::formatNames(const LabModel& model, const std::vector<sim::HostId>& hosts) {
     if (hosts.empty()) {
         return tr("everybody");
     }
@@ -54,110 +54,111 @@ QString LessonText::names(const LabModel& model, const std::vector<sim::HostId>&
     return TextFormat::list(names);
 }
 
-QString LessonText::claim(const LabModel& model, const sim::Claim& claim) {
-    return closedUp(std::visit(
-        ClaimCases{
-            [](const sim::Converged& said) {
-                return said.expected ? tr("Everybody lists exactly those that run")
-                                     : tr("Not everybody lists exactly those that run");
+QString LessonText::formatAssertion(const LabModel& model, const sim::ScriptAssertion& assertion) {
+    return removeSpacesBetweenHan(std::visit(
+        AssertionVisitor{
+            [](const sim::Converged& check) {
+                return check.expected ? tr("Everybody lists exactly those that run")
+                                      : tr("Not everybody lists exactly those that run");
             },
-            [&model](const sim::Believed& said) {
-                if (!said.state && said.observers.empty()) {
-                    return tr("Nobody lists %1").arg(model.nodeName(said.subject));
+            [&model](const sim::StateReported& check) {
+                if (!check.state && check.observers.empty()) {
+                    return tr("Nobody lists %1").arg(model.nodeName(check.subject));
                 }
-                if (!said.state) {
+                if (!check.state) {
                     return tr("%1 is not listed by %2")
-                        .arg(model.nodeName(said.subject), names(model, said.observers));
+                        .arg(model.nodeName(check.subject), formatNames(model, check.observers));
                 }
                 return tr("%1 is %2 for %3")
-                    .arg(model.nodeName(said.subject), TextFormat::stateWord(*said.state),
-                         names(model, said.observers));
+                    .arg(model.nodeName(check.subject), TextFormat::stateLabel(*check.state),
+                         formatNames(model, check.observers));
             },
-            [&model](const sim::EverBelieved& said) {
-                const QString form =
-                    said.expected ? tr("%1 was %2 for a time") : tr("%1 was never %2");
-                return form.arg(model.nodeName(said.subject), TextFormat::stateWord(said.state));
+            [&model](const sim::StateEverReported& check) {
+                const QString pattern =
+                    check.expected ? tr("%1 was %2 for a time") : tr("%1 was never %2");
+                return pattern.arg(model.nodeName(check.subject),
+                                   TextFormat::stateLabel(check.state));
             },
-            [&model](const sim::MetaKnown& said) {
+            [&model](const sim::MetaKnown& check) {
                 return tr("%1 knows the metadata of %2: \"%3\"")
-                    .arg(names(model, said.observers), model.nodeName(said.subject),
-                         TextFormat::text(said.meta));
+                    .arg(formatNames(model, check.observers), model.nodeName(check.subject),
+                         TextFormat::text(check.meta));
             },
-            [](const sim::FalseDeathsAtMost& said) {
-                return said.count == 0 ? tr("Nobody that runs was declared dead")
-                                       : tr("Deaths declared of nodes that run: at most %n",
-                                            nullptr, static_cast<int>(said.count));
+            [](const sim::FalseDeathsAtMost& check) {
+                return check.count == 0 ? tr("Nobody that runs was declared dead")
+                                        : tr("Deaths declared of nodes that run: at most %n",
+                                             nullptr, static_cast<int>(check.count));
             },
-            [](const sim::FalseDeathsAtLeast& said) {
+            [](const sim::FalseDeathsAtLeast& check) {
                 return tr("Deaths declared of nodes that run: at least %n", nullptr,
-                          static_cast<int>(said.count));
+                          static_cast<int>(check.count));
             },
-            [&model](const sim::IncarnationKnown& said) {
+            [&model](const sim::IncarnationKnown& check) {
                 return tr("%1 knows %2 at incarnation %3")
-                    .arg(names(model, said.observers), model.nodeName(said.subject),
-                         QString::number(said.incarnation));
+                    .arg(formatNames(model, check.observers), model.nodeName(check.subject),
+                         QString::number(check.incarnation));
             },
-            [&model](const sim::FirstSuspectedBy& said) {
+            [&model](const sim::FirstSuspectedBy& check) {
                 return tr("%1 was the first to probe %2 in vain")
-                    .arg(model.nodeName(said.by), model.nodeName(said.subject));
+                    .arg(model.nodeName(check.by), model.nodeName(check.subject));
             },
-            [&model](const sim::NacksReceived& said) {
+            [&model](const sim::NacksReceived& check) {
                 return tr("%1 of %2 helpers sent a nack about %3")
-                    .arg(QString::number(said.received), QString::number(said.expected),
-                         model.nodeName(said.subject));
+                    .arg(QString::number(check.received), QString::number(check.expected),
+                         model.nodeName(check.subject));
             },
-            [&model](const sim::HealthWithin& said) {
-                const QString form = said.most > said.least
-                                         ? tr("The health score of %1 is %2 or more")
-                                         : tr("The health score of %1 is %2");
-                return form.arg(model.nodeName(said.subject), QString::number(said.least));
+            [&model](const sim::HealthWithin& check) {
+                const QString pattern = check.max > check.min
+                                            ? tr("The health score of %1 is %2 or more")
+                                            : tr("The health score of %1 is %2");
+                return pattern.arg(model.nodeName(check.subject), QString::number(check.min));
             },
-            [&model](const sim::Running& said) {
-                return tr("%1 runs").arg(model.nodeName(said.subject));
+            [&model](const sim::Running& check) {
+                return tr("%1 runs").arg(model.nodeName(check.subject));
             },
-            [&model](const sim::MessageReached& said) {
+            [&model](const sim::MessageReached& check) {
                 return tr("%1 got the message \"%2\"")
-                    .arg(names(model, said.hosts), TextFormat::text(said.text));
+                    .arg(formatNames(model, check.hosts), TextFormat::text(check.text));
             },
         },
-        claim));
+        assertion));
 }
 
-std::size_t LessonText::lineOf(const std::string& problem) {
+std::size_t LessonText::parseLineNumber(const std::string& problem) {
     constexpr std::string_view kHead = "line ";
     return problem.starts_with(kHead)
                ? std::strtoull(problem.c_str() + kHead.size(), nullptr, /*base=*/10)
                : 0;
 }
 
-QString LessonText::whole(const LabModel& model, const sim::Script& script) {
-    QStringList lines{of(script.title), QString()};
+QString LessonText::formatTranscript(const LabModel& model, const sim::Script& script) {
+    QStringList lines{localize(script.title), QString()};
     for (const sim::ScriptEntry& entry : script.entries) {
-        const QString at = entry.when ? tr("When %1 is %2")
-                                            .arg(model.nodeName(entry.when->host),
-                                                 TextFormat::stateWord(entry.when->state))
-                                      : TimeText::exact(entry.at);
-        if (const auto* caption = std::get_if<sim::Caption>(&entry.what)) {
-            lines << tr("%1  %2").arg(at, of(caption->text));
-        } else if (const auto* question = std::get_if<sim::Prediction>(&entry.what)) {
-            lines << tr("%1  Question: %2").arg(at, of(question->text));
+        const QString at = entry.trigger ? tr("When %1 is %2")
+                                               .arg(model.nodeName(entry.trigger->host),
+                                                    TextFormat::stateLabel(entry.trigger->state))
+                                         : TimeText::formatTime(entry.at);
+        if (const auto* caption = std::get_if<sim::Caption>(&entry.content)) {
+            lines << tr("%1  %2").arg(at, localize(caption->text));
+        } else if (const auto* question = std::get_if<sim::Prediction>(&entry.content)) {
+            lines << tr("%1  Question: %2").arg(at, localize(question->text));
             for (const sim::Prediction::Choice& choice : question->choices) {
-                lines << tr("    - %1").arg(of(choice.text));
-                if (const QString because = of(choice.because); !because.isEmpty()) {
+                lines << tr("    - %1").arg(localize(choice.text));
+                if (const QString because = localize(choice.explanation); !because.isEmpty()) {
                     lines << tr("      %1").arg(because);
                 }
             }
-        } else if (const auto* said = std::get_if<sim::Claim>(&entry.what)) {
-            lines << tr("%1  Checked: %2").arg(at, claim(model, *said));
+        } else if (const auto* check = std::get_if<sim::ScriptAssertion>(&entry.content)) {
+            lines << tr("%1  Checked: %2").arg(at, formatAssertion(model, *check));
         }
     }
-    for (const sim::ScriptEntry& entry : script.atTheEnd) {
-        if (const auto* said = std::get_if<sim::Claim>(&entry.what)) {
-            lines << tr("At the end: %1").arg(claim(model, *said));
+    for (const sim::ScriptEntry& entry : script.finalAssertions) {
+        if (const auto* check = std::get_if<sim::ScriptAssertion>(&entry.content)) {
+            lines << tr("At the end: %1").arg(formatAssertion(model, *check));
         }
     }
     if (script.task) {
-        lines << tr("Now you: %1").arg(of(script.task->text));
+        lines << tr("Now you: %1").arg(localize(script.task->text));
     }
     return lines.join(QLatin1Char('\n'));
 }

@@ -15,16 +15,16 @@ class LessonText {
 
 public:
     /// English where the script has nothing in the window's language.
-    static QString of(const sim::Texts& texts);
+    static QString localize(const sim::Translations& texts);
     /// "n-0003 is suspect for everybody"
-    static QString claim(const LabModel& model, const sim::Claim& claim);
+    static QString formatAssertion(const LabModel& model, const sim::ScriptAssertion& assertion);
     /// The number in "line 12: ...", where the lab says what went wrong; 0 when there is none.
-    static std::size_t lineOf(const std::string& problem);
+    static std::size_t parseLineNumber(const std::string& problem);
     /// The whole script as a person reads it: times, captions, questions, claims.
-    static QString whole(const LabModel& model, const sim::Script& script);
+    static QString formatTranscript(const LabModel& model, const sim::Script& script);
 
 private:
-    static QString names(const LabModel& model, const std::vector<sim::HostId>& hosts);
+    static QString formatNames(const LabModel& model, const std::vector<sim::HostId>& hosts);
 };
 
 }  // namespace swimscope::gui

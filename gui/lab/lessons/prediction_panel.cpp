@@ -21,7 +21,7 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kVerdictSize = 14;
+constexpr int kResultIconSize = 14;
 
 }  // namespace
 
@@ -32,29 +32,29 @@ PredictionPanel::PredictionPanel(LessonGuide& guide, QWidget* parent)
     m_group = new QButtonGroup(this);
     m_choiceColumn = new QVBoxLayout;
     m_choiceColumn->setSpacing(4);
-    m_verdict = makeLabel(this, QStringLiteral("lessonVerdict"), TypeRole::Small, "secondary");
-    m_verdict->setWordWrap(true);
-    m_because = makeLabel(this, QStringLiteral("lessonBecause"), TypeRole::Body);
-    m_because->setWordWrap(true);
-    m_playOn = makeButton(this, QStringLiteral("lessonPlayOn"), "primary");
+    m_resultLabel = makeLabel(this, QStringLiteral("lessonVerdict"), TypeRole::Small, "secondary");
+    m_resultLabel->setWordWrap(true);
+    m_explanationLabel = makeLabel(this, QStringLiteral("lessonBecause"), TypeRole::Body);
+    m_explanationLabel->setWordWrap(true);
+    m_resumeButton = makeButton(this, QStringLiteral("lessonPlayOn"), "primary");
     m_next = makeButton(this, QStringLiteral("lessonNext"), "primary");
     auto* foot = new QHBoxLayout;
-    foot->addWidget(m_verdict, 1);
-    foot->addWidget(m_playOn);
+    foot->addWidget(m_resultLabel, 1);
+    foot->addWidget(m_resumeButton);
     foot->addWidget(m_next);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 4, 0);
     column->setSpacing(6);
     column->addWidget(m_question);
     column->addLayout(m_choiceColumn);
-    column->addWidget(m_because);
+    column->addWidget(m_explanationLabel);
     column->addStretch(1);
     column->addLayout(foot);
-    connect(m_playOn, &QPushButton::clicked, this, &PredictionPanel::playOn);
-    connect(m_next, &QPushButton::clicked, this, &PredictionPanel::nextWanted);
+    connect(m_resumeButton, &QPushButton::clicked, this, &PredictionPanel::resume);
+    connect(m_next, &QPushButton::clicked, this, &PredictionPanel::nextLessonRequested);
     connect(m_group, &QButtonGroup::idClicked, this, &PredictionPanel::choose);
     connect(&Zoom::instance(), &Zoom::changed, this, &PredictionPanel::refresh);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
 PredictionPanel::Choice& PredictionPanel::choice(int index) {
@@ -66,16 +66,16 @@ PredictionPanel::Choice& PredictionPanel::choice(int index) {
         auto* text = makeLabel(line, QStringLiteral("lessonChoiceText%1").arg(number));
         text->setWordWrap(true);
         text->installEventFilter(this);
-        auto* verdict = new GlyphLabel(Glyph::Ok, scaled(kVerdictSize), line);
+        auto* resultIcon = new GlyphLabel(Glyph::Ok, scaled(kResultIconSize), line);
         auto* row = new QHBoxLayout(line);
         row->setContentsMargins(0, 0, 0, 0);
         row->setSpacing(2);
         row->addWidget(button, 0, Qt::AlignTop);
         row->addWidget(text, 1);
-        row->addWidget(verdict, 0, Qt::AlignTop);
+        row->addWidget(resultIcon, 0, Qt::AlignTop);
         m_group->addButton(button, number);
         m_choiceColumn->addWidget(line);
-        m_choices.append({line, button, text, verdict});
+        m_choices.append({line, button, text, resultIcon});
     }
     return m_choices[index];
 }
@@ -86,8 +86,8 @@ void PredictionPanel::setHasNext(bool hasNext) {
 }
 
 void PredictionPanel::refresh() {
-    m_givesReasons = false;
-    m_next->setVisible(m_guide.over() && m_hasNext);
+    m_hasExplanation = false;
+    m_next->setVisible(m_guide.isFinished() && m_hasNext);
     if (m_guide.task() != nullptr) {
         showTask();
     } else {
@@ -99,124 +99,127 @@ void PredictionPanel::showQuestion() {
     const sim::Prediction* question = m_guide.question();
     setVisible(question != nullptr || m_next->isVisibleTo(this));
     if (question == nullptr) {
-        m_shownQuestion = nullptr;
+        m_currentQuestion = nullptr;
         return;
     }
-    m_question->setText(LessonText::of(question->text));
+    m_question->setText(LessonText::localize(question->text));
     QStringList texts;
-    int right = -1;
+    int correct = -1;
     for (const sim::Prediction::Choice& each : question->choices) {
-        right = each.right ? static_cast<int>(texts.size()) : right;
-        texts << LessonText::of(each.text);
+        correct = each.correct ? static_cast<int>(texts.size()) : correct;
+        texts << LessonText::localize(each.text);
     }
-    if (m_shownQuestion != question) {
-        m_shownQuestion = question;
+    if (m_currentQuestion != question) {
+        m_currentQuestion = question;
         m_group->setExclusive(false);
         for (const Choice& each : m_choices) {
             each.button->setChecked(false);
         }
         m_group->setExclusive(true);
     }
-    showChoices(texts, right);
-    showVerdict(texts, right);
-    m_playOn->setVisible(m_guide.waits() || m_guide.explains());
+    showChoices(texts, correct);
+    showResult(texts, correct);
+    m_resumeButton->setVisible(m_guide.isAwaitingAnswer() || m_guide.isShowingExplanation());
 }
 
 void PredictionPanel::showTask() {
-    m_shownQuestion = nullptr;
+    m_currentQuestion = nullptr;
     show();
-    m_playOn->hide();
-    m_because->hide();
+    m_resumeButton->hide();
+    m_explanationLabel->hide();
     for (const Choice& each : m_choices) {
         each.line->hide();
     }
-    m_question->setText(tr("Now you: %1").arg(LessonText::of(m_guide.task()->text)));
-    m_verdict->setText(m_guide.taskDone() ? tr("Done. Well done!")
-                                          : tr("Change what you like, and let the lab run on."));
-    m_verdict->show();
-    setLook(*m_verdict, "tone", QLatin1String(m_guide.taskDone() ? "ok" : "secondary"));
+    m_question->setText(tr("Now you: %1").arg(LessonText::localize(m_guide.task()->text)));
+    m_resultLabel->setText(m_guide.isTaskDone()
+                               ? tr("Done. Well done!")
+                               : tr("Change what you like, and let the lab run on."));
+    m_resultLabel->show();
+    setStyleProperty(*m_resultLabel, "tone",
+                     QLatin1String(m_guide.isTaskDone() ? "ok" : "secondary"));
 }
 
-QString PredictionPanel::reasons(int right) const {
+QString PredictionPanel::explanation(int correct) const {
     const auto& choices = m_guide.question()->choices;
     const auto answer = m_guide.answer();
     QStringList reasons;
-    if (answer && *answer != right && *answer < static_cast<int>(choices.size())) {
-        reasons << LessonText::of(choices[static_cast<std::size_t>(*answer)].because);
+    if (answer && *answer != correct && *answer < static_cast<int>(choices.size())) {
+        reasons << LessonText::localize(choices[static_cast<std::size_t>(*answer)].explanation);
     }
-    if (right >= 0) {
-        reasons << LessonText::of(choices[static_cast<std::size_t>(right)].because);
+    if (correct >= 0) {
+        reasons << LessonText::localize(choices[static_cast<std::size_t>(correct)].explanation);
     }
     reasons.removeAll(QString());
     return reasons.join(QLatin1Char('\n'));
 }
 
 /// A prediction is judged when the run has shown what happens, not before.
-void PredictionPanel::showVerdict(const QStringList& texts, int right) {
+void PredictionPanel::showResult(const QStringList& texts, int correct) {
     const auto answer = m_guide.answer();
-    const bool judged = m_guide.answered() && !m_guide.waits();
+    const bool isRevealed = m_guide.isAnswerRevealed() && !m_guide.isAwaitingAnswer();
     const char* tone = "secondary";
-    QString words;
-    if (judged && !answer) {
-        words = tr("It was: %1").arg(texts.value(right));
-    } else if (judged) {
-        words =
-            *answer == right ? tr("Right.") : tr("Not so. Right was: %1").arg(texts.value(right));
-        tone = *answer == right ? "ok" : "error";
+    QString text;
+    if (isRevealed && !answer) {
+        text = tr("It was: %1").arg(texts.value(correct));
+    } else if (isRevealed) {
+        text = *answer == correct ? tr("Right.")
+                                  : tr("Not so. Right was: %1").arg(texts.value(correct));
+        tone = *answer == correct ? "ok" : "error";
     } else if (answer) {
-        words = tr("The run shows it at %1.")
-                    .arg(TimeText::span(m_guide.question()->answered.time_since_epoch()));
+        text =
+            tr("The run shows it at %1.")
+                .arg(TimeText::formatDuration(m_guide.question()->answeredAt.time_since_epoch()));
     }
     // Until a person goes on; who predicted nothing was not stopped for them.
-    const bool explains = judged && (m_guide.explains() || !answer);
-    const QString because = explains ? reasons(right) : QString();
-    m_because->setText(because);
-    m_givesReasons = !because.isEmpty();
-    m_because->setVisible(m_givesReasons);
-    m_verdict->setVisible(!words.isEmpty());
-    m_verdict->setText(words);
-    setLook(*m_verdict, "tone", QLatin1String(tone));
+    const bool showExplanation = isRevealed && (m_guide.isShowingExplanation() || !answer);
+    const QString because = showExplanation ? explanation(correct) : QString();
+    m_explanationLabel->setText(because);
+    m_hasExplanation = !because.isEmpty();
+    m_explanationLabel->setVisible(m_hasExplanation);
+    m_resultLabel->setVisible(!text.isEmpty());
+    m_resultLabel->setText(text);
+    setStyleProperty(*m_resultLabel, "tone", QLatin1String(tone));
 }
 
-void PredictionPanel::showChoices(const QStringList& texts, int right) {
+void PredictionPanel::showChoices(const QStringList& texts, int correct) {
     const auto answer = m_guide.answer();
     const auto count = static_cast<int>(texts.size());
-    const bool judged = m_guide.answered() && !m_guide.waits();
+    const bool isRevealed = m_guide.isAnswerRevealed() && !m_guide.isAwaitingAnswer();
     for (int i = 0; i < std::max(count, static_cast<int>(m_choices.size())); ++i) {
-        const Choice& shown = choice(i);
-        shown.line->setVisible(i < count);
+        const Choice& item = choice(i);
+        item.line->setVisible(i < count);
         if (i >= count) {
             continue;
         }
-        shown.text->setText(texts[i]);
-        shown.button->setFixedHeight(
-            std::max(shown.text->fontMetrics().lineSpacing(), indicatorSize()));
-        shown.button->setAccessibleName(texts[i]);
-        shown.button->setEnabled(!answer && (m_guide.waits() || !judged));
-        shown.text->setEnabled(shown.button->isEnabled());
-        shown.verdict->setVisible(judged && (i == right || answer == i));
-        shown.verdict->setGlyph(i == right ? Glyph::Ok : Glyph::Dead);
+        item.text->setText(texts[i]);
+        item.button->setFixedHeight(
+            std::max(item.text->fontMetrics().lineSpacing(), indicatorSize()));
+        item.button->setAccessibleName(texts[i]);
+        item.button->setEnabled(!answer && (m_guide.isAwaitingAnswer() || !isRevealed));
+        item.text->setEnabled(item.button->isEnabled());
+        item.resultIcon->setVisible(isRevealed && (i == correct || answer == i));
+        item.resultIcon->setGlyph(i == correct ? Glyph::Ok : Glyph::Dead);
         if (answer == i) {
-            shown.button->setChecked(true);
+            item.button->setChecked(true);
         }
     }
 }
 
 /// Who ran on without an answer may still predict, until the run has shown it.
 void PredictionPanel::choose(int index) {
-    m_playOn->setDefault(true);
-    if (!m_guide.waits()) {
-        m_guide.answerWith(index);
+    m_resumeButton->setDefault(true);
+    if (!m_guide.isAwaitingAnswer()) {
+        m_guide.setAnswer(index);
     }
 }
 
-void PredictionPanel::playOn() {
+void PredictionPanel::resume() {
     if (!m_guide.answer() && m_group->checkedId() >= 0) {
-        m_guide.answerWith(m_group->checkedId());
+        m_guide.setAnswer(m_group->checkedId());
     }
     // Else the focus would leave the button that goes for whatever comes next.
     setFocus();
-    m_guide.playOn();
+    m_guide.resume();
 }
 
 bool PredictionPanel::eventFilter(QObject* watched, QEvent* event) {
@@ -231,8 +234,8 @@ bool PredictionPanel::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void PredictionPanel::retranslate() {
-    m_playOn->setText(tr("Play on"));
-    m_playOn->setAccessibleName(m_playOn->text());
+    m_resumeButton->setText(tr("Play on"));
+    m_resumeButton->setAccessibleName(m_resumeButton->text());
     m_next->setText(tr("Next lesson"));
     m_next->setAccessibleName(m_next->text());
     refresh();

@@ -24,12 +24,12 @@ class PredictionPanel final : public QWidget {
 public:
     explicit PredictionPanel(LessonGuide& guide, QWidget* parent = nullptr);
     void refresh();
-    bool givesReasons() const { return m_givesReasons; }
+    bool hasExplanation() const { return m_hasExplanation; }
     /// There is a lesson after this one.
     void setHasNext(bool hasNext);
 
 Q_SIGNALS:
-    void nextWanted();
+    void nextLessonRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -40,18 +40,18 @@ private:
         QRadioButton* button;
         /// Beside it, because a button does not break its text into lines. A click on it chooses.
         QLabel* text;
-        GlyphLabel* verdict;
+        GlyphLabel* resultIcon;
     };
 
     Choice& choice(int index);
     void showQuestion();
     void showTask();
-    void showChoices(const QStringList& texts, int right);
-    void showVerdict(const QStringList& texts, int right);
+    void showChoices(const QStringList& texts, int correct);
+    void showResult(const QStringList& texts, int correct);
     /// Why the choice that was made is not right, and why the right one is.
-    QString reasons(int right) const;
+    QString explanation(int correct) const;
     void choose(int index);
-    void playOn();
+    void resume();
     void retranslate();
 
     LessonGuide& m_guide;
@@ -59,14 +59,14 @@ private:
     QVBoxLayout* m_choiceColumn;
     QButtonGroup* m_group;
     QList<Choice> m_choices;
-    QLabel* m_verdict;
-    QLabel* m_because;
-    QPushButton* m_playOn;
+    QLabel* m_resultLabel;
+    QLabel* m_explanationLabel;
+    QPushButton* m_resumeButton;
     QPushButton* m_next;
     bool m_hasNext = false;
-    bool m_givesReasons = false;
+    bool m_hasExplanation = false;
     /// The question whose choices are shown.
-    const void* m_shownQuestion = nullptr;
+    const void* m_currentQuestion = nullptr;
 };
 
 }  // namespace swimscope::gui

@@ -7,10 +7,10 @@
 namespace swimscope::gui {
 
 /// There are keys to tell apart: a node has another one than the cluster began with.
-bool tellsKeys(const sim::LabFrame& frame);
+bool hasMultipleKeys(const sim::LabFrame& frame);
 /// Beside each node the numbers of the keys that it reads, the one that it writes with filled.
 /// Where they have no room, that one alone; where it has none, nothing.
-void paintKeyMarks(QPainter& painter, const MapScene& scene);
+void paintKeyBadges(QPainter& painter, const MapScene& scene);
 /// What the marks mean, from `corner` down; returns where the next line has room.
 double paintKeyLegend(QPainter& painter, const MapScene& scene, const QPointF& corner);
 

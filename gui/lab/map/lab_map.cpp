@@ -24,13 +24,13 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kMotionMilliseconds = 16;
+constexpr int kAnimationIntervalMs = 16;
 /// A frame that came just now has been painted already.
-constexpr qint64 kFreshMilliseconds = 25;
+constexpr qint64 kMinRepaintIntervalMs = 25;
 constexpr int kMeasuredNames = 60;
-constexpr int kHead = 36;
-constexpr int kFoot = 26;
-constexpr double kLeastLabelWidth = 84;
+constexpr int kHeaderHeight = 36;
+constexpr int kFooterHeight = 26;
+constexpr double kMinLabelWidth = 84;
 
 }  // namespace
 
@@ -45,24 +45,24 @@ LabMap::LabMap(LabModel& model, QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setAttribute(Qt::WA_OpaquePaintEvent);
-    m_wall.start();
-    m_motion.setTimerType(Qt::PreciseTimer);
-    m_motion.setInterval(kMotionMilliseconds);
-    connect(&m_motion, &QTimer::timeout, this, &LabMap::onMotion);
+    m_wallClock.start();
+    m_animationTimer.setTimerType(Qt::PreciseTimer);
+    m_animationTimer.setInterval(kAnimationIntervalMs);
+    connect(&m_animationTimer, &QTimer::timeout, this, &LabMap::onAnimationTick);
     connect(&model, &LabModel::nodesChanged, this, &LabMap::onNodes);
     connect(&model, &LabModel::frameChanged, this, &LabMap::onFrame);
     connect(&model, &LabModel::selectionChanged, this, &LabMap::onSelection);
-    connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &LabMap::forgetPicture);
+    connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &LabMap::invalidateCache);
     connect(&Zoom::instance(), &Zoom::changed, this, &LabMap::onNodes);
-    connect(&Motion::instance(), &Motion::changed, this, [this] { onFrame(); });
-    followLanguage(*this, [this] {
+    connect(&MotionSettings::instance(), &MotionSettings::changed, this, [this] { onFrame(); });
+    onLanguageChange(*this, [this] {
         setAccessibleName(tr("Map of the lab"));
         announce(currentIndex());
-        forgetPicture();
+        invalidateCache();
     });
     onNodes();
     onFrame();
-    followChanges(*this, {QEvent::FontChange}, [this] { onNodes(); });
+    onWidgetEvents(*this, {QEvent::FontChange}, [this] { onNodes(); });
 }
 
 void LabMap::setShape(std::optional<MapShape> shape) {
@@ -70,13 +70,13 @@ void LabMap::setShape(std::optional<MapShape> shape) {
     if (shape && !MapLayout::fits(*shape, count)) {
         return;
     }
-    m_wanted = shape;
+    m_requestedShape = shape;
     m_fitted = true;
     arrange();
 }
 
-void LabMap::setTruth(bool truth) {
-    m_scene.truth = truth;
+void LabMap::setShowActualState(bool enabled) {
+    m_scene.showActualState = enabled;
     update();
 }
 
@@ -105,7 +105,7 @@ void LabMap::pan(const QPointF& by) {
     update();
 }
 
-void LabMap::bringIntoSight(int node) {
+void LabMap::ensureVisible(int node) {
     constexpr double kEdge = 30;
     const QPointF at = m_scene.at(node);
     const QPointF inside(std::clamp(at.x(), kEdge, std::max(kEdge, width() - kEdge)),
@@ -115,14 +115,14 @@ void LabMap::bringIntoSight(int node) {
     }
 }
 
-void LabMap::hover(int node) {
+void LabMap::setHoveredNode(int node) {
     if (node != m_scene.hovered) {
         m_scene.hovered = node;
         update();
     }
 }
 
-void LabMap::fit() {
+void LabMap::zoomToFit() {
     m_fitted = true;
     arrange();
 }
@@ -130,10 +130,10 @@ void LabMap::fit() {
 void LabMap::arrange() {
     const auto& nodes = m_model.frame().nodes;
     const auto count = static_cast<int>(nodes.size());
-    const bool fits = m_wanted && MapLayout::fits(*m_wanted, count);
-    const MapShape shape = fits ? *m_wanted : MapLayout::shapeFor(count);
+    const bool fits = m_requestedShape && MapLayout::fits(*m_requestedShape, count);
+    const MapShape shape = fits ? *m_requestedShape : MapLayout::defaultShape(count);
     std::vector<QString> names;
-    double widest = scaled(static_cast<int>(kLeastLabelWidth));
+    double widest = scaled(static_cast<int>(kMinLabelWidth));
     const QFontMetricsF metrics(typeFont(TypeRole::SmallStrong));
     const int measured = shape == MapShape::Ring ? std::min(count, kMeasuredNames) : 0;
     for (int i = 0; i < (shape == MapShape::Zones ? count : measured); ++i) {
@@ -141,22 +141,22 @@ void LabMap::arrange() {
         widest = std::max(widest, i < measured ? metrics.horizontalAdvance(names.back()) : 0);
     }
     // Corners speak above a grid and below it; a ring leaves its corners free.
-    const double head = shape == MapShape::Ring ? 0 : scaled(kHead);
-    const double foot = shape == MapShape::Ring ? 0 : scaled(kFoot);
-    const QSizeF room(width(), std::max(60.0, height() - head - foot));
+    const double head = shape == MapShape::Ring ? 0 : scaled(kHeaderHeight);
+    const double foot = shape == MapShape::Ring ? 0 : scaled(kFooterHeight);
+    const QSizeF area(width(), std::max(60.0, height() - head - foot));
     switch (shape) {
         case MapShape::Ring:
-            m_scene.layout.arrangeRing(count, room, std::min(widest, 150.0));
+            m_scene.layout.arrangeRing(count, area, std::min(widest, 150.0));
             break;
         case MapShape::Zones:
-            m_scene.layout.arrangeZones(MapLayout::zonesOf(names), room, scaled(18));
+            m_scene.layout.arrangeZones(MapLayout::groupIntoZones(names), area, scaled(18));
             break;
         case MapShape::Matrix:
-            m_scene.layout.arrangeMatrix(count, room);
+            m_scene.layout.arrangeMatrix(count, area);
             break;
     }
     if (m_fitted) {
-        m_scene.view.fit(m_scene.layout.bounds(), room);
+        m_scene.view.fit(m_scene.layout.bounds(), area);
         m_scene.view.pan(QPointF(0, head));
     }
     m_nodes.invalidate();
@@ -165,10 +165,10 @@ void LabMap::arrange() {
 }
 
 void LabMap::onNodes() {
-    m_stamps.clear();
+    m_sprites.clear();
     m_scene.hovered = -1;
     m_flights.clear();
-    m_pulses.clear();
+    m_ripples.clear();
     arrange();
     if (QAccessible::isActive()) {
         QAccessibleEvent event(this, QAccessible::ObjectReorder);
@@ -178,47 +178,47 @@ void LabMap::onNodes() {
 
 void LabMap::onFrame() {
     const sim::LabFrame& frame = m_model.frame();
-    m_scene.heard.follow(frame, m_model.current());
-    m_flights.prefer(m_model.current(), frame.viewpoint);
-    m_flights.follow(frame, static_cast<double>(m_wall.elapsed()), reducedMotion());
+    m_scene.tally.update(frame, m_model.current());
+    m_flights.setPreferredHosts(m_model.current(), frame.viewpoint);
+    m_flights.update(frame, static_cast<double>(m_wallClock.elapsed()), reducedMotion());
     if (frame.running && isVisible()) {
-        startMotion();
+        startAnimation();
     }
     update();
 }
 
 /// Starting anew would put off the next tick each time.
-void LabMap::startMotion() {
-    if (!m_motion.isActive()) {
-        m_motion.start();
+void LabMap::startAnimation() {
+    if (!m_animationTimer.isActive()) {
+        m_animationTimer.start();
     }
 }
 
-void LabMap::onMotion() {
-    if (!isVisible() || (!m_model.frame().running && m_pulses.empty())) {
-        m_motion.stop();
+void LabMap::onAnimationTick() {
+    if (!isVisible() || (!m_model.frame().running && m_ripples.empty())) {
+        m_animationTimer.stop();
     }
-    if (m_wall.elapsed() - m_paintedAt > kFreshMilliseconds) {
-        m_flights.moveTo(static_cast<double>(m_wall.elapsed()));
+    if (m_wallClock.elapsed() - m_paintedAt > kMinRepaintIntervalMs) {
+        m_flights.advanceTo(static_cast<double>(m_wallClock.elapsed()));
         update();
     }
 }
 
 void LabMap::onSelection() {
-    m_scene.heard.follow(m_model.frame(), m_model.current());
-    m_flights.prefer(m_model.current(), m_model.frame().viewpoint);
+    m_scene.tally.update(m_model.frame(), m_model.current());
+    m_flights.setPreferredHosts(m_model.current(), m_model.frame().viewpoint);
     announce(currentIndex());
     update();
 }
 
-void LabMap::forgetPicture() {
-    m_stamps.clear();
+void LabMap::invalidateCache() {
+    m_sprites.clear();
     m_nodes.invalidate();
     update();
 }
 
 void LabMap::announce(int node) {
-    setAccessibleDescription(node >= 0 ? textOf(node) : MapText::summary(m_scene));
+    setAccessibleDescription(node >= 0 ? nodeDescription(node) : MapText::summary(m_scene));
     if (node >= 0 && hasFocus() && QAccessible::isActive()) {
         QAccessibleEvent event(this, QAccessible::Focus);
         event.setChild(node);
@@ -227,7 +227,7 @@ void LabMap::announce(int node) {
 }
 
 void LabMap::paintEvent(QPaintEvent*) {
-    m_paintedAt = m_wall.elapsed();
+    m_paintedAt = m_wallClock.elapsed();
     QPainter painter(this);
     if (m_scene.count() == 0) {
         paintEmpty(painter);
@@ -236,23 +236,23 @@ void LabMap::paintEvent(QPaintEvent*) {
     m_scene.size = size();
     m_scene.devicePixelRatio = painter.paintEngine()->paintDevice()->devicePixelRatioF();
     m_scene.focused = hasFocus();
-    m_flights.moveTo(static_cast<double>(m_paintedAt));
-    m_nodes.sync(m_scene, m_stamps);
-    if (paintsVectors(painter)) {
+    m_flights.advanceTo(static_cast<double>(m_paintedAt));
+    m_nodes.sync(m_scene, m_sprites);
+    if (isVectorPainter(painter)) {
         painter.fillRect(rect(), theme().surface);
-        m_nodes.paint(painter, m_scene, m_stamps);
+        m_nodes.paint(painter, m_scene, m_sprites);
     } else {
         painter.drawPixmap(QPoint(0, 0), m_nodes.pixmap());
     }
     paintCuts(painter, m_scene);
-    pulse(painter);
-    paintMessages(painter, m_scene, m_stamps, m_flights.shown());
-    paintClocks(painter, m_scene, m_stamps);
-    paintKnowers(painter, m_scene);
-    paintKeyMarks(painter, m_scene);
-    m_nodes.labels().paintLively(painter, m_scene);
-    paintChosen(painter, m_scene, m_nodes.labels());
-    paintCorners(painter, m_scene, m_flights.leftOut(), m_note);
+    paintRipples(painter);
+    paintMessages(painter, m_scene, m_sprites, m_flights.visible());
+    paintTimers(painter, m_scene, m_sprites);
+    paintInformedNodes(painter, m_scene);
+    paintKeyBadges(painter, m_scene);
+    m_nodes.labels().paintDynamic(painter, m_scene);
+    paintSelection(painter, m_scene, m_nodes.labels());
+    paintCorners(painter, m_scene, m_flights.omittedCount(), m_note);
     m_pointer.paint(painter);
     if (hasFocus() && currentIndex() < 0) {
         painter.setRenderHint(QPainter::Antialiasing);
@@ -263,16 +263,17 @@ void LabMap::paintEvent(QPaintEvent*) {
 }
 
 /// Another way of looking is no change of anybody.
-void LabMap::pulse(QPainter& painter) {
-    const bool sameView = m_pulses.look(m_scene.truth, m_model.frame().viewpoint);
+void LabMap::paintRipples(QPainter& painter) {
+    const bool sameView =
+        m_ripples.setViewpoint(m_scene.showActualState, m_model.frame().viewpoint);
     if (reducedMotion() || !sameView) {
-        m_pulses.clear();
+        m_ripples.clear();
         return;
     }
-    m_pulses.add(m_nodes.turned(), static_cast<double>(m_paintedAt));
-    m_pulses.paint(painter, m_scene, static_cast<double>(m_paintedAt));
-    if (!m_pulses.empty()) {
-        startMotion();
+    m_ripples.add(m_nodes.changedNodes(), static_cast<double>(m_paintedAt));
+    m_ripples.paint(painter, m_scene, static_cast<double>(m_paintedAt));
+    if (!m_ripples.empty()) {
+        startAnimation();
     }
 }
 
@@ -280,26 +281,26 @@ void LabMap::paintEmpty(QPainter& painter) {
     painter.fillRect(rect(), theme().surface);
     const auto& script = m_model.frame().script;
     const auto count = script == nullptr ? 0 : static_cast<qlonglong>(script->cluster.nodes);
-    const QString words = count > 0 ? tr("Making %1 nodes\u2026").arg(QLocale().toString(count))
-                                    : tr("No nodes yet.");
+    const QString text = count > 0 ? tr("Making %1 nodes\u2026").arg(QLocale().toString(count))
+                                   : tr("No nodes yet.");
     painter.drawPixmap(QPoint(16, 16),
                        iconPixmap(QStringLiteral("lab"), theme().text3, 20, devicePixelRatioF()));
     painter.setFont(typeFont(TypeRole::Body));
     painter.setPen(theme().text2);
-    painter.drawText(QRect(46, 16, width() - 60, 20), Qt::AlignLeft | Qt::AlignVCenter, words);
+    painter.drawText(QRect(46, 16, width() - 60, 20), Qt::AlignLeft | Qt::AlignVCenter, text);
 }
 
 QRect LabMap::nodeRect(int node) const {
-    const double reach = std::max(m_scene.radius(), 2.0);
+    const double radius = std::max(m_scene.radius(), 2.0);
     const QPointF at = m_scene.at(node);
-    return QRectF(at - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)).toAlignedRect();
+    return QRectF(at - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius)).toAlignedRect();
 }
 
-QString LabMap::textOf(int node) const {
-    return node < 0 || node >= m_scene.count() ? QString() : MapText::sentence(m_scene, node);
+QString LabMap::nodeDescription(int node) const {
+    return node < 0 || node >= m_scene.count() ? QString() : MapText::describeNode(m_scene, node);
 }
 
-int LabMap::nodeUnder(const QPointF& pixel) const {
+int LabMap::nodeAt(const QPointF& pixel) const {
     const double slack = 3 / std::max(m_scene.view.scale(), 0.1);
     return m_scene.layout.nodeAt(m_scene.view.toLayout(pixel), slack);
 }

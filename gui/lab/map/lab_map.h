@@ -29,17 +29,17 @@ public:
     void setShape(std::optional<MapShape> shape);
     MapShape shape() const { return m_scene.layout.shape(); }
     /// By the truth instead of the viewpoint's belief.
-    void setTruth(bool truth);
+    void setShowActualState(bool enabled);
     /// The next drag draws a partition.
     void setPartitioning(bool on);
-    bool partitioning() const { return m_partitioning; }
+    bool isPartitioning() const { return m_partitioning; }
     /// Around a pixel; without one around the middle.
     void zoomBy(double factor, std::optional<QPointF> around = {});
     void pan(const QPointF& by);
-    void fit();
-    void bringIntoSight(int node);
+    void zoomToFit();
+    void ensureVisible(int node);
     /// The pointer is over this node; -1 for none.
-    void hover(int node);
+    void setHoveredNode(int node);
     /// A sentence at the foot of the map.
     void setNote(const QString& note);
 
@@ -47,10 +47,10 @@ public:
     const MapFlights& flights() const { return m_flights; }
     /// On the screen; for tests and screen readers.
     QRect nodeRect(int node) const;
-    QString textOf(int node) const;
+    QString nodeDescription(int node) const;
     int currentIndex() const { return m_scene.indexOf(m_model.current()); }
     /// Node under a pixel, -1 for none.
-    int nodeUnder(const QPointF& pixel) const;
+    int nodeAt(const QPointF& pixel) const;
     QSize sizeHint() const override { return {640, 460}; }
     QSize minimumSizeHint() const override { return {320, 240}; }
 
@@ -58,7 +58,7 @@ Q_SIGNALS:
     /// The lab stands elsewhere: another number of nodes, another shape.
     void shapeChanged();
     void partitioningChanged(bool on);
-    void messageChosen(quint64 serial);
+    void messageSelected(quint64 serial);
     void detailsRequested(swimscope::sim::HostId host);
 
 protected:
@@ -73,24 +73,24 @@ private:
     void onFrame();
     void onNodes();
     void onSelection();
-    void startMotion();
-    void onMotion();
-    void pulse(QPainter& painter);
+    void startAnimation();
+    void onAnimationTick();
+    void paintRipples(QPainter& painter);
     void paintEmpty(QPainter& painter);
     void announce(int node);
-    void forgetPicture();
+    void invalidateCache();
 
     LabModel& m_model;
     MapScene m_scene;
     MapNodesLayer m_nodes;
-    MapStamps m_stamps;
+    MapSprites m_sprites;
     MapFlights m_flights;
-    MapPulses m_pulses;
-    std::optional<MapShape> m_wanted;
+    MapRipples m_ripples;
+    std::optional<MapShape> m_requestedShape;
     QString m_note;
-    QElapsedTimer m_wall;
+    QElapsedTimer m_wallClock;
     /// Between frames that come slowly.
-    QTimer m_motion;
+    QTimer m_animationTimer;
     qint64 m_paintedAt = 0;
     bool m_fitted = true;
     bool m_partitioning = false;

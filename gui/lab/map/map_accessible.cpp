@@ -13,10 +13,10 @@ struct MapItems {
 
     static int count(const LabMap& map) { return map.scene().count(); }
     static int current(const LabMap& map) { return map.currentIndex(); }
-    static int at(const LabMap& map, const QPoint& place) { return map.nodeUnder(place); }
+    static int at(const LabMap& map, const QPoint& pos) { return map.nodeAt(pos); }
 
     static bool has(const LabMap& map, int node) { return node < count(map); }
-    static QString text(const LabMap& map, int node) { return map.textOf(node); }
+    static QString text(const LabMap& map, int node) { return map.nodeDescription(node); }
     static QRect rect(const LabMap& map, int node) {
         const QRect box = map.nodeRect(node);
         return {map.mapToGlobal(box.topLeft()), box.size()};
@@ -24,7 +24,7 @@ struct MapItems {
     static void mark(const LabMap& map, int node, QAccessible::State& state) {
         const bool isCurrent = current(map) == node;
         state.multiSelectable = true;
-        state.selected = map.scene().look(node).selected || isCurrent;
+        state.selected = map.scene().nodeStyle(node).selected || isCurrent;
         state.focused = isCurrent && map.hasFocus();
         state.offscreen = !map.rect().intersects(map.nodeRect(node));
     }
@@ -33,7 +33,7 @@ struct MapItems {
 }  // namespace
 
 void installMapAccessible() {
-    installAccessible<LabMap, PaintedList<MapItems>>();
+    installAccessible<LabMap, AccessibleList<MapItems>>();
 }
 
 }  // namespace swimscope::gui

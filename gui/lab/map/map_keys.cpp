@@ -14,16 +14,16 @@ namespace {
 
 constexpr double kKeyZoom = 1.25;
 
-std::optional<MapLayout::Way> wayOf(int key) {
+std::optional<MapLayout::Direction> directionForKey(int key) {
     switch (key) {
         case Qt::Key_Left:
-            return MapLayout::Way::Left;
+            return MapLayout::Direction::Left;
         case Qt::Key_Right:
-            return MapLayout::Way::Right;
+            return MapLayout::Direction::Right;
         case Qt::Key_Up:
-            return MapLayout::Way::Up;
+            return MapLayout::Direction::Up;
         case Qt::Key_Down:
-            return MapLayout::Way::Down;
+            return MapLayout::Direction::Down;
         default:
             return std::nullopt;
     }
@@ -42,23 +42,24 @@ bool MapKeys::eventFilter(QObject*, QEvent* event) {
         return false;
     }
     const auto& key = static_cast<const QKeyEvent&>(*event);
-    return (key.modifiers() & kOthers) == 0 && (walk(key.key()) || act(key.key()));
+    return (key.modifiers() & kOthers) == 0 &&
+           (handleArrowKey(key.key()) || handleShortcut(key.key()));
 }
 
-bool MapKeys::walk(int key) {
-    const auto way = wayOf(key);
-    if (!way || m_map.scene().count() == 0) {
+bool MapKeys::handleArrowKey(int key) {
+    const auto direction = directionForKey(key);
+    if (!direction || m_map.scene().count() == 0) {
         return false;
     }
     const int from = m_map.currentIndex();
     const int start = std::max(0, m_map.scene().indexOf(m_model.frame().viewpoint));
-    const int to = from < 0 ? start : m_map.scene().layout.neighbour(from, *way);
-    m_model.select({m_map.scene().hostOf(to)});
-    m_map.bringIntoSight(to);
+    const int to = from < 0 ? start : m_map.scene().layout.neighbor(from, *direction);
+    m_model.select({m_map.scene().hostAt(to)});
+    m_map.ensureVisible(to);
     return true;
 }
 
-bool MapKeys::act(int key) {
+bool MapKeys::handleShortcut(int key) {
     switch (key) {
         case Qt::Key_Return:
         case Qt::Key_Enter:
@@ -80,7 +81,7 @@ bool MapKeys::act(int key) {
             return true;
         case Qt::Key_0:
         case Qt::Key_F:
-            m_map.fit();
+            m_map.zoomToFit();
             return true;
         case Qt::Key_K:
             NodeFaults(m_model).kill();

@@ -18,8 +18,8 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    bool walk(int key);
-    bool act(int key);
+    bool handleArrowKey(int key);
+    bool handleShortcut(int key);
 
     LabMap& m_map;
     LabModel& m_model;

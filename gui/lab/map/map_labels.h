@@ -13,31 +13,31 @@ namespace swimscope::gui {
 /// The names beside the nodes, thinned out until none covers another: who is in doubt goes first.
 class MapLabels {
 public:
-    void plan(const MapScene& scene, const std::vector<NodeLook>& looks);
+    void layOut(const MapScene& scene, const std::vector<NodeStyle>& styles);
     /// Those that stay as they are until somebody changes.
-    void paintStill(QPainter& painter, const MapScene& scene) const;
+    void paintStatic(QPainter& painter, const MapScene& scene) const;
     /// Those whose words change with time.
-    void paintLively(QPainter& painter, const MapScene& scene) const;
+    void paintDynamic(QPainter& painter, const MapScene& scene) const;
     std::size_t count() const { return m_placed.size(); }
     bool has(int node) const;
 
 private:
-    struct Placed {
+    struct PlacedLabel {
         int node = -1;
         QRectF box;
-        bool lively = false;
+        bool isDynamic = false;
     };
 
-    bool covered(const QRectF& box) const;
-    void paintOne(QPainter& painter, const MapScene& scene, const Placed& placed) const;
+    bool overlapsExisting(const QRectF& box) const;
+    void paintLabel(QPainter& painter, const MapScene& scene, const PlacedLabel& placed) const;
 
-    std::vector<Placed> m_placed;
+    std::vector<PlacedLabel> m_placed;
     /// Name and note stand beside each other where lines are too near.
     bool m_inOneLine = false;
 };
 
 /// A name with its words on a plate of its own, beside the node, wherever there is room: for one
 /// among thousands.
-void paintPlate(QPainter& painter, const MapScene& scene, int node);
+void paintCallout(QPainter& painter, const MapScene& scene, int node);
 
 }  // namespace swimscope::gui

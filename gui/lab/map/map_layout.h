@@ -22,39 +22,39 @@ struct MapZone {
 /// the same for ten as for ten thousand.
 class MapLayout {
 public:
-    static constexpr int kMostInRing = 400;
-    static constexpr int kMostInZones = 5000;
+    static constexpr int kMaxRingNodes = 400;
+    static constexpr int kMaxZoneNodes = 5000;
     /// Up to here every node of a ring has a label.
-    static constexpr int kMostLabelled = 60;
+    static constexpr int kMaxLabeledNodes = 60;
 
-    enum class Way { Left, Right, Up, Down };
+    enum class Direction { Left, Right, Up, Down };
 
     /// What suits so many nodes best.
-    static MapShape shapeFor(int count);
+    static MapShape defaultShape(int count);
     /// Whether so many can be told apart in that shape.
     static bool fits(MapShape shape, int count);
     /// By the part of a name before its number when that makes groups ("web-07", "db-3"), else
     /// hundreds.
-    static std::vector<MapZone> zonesOf(const std::vector<QString>& names);
+    static std::vector<MapZone> groupIntoZones(const std::vector<QString>& names);
 
-    void arrangeRing(int count, const QSizeF& room, double labelWidth);
-    void arrangeZones(const std::vector<MapZone>& zones, const QSizeF& room, double titleHeight);
-    void arrangeMatrix(int count, const QSizeF& room);
+    void arrangeRing(int count, const QSizeF& area, double labelWidth);
+    void arrangeZones(const std::vector<MapZone>& zones, const QSizeF& area, double titleHeight);
+    void arrangeMatrix(int count, const QSizeF& area);
 
     MapShape shape() const { return m_shape; }
-    int count() const { return static_cast<int>(m_at.size()); }
-    bool empty() const { return m_at.empty(); }
-    const QPointF& at(int node) const { return m_at[static_cast<std::size_t>(node)]; }
+    int count() const { return static_cast<int>(m_positions.size()); }
+    bool empty() const { return m_positions.empty(); }
+    const QPointF& at(int node) const { return m_positions[static_cast<std::size_t>(node)]; }
     /// Of a node's mark.
     double radius() const { return m_radius; }
     /// Between neighbours.
     double pitch() const { return m_pitch; }
     /// A square of this side around a node of a grid is its own.
-    double cell() const { return m_ownCell; }
+    double cell() const { return m_nodeCellSize; }
     /// What fit shows: every node with its label.
     const QRectF& bounds() const { return m_bounds; }
     /// Of a ring.
-    const QPointF& centre() const { return m_centre; }
+    const QPointF& center() const { return m_center; }
     double ringRadius() const { return m_ringRadius; }
     /// The titles of zones and where they begin (left, baseline).
     struct Title {
@@ -64,36 +64,36 @@ public:
     const std::vector<Title>& titles() const { return m_titles; }
 
     /// The nearest node at most `slack` beyond a mark's edge; -1 for none.
-    int nodeAt(const QPointF& place, double slack = 2) const;
-    std::vector<int> inside(const QRectF& box) const;
-    std::vector<int> inside(const QPolygonF& lasso) const;
+    int nodeAt(const QPointF& pos, double slack = 2) const;
+    std::vector<int> nodesInside(const QRectF& box) const;
+    std::vector<int> nodesInside(const QPolygonF& lasso) const;
     /// Whom an arrow key leads to; the node itself where there is nobody that way. Round the ring
     /// Right and Down go clockwise.
-    int neighbour(int node, Way way) const;
+    int neighbor(int node, Direction direction) const;
 
 private:
     void clear(MapShape shape, std::size_t count);
     void fillGrid();
-    std::size_t cellOf(const QPointF& place) const;
-    template <typename Take>
-    void eachNear(const QRectF& box, const Take& take) const;
+    std::size_t cellIndex(const QPointF& pos) const;
+    template <typename Visitor>
+    void forEachNear(const QRectF& box, const Visitor& visit) const;
 
     MapShape m_shape = MapShape::Ring;
-    std::vector<QPointF> m_at;
+    std::vector<QPointF> m_positions;
     double m_radius = 10;
     double m_pitch = 24;
-    double m_ownCell = 24;
+    double m_nodeCellSize = 24;
     QRectF m_bounds;
-    QPointF m_centre;
+    QPointF m_center;
     double m_ringRadius = 0;
     std::vector<Title> m_titles;
     /// Around all nodes; cells of m_cell a side, row by row: where each one's nodes begin in
     /// m_sorted.
     QRectF m_extent;
-    double m_cell = 1;
+    double m_gridCellSize = 1;
     int m_columns = 1;
     int m_rows = 1;
-    std::vector<int> m_begins;
+    std::vector<int> m_cellStarts;
     std::vector<int> m_sorted;
 };
 

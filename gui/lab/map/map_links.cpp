@@ -14,25 +14,25 @@ namespace swimscope::gui {
 namespace {
 
 /// More of them are a net that hides the nodes; the corner counts them then.
-constexpr std::size_t kMostDrawn = 120;
-constexpr double kCrossShare = 0.5;
+constexpr std::size_t kMaxDrawnCuts = 120;
+constexpr double kCrossPosition = 0.5;
 /// One way: near whoever hears nothing.
-constexpr double kOneWayShare = 0.8;
+constexpr double kOneWayPosition = 0.8;
 constexpr double kArm = 4;
 
 void paintCut(QPainter& painter, const MapChord& chord, bool oneWay) {
-    QPen way(theme().error, 1.4);
-    way.setDashPattern({4, 4});
+    QPen pen(theme().error, 1.4);
+    pen.setDashPattern({4, 4});
     QPainterPath path(chord.from);
     path.quadTo(chord.control, chord.to);
     painter.setBrush(Qt::NoBrush);
-    painter.setPen(way);
+    painter.setPen(pen);
     painter.drawPath(path);
-    const double share = oneWay ? kOneWayShare : kCrossShare;
-    const double angle = chord.angleAt(share);
+    const double fraction = oneWay ? kOneWayPosition : kCrossPosition;
+    const double angle = chord.angleAt(fraction);
     const QPointF along(std::cos(angle), std::sin(angle));
     const QPointF across(-along.y(), along.x());
-    const QPointF at = chord.at(share);
+    const QPointF at = chord.at(fraction);
     painter.setPen(QPen(theme().surface, 6, Qt::SolidLine, Qt::RoundCap));
     painter.drawLine(at - across * kArm, at + across * kArm);
     painter.setPen(QPen(theme().error, 2, Qt::SolidLine, Qt::RoundCap));
@@ -47,34 +47,34 @@ void paintCut(QPainter& painter, const MapChord& chord, bool oneWay) {
     painter.drawLine(at - (along - across) * kArm, at + (along - across) * kArm);
 }
 
-QColor sideGround(std::uint32_t side) {
-    const std::array colours{theme().info, theme().warnF, theme().confF, theme().aliveF};
-    QColor ground = colours[side % colours.size()];
-    ground.setAlphaF(0.16F);
-    return ground;
+QColor groupColor(std::uint32_t side) {
+    const std::array colors{theme().info, theme().warnF, theme().confF, theme().aliveF};
+    QColor background = colors[side % colors.size()];
+    background.setAlphaF(0.16F);
+    return background;
 }
 
 }  // namespace
 
-void paintSides(QPainter& painter, const MapScene& scene) {
-    const auto& sides = scene.model.frame().links->sides;
-    if (sides.empty() || !scene.ring()) {
+void paintPartitionGroups(QPainter& painter, const MapScene& scene) {
+    const auto& sides = scene.model.frame().links->groups;
+    if (sides.empty() || !scene.isRing()) {
         return;
     }
-    const double reach =
+    const double radius =
         std::min(scene.radius() + 12, std::max(scene.radius() + 3, scene.pitch() / 2));
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     for (int node = 0; node < scene.count(); ++node) {
         const auto index = static_cast<std::size_t>(node);
-        painter.setBrush(sideGround(index < sides.size() ? sides[index] : 0));
-        painter.drawEllipse(scene.at(node), reach, reach);
+        painter.setBrush(groupColor(index < sides.size() ? sides[index] : 0));
+        painter.drawEllipse(scene.at(node), radius, radius);
     }
 }
 
 void paintCuts(QPainter& painter, const MapScene& scene) {
     const sim::LabLinks& links = *scene.model.frame().links;
-    if (links.cutCount == 0 || links.cutCount > kMostDrawn) {
+    if (links.cutCount == 0 || links.cutCount > kMaxDrawnCuts) {
         return;
     }
     painter.setRenderHint(QPainter::Antialiasing);
@@ -82,7 +82,7 @@ void paintCuts(QPainter& painter, const MapScene& scene) {
         const int from = scene.indexOf(cut.from);
         const int to = scene.indexOf(cut.to);
         if (from >= 0 && to >= 0) {
-            paintCut(painter, chordOf(scene, from, to), cut.oneWay);
+            paintCut(painter, makeChord(scene, from, to), cut.oneWay);
         }
     }
 }

@@ -14,25 +14,26 @@ namespace {
 
 constexpr double kBend = 0.38;
 constexpr double kTail = 0.28;
-constexpr double kGrab = 10;
+constexpr double kHitRadius = 10;
 /// Whole ways are drawn while they can be told apart; each costs as much as fifty glyphs.
-constexpr std::size_t kMostWays = 24;
+constexpr std::size_t kMaxFullPaths = 24;
 /// Above that, tails are plain lines.
-constexpr std::size_t kMostSmooth = 120;
-constexpr int kWayPieces = 12;
-constexpr int kTailPieces = 4;
+constexpr std::size_t kMaxSmoothTails = 120;
+constexpr int kPathSegments = 12;
+constexpr int kTailSegments = 4;
 
-QColor faded(QColor colour, double opacity) {
-    colour.setAlphaF(static_cast<float>(opacity));
-    return colour;
+QColor faded(QColor color, double opacity) {
+    color.setAlphaF(static_cast<float>(opacity));
+    return color;
 }
 
-void drawPiece(QPainter& painter, const MapChord& chord, double from, double to, int pieces) {
-    std::array<QPointF, kWayPieces + 1> points;
-    for (int i = 0; i <= pieces; ++i) {
-        points[static_cast<std::size_t>(i)] = chord.at(from + (to - from) * i / pieces);
+void drawChordRange(QPainter& painter, const MapChord& chord, double from, double to,
+                    int segments) {
+    std::array<QPointF, kPathSegments + 1> points;
+    for (int i = 0; i <= segments; ++i) {
+        points[static_cast<std::size_t>(i)] = chord.at(from + (to - from) * i / segments);
     }
-    painter.drawPolyline(points.data(), pieces + 1);
+    painter.drawPolyline(points.data(), segments + 1);
 }
 
 /// Where a message was lost.
@@ -50,17 +51,17 @@ QPointF MapChord::at(double t) const {
 }
 
 double MapChord::angleAt(double t) const {
-    const QPointF way = (control - from) * (1 - t) + (to - control) * t;
-    return std::atan2(way.y(), way.x());
+    const QPointF tangent = (control - from) * (1 - t) + (to - control) * t;
+    return std::atan2(tangent.y(), tangent.x());
 }
 
-MapChord chordOf(const MapScene& scene, int from, int to) {
+MapChord makeChord(const MapScene& scene, int from, int to) {
     MapChord chord{scene.at(from), {}, scene.at(to)};
     const QPointF middle = (chord.from + chord.to) / 2;
     chord.control = middle;
-    if (scene.ring()) {
+    if (scene.isRing()) {
         // A quadratic curve goes half as far out as its control point.
-        chord.control += (scene.view.toView(scene.layout.centre()) - middle) * kBend;
+        chord.control += (scene.view.toView(scene.layout.center()) - middle) * kBend;
     }
     const double gap = scene.radius() + 2;
     const QPointF out = chord.control - chord.from;
@@ -74,63 +75,63 @@ MapChord chordOf(const MapScene& scene, int from, int to) {
     return chord;
 }
 
-void paintMessages(QPainter& painter, const MapScene& scene, MapStamps& stamps,
-                   const std::vector<ShownFlight>& flights) {
-    struct Drawn {
+void paintMessages(QPainter& painter, const MapScene& scene, MapSprites& stamps,
+                   const std::vector<VisibleFlight>& flights) {
+    struct DrawnMessage {
         MapChord chord;
-        MessageLook look;
-        double share;
+        MessageStyle style;
+        double progress;
         double cross;
     };
-    std::vector<Drawn> drawn;
+    std::vector<DrawnMessage> drawn;
     drawn.reserve(flights.size());
-    for (const ShownFlight& flight : flights) {
+    for (const VisibleFlight& flight : flights) {
         const int from = scene.indexOf(flight.message.from);
         const int to = scene.indexOf(flight.message.to);
         if (from >= 0 && to >= 0) {
-            drawn.push_back({chordOf(scene, from, to), lookOf(flight.message.kind), flight.progress,
-                             flight.cross});
+            drawn.push_back({makeChord(scene, from, to), messageStyle(flight.message.kind),
+                             flight.progress, flight.crossOpacity});
         }
     }
     painter.setBrush(Qt::NoBrush);
-    painter.setRenderHint(QPainter::Antialiasing, drawn.size() <= kMostSmooth);
-    if (drawn.size() <= kMostWays) {
-        for (const Drawn& message : drawn) {
-            painter.setPen(QPen(faded(messageColour(message.look), 0.2), 1));
-            drawPiece(painter, message.chord, 0, 1, kWayPieces);
+    painter.setRenderHint(QPainter::Antialiasing, drawn.size() <= kMaxSmoothTails);
+    if (drawn.size() <= kMaxFullPaths) {
+        for (const DrawnMessage& message : drawn) {
+            painter.setPen(QPen(faded(messageColor(message.style), 0.2), 1));
+            drawChordRange(painter, message.chord, 0, 1, kPathSegments);
         }
     }
-    const bool smooth = drawn.size() <= kMostSmooth;
-    for (const Drawn& message : drawn) {
+    const bool smooth = drawn.size() <= kMaxSmoothTails;
+    for (const DrawnMessage& message : drawn) {
         painter.setPen(
-            QPen(faded(messageColour(message.look), smooth ? 0.6 : 0.35), smooth ? 1.6 : 0));
-        drawPiece(painter, message.chord, std::max(0.0, message.share - kTail), message.share,
-                  scene.ring() && smooth ? kTailPieces : 1);
+            QPen(faded(messageColor(message.style), smooth ? 0.6 : 0.35), smooth ? 1.6 : 0));
+        drawChordRange(painter, message.chord, std::max(0.0, message.progress - kTail),
+                       message.progress, scene.isRing() && smooth ? kTailSegments : 1);
     }
-    const double size = scene.ring() && smooth ? 1 : scene.radius() >= 6 ? 0.75 : 0.55;
-    for (const Drawn& message : drawn) {
+    const double size = scene.isRing() && smooth ? 1 : scene.radius() >= 6 ? 0.75 : 0.55;
+    for (const DrawnMessage& message : drawn) {
         if (message.cross > 0) {
-            paintCross(painter, message.chord.at(message.share), size, message.cross);
+            paintCross(painter, message.chord.at(message.progress), size, message.cross);
             continue;
         }
-        stamps.drawMessage(painter, message.chord.at(message.share), message.look,
-                           message.chord.angleAt(message.share), size);
+        stamps.drawMessage(painter, message.chord.at(message.progress), message.style,
+                           message.chord.angleAt(message.progress), size);
     }
 }
 
-const ShownFlight* flightAt(const MapScene& scene, const std::vector<ShownFlight>& flights,
-                            const QPointF& pixel) {
-    const ShownFlight* nearest = nullptr;
-    double least = kGrab;
-    for (const ShownFlight& flight : flights) {
+const VisibleFlight* flightAt(const MapScene& scene, const std::vector<VisibleFlight>& flights,
+                              const QPointF& pixel) {
+    const VisibleFlight* nearest = nullptr;
+    double minimum = kHitRadius;
+    for (const VisibleFlight& flight : flights) {
         const int from = scene.indexOf(flight.message.from);
         const int to = scene.indexOf(flight.message.to);
         if (from < 0 || to < 0) {
             continue;
         }
-        const QPointF away = chordOf(scene, from, to).at(flight.progress) - pixel;
-        if (const double length = std::hypot(away.x(), away.y()); length < least) {
-            least = length;
+        const QPointF offset = makeChord(scene, from, to).at(flight.progress) - pixel;
+        if (const double length = std::hypot(offset.x(), offset.y()); length < minimum) {
+            minimum = length;
             nearest = &flight;
         }
     }

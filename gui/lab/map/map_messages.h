@@ -16,19 +16,19 @@ struct MapChord {
     QPointF control;
     QPointF to;
 
-    QPointF at(double share) const;
+    QPointF at(double fraction) const;
     /// Of flight there, in radians.
-    double angleAt(double share) const;
+    double angleAt(double fraction) const;
 };
 
-MapChord chordOf(const MapScene& scene, int from, int to);
+MapChord makeChord(const MapScene& scene, int from, int to);
 
 /// Ways, tails and glyphs of all flights.
-void paintMessages(QPainter& painter, const MapScene& scene, MapStamps& stamps,
-                   const std::vector<ShownFlight>& flights);
+void paintMessages(QPainter& painter, const MapScene& scene, MapSprites& stamps,
+                   const std::vector<VisibleFlight>& flights);
 
 /// The flight under the pointer, nullptr for none.
-const ShownFlight* flightAt(const MapScene& scene, const std::vector<ShownFlight>& flights,
-                            const QPointF& pixel);
+const VisibleFlight* flightAt(const MapScene& scene, const std::vector<VisibleFlight>& flights,
+                              const QPointF& pixel);
 
 }  // namespace swimscope::gui

@@ -11,15 +11,15 @@ namespace swimscope::gui {
 
 namespace {
 
-void paintGround(QPainter& painter, const MapScene& scene) {
+void paintBackground(QPainter& painter, const MapScene& scene) {
     painter.setRenderHint(QPainter::Antialiasing);
-    if (scene.ring() && scene.count() > 1) {
-        const double reach = scene.layout.ringRadius() * scene.view.scale();
+    if (scene.isRing() && scene.count() > 1) {
+        const double radius = scene.layout.ringRadius() * scene.view.scale();
         painter.setPen(QPen(theme().grid, 1));
         painter.setBrush(Qt::NoBrush);
-        painter.drawEllipse(scene.view.toView(scene.layout.centre()), reach, reach);
+        painter.drawEllipse(scene.view.toView(scene.layout.center()), radius, radius);
     }
-    paintSides(painter, scene);
+    paintPartitionGroups(painter, scene);
     painter.setFont(typeFont(TypeRole::Tiny));
     painter.setPen(theme().text3);
     for (const MapLayout::Title& title : scene.layout.titles()) {
@@ -29,27 +29,27 @@ void paintGround(QPainter& painter, const MapScene& scene) {
 
 }  // namespace
 
-bool MapNodesLayer::outdated(const MapScene& scene) const {
-    const bool namesMatter = scene.ring() || scene.labelled();
-    return m_whole || m_sides != scene.model.frame().links->sides || m_size != scene.size ||
+bool MapNodesLayer::needsFullRepaint(const MapScene& scene) const {
+    const bool namesMatter = scene.isRing() || scene.showsAllLabels();
+    return m_invalid || m_sides != scene.model.frame().links->groups || m_size != scene.size ||
            m_ratio != scene.devicePixelRatio || !(m_view == scene.view) ||
-           static_cast<int>(m_looks.size()) != scene.count() ||
+           static_cast<int>(m_styles.size()) != scene.count() ||
            (namesMatter &&
             (m_current != scene.model.current() || m_viewpoint != scene.model.frame().viewpoint));
 }
 
-void MapNodesLayer::compare(const std::vector<NodeLook>& looks) {
-    m_turned.clear();
-    for (std::size_t i = 0; looks.size() == m_looks.size() && i < looks.size(); ++i) {
-        if (looks[i].shape != m_looks[i].shape) {
-            m_turned.push_back(static_cast<int>(i));
+void MapNodesLayer::findChangedNodes(const std::vector<NodeStyle>& styles) {
+    m_changedNodes.clear();
+    for (std::size_t i = 0; styles.size() == m_styles.size() && i < styles.size(); ++i) {
+        if (styles[i].shape != m_styles[i].shape) {
+            m_changedNodes.push_back(static_cast<int>(i));
         }
     }
 }
 
-void MapNodesLayer::remember(const MapScene& scene) {
-    m_whole = false;
-    m_sides = scene.model.frame().links->sides;
+void MapNodesLayer::storeSceneState(const MapScene& scene) {
+    m_invalid = false;
+    m_sides = scene.model.frame().links->groups;
     m_size = scene.size;
     m_ratio = scene.devicePixelRatio;
     m_view = scene.view;
@@ -57,62 +57,63 @@ void MapNodesLayer::remember(const MapScene& scene) {
     m_viewpoint = scene.model.frame().viewpoint;
 }
 
-int MapNodesLayer::sync(const MapScene& scene, MapStamps& stamps) {
-    stamps.prepare(scene.radius(), scene.cell(), scene.devicePixelRatio, scene.ring());
-    std::vector<NodeLook> looks = scene.looks();
-    compare(looks);
-    const bool whole = outdated(scene);
-    if (!whole && looks == m_looks) {
+int MapNodesLayer::sync(const MapScene& scene, MapSprites& sprites) {
+    sprites.prepare(scene.radius(), scene.cell(), scene.devicePixelRatio, scene.isRing());
+    std::vector<NodeStyle> styles = scene.nodeStyles();
+    findChangedNodes(styles);
+    const bool fullRepaint = needsFullRepaint(scene);
+    if (!fullRepaint && styles == m_styles) {
         return 0;
     }
-    if (!whole && !scene.ring() && !scene.labelled()) {
-        return paintChanged(scene, stamps, looks);
+    if (!fullRepaint && !scene.isRing() && !scene.showsAllLabels()) {
+        return paintChanged(scene, sprites, styles);
     }
-    m_looks = std::move(looks);
-    remember(scene);
-    paintAll(scene, stamps);
+    m_styles = std::move(styles);
+    storeSceneState(scene);
+    paintAll(scene, sprites);
     return scene.count();
 }
 
-void MapNodesLayer::paintAll(const MapScene& scene, MapStamps& stamps) {
+void MapNodesLayer::paintAll(const MapScene& scene, MapSprites& sprites) {
     const QSize pixels = scene.size * scene.devicePixelRatio;
     if (m_pixmap.size() != pixels) {
         m_pixmap = QPixmap(pixels);
     }
     m_pixmap.setDevicePixelRatio(scene.devicePixelRatio);
     m_pixmap.fill(theme().surface);
-    m_labels.plan(scene, m_looks);
+    m_labels.layOut(scene, m_styles);
     QPainter painter(&m_pixmap);
-    paint(painter, scene, stamps);
+    paint(painter, scene, sprites);
 }
 
-void MapNodesLayer::paint(QPainter& painter, const MapScene& scene, MapStamps& stamps) const {
-    paintGround(painter, scene);
+void MapNodesLayer::paint(QPainter& painter, const MapScene& scene, MapSprites& sprites) const {
+    paintBackground(painter, scene);
     const double edge = scene.pitch() + scene.radius();
-    const QRectF sight = QRectF(QPointF(), QSizeF(scene.size)).adjusted(-edge, -edge, edge, edge);
+    const QRectF viewport =
+        QRectF(QPointF(), QSizeF(scene.size)).adjusted(-edge, -edge, edge, edge);
     for (int node = 0; node < scene.count(); ++node) {
         const QPointF at = scene.at(node);
-        if (sight.contains(at)) {
-            stamps.drawNode(painter, at, m_looks[static_cast<std::size_t>(node)]);
+        if (viewport.contains(at)) {
+            sprites.drawNode(painter, at, m_styles[static_cast<std::size_t>(node)]);
         }
     }
-    m_labels.paintStill(painter, scene);
+    m_labels.paintStatic(painter, scene);
 }
 
-int MapNodesLayer::paintChanged(const MapScene& scene, MapStamps& stamps,
-                                const std::vector<NodeLook>& looks) {
+int MapNodesLayer::paintChanged(const MapScene& scene, MapSprites& sprites,
+                                const std::vector<NodeStyle>& styles) {
     QPainter painter(&m_pixmap);
     int painted = 0;
     for (int node = 0; node < scene.count(); ++node) {
         const auto i = static_cast<std::size_t>(node);
-        if (looks[i] == m_looks[i]) {
+        if (styles[i] == m_styles[i]) {
             continue;
         }
-        const QPixmap& stamp = stamps.node(looks[i]);
+        const QPixmap& sprite = sprites.node(styles[i]);
         const QPointF at = scene.at(node);
-        painter.fillRect(stamps.placeOf(at, stamp), theme().surface);
-        stamps.draw(painter, at, stamp);
-        m_looks[i] = looks[i];
+        painter.fillRect(sprites.targetRect(at, sprite), theme().surface);
+        sprites.draw(painter, at, sprite);
+        m_styles[i] = styles[i];
         ++painted;
     }
     return painted;

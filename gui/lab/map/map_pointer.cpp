@@ -23,7 +23,7 @@ namespace swimscope::gui {
 namespace {
 
 /// A hand trembles by so much without meaning a drag.
-constexpr double kTremble = 4;
+constexpr double kDragThreshold = 4;
 constexpr double kLassoStep = 3;
 
 }  // namespace
@@ -36,21 +36,21 @@ MapPointer::MapPointer(LabMap& map, LabModel& model) : QObject(&map), m_map(map)
 bool MapPointer::eventFilter(QObject*, QEvent* event) {
     switch (event->type()) {
         case QEvent::MouseButtonPress:
-            press(static_cast<const QMouseEvent&>(*event));
+            handlePress(static_cast<const QMouseEvent&>(*event));
             return true;
         case QEvent::MouseMove:
-            move(static_cast<const QMouseEvent&>(*event).position());
+            handleMove(static_cast<const QMouseEvent&>(*event).position());
             return true;
         case QEvent::MouseButtonRelease:
-            m_at = static_cast<const QMouseEvent&>(*event).position();
+            m_lastPos = static_cast<const QMouseEvent&>(*event).position();
             endDrag(static_cast<const QMouseEvent&>(*event).modifiers());
             return true;
         case QEvent::MouseButtonDblClick: {
             const auto& click = static_cast<const QMouseEvent&>(*event);
-            const int node = m_map.nodeUnder(click.position());
+            const int node = m_map.nodeAt(click.position());
             if (click.button() == Qt::LeftButton && node >= 0) {
                 selectNode(node, /*add=*/false);
-                Q_EMIT m_map.detailsRequested(m_map.scene().hostOf(node));
+                Q_EMIT m_map.detailsRequested(m_map.scene().hostAt(node));
             }
             return true;
         }
@@ -64,14 +64,14 @@ bool MapPointer::eventFilter(QObject*, QEvent* event) {
         }
         case QEvent::Leave:
             m_tipSerial = 0;
-            m_map.hover(-1);
+            m_map.setHoveredNode(-1);
             return false;
         case QEvent::FocusOut:
             m_spaceHeld = false;
             return false;
         case QEvent::ToolTip: {
             const auto& help = static_cast<const QHelpEvent&>(*event);
-            showTip(help.pos(), help.globalPos());
+            showToolTip(help.pos(), help.globalPos());
             return true;
         }
         case QEvent::ContextMenu:
@@ -81,7 +81,7 @@ bool MapPointer::eventFilter(QObject*, QEvent* event) {
         case QEvent::KeyRelease: {
             const auto& key = static_cast<const QKeyEvent&>(*event);
             return key.key() == Qt::Key_Space && key.modifiers() == Qt::NoModifier &&
-                   holdSpace(event->type() == QEvent::KeyPress, key.isAutoRepeat());
+                   handleSpaceKey(event->type() == QEvent::KeyPress, key.isAutoRepeat());
         }
         default:
             return false;
@@ -90,31 +90,31 @@ bool MapPointer::eventFilter(QObject*, QEvent* event) {
 
 void MapPointer::paint(QPainter& painter) const {
     if (m_drag == Drag::Box) {
-        paintBand(painter, QRectF(m_pressed, m_at).normalized());
+        paintRubberBand(painter, QRectF(m_pressPos, m_lastPos).normalized());
     } else if (m_drag == Drag::Lasso) {
-        const auto inside = static_cast<int>(lassoed().size());
+        const auto inside = static_cast<int>(nodesInLasso().size());
         paintLasso(painter, m_lasso,
                    tr("%1 | %2 apart").arg(inside).arg(m_map.scene().count() - inside));
     }
 }
 
 /// Space with a drag pans; alone it starts and stops.
-bool MapPointer::holdSpace(bool held, bool isRepeat) {
+bool MapPointer::handleSpaceKey(bool isDown, bool isRepeat) {
     if (isRepeat) {
         return true;
     }
-    if (held) {
+    if (isDown) {
         m_spacePanned = false;
     } else if (m_spaceHeld && !m_spacePanned) {
-        m_model.request(m_model.frame().running ? sim::LabCommand(sim::Halt{})
-                                                : sim::LabCommand(sim::GoOn{}));
+        m_model.request(m_model.frame().running ? sim::LabCommand(sim::PausePlayback{})
+                                                : sim::LabCommand(sim::ResumePlayback{}));
     }
-    m_spaceHeld = held;
+    m_spaceHeld = isDown;
     return true;
 }
 
-void MapPointer::press(const QMouseEvent& event) {
-    m_pressed = m_at = event.position();
+void MapPointer::handlePress(const QMouseEvent& event) {
+    m_pressPos = m_lastPos = event.position();
     if (event.button() == Qt::MiddleButton || (event.button() == Qt::LeftButton && m_spaceHeld)) {
         m_drag = Drag::Pan;
         m_spacePanned = m_spaceHeld;
@@ -125,33 +125,33 @@ void MapPointer::press(const QMouseEvent& event) {
 }
 
 void MapPointer::beginDrag(const QPointF& pixel, Qt::KeyboardModifiers modifiers) {
-    if (m_map.partitioning() || (modifiers & Qt::ShiftModifier) != 0) {
+    if (m_map.isPartitioning() || (modifiers & Qt::ShiftModifier) != 0) {
         m_drag = Drag::Lasso;
         m_lasso = QPolygonF{{pixel}};
         return;
     }
     const bool add = (modifiers & Qt::ControlModifier) != 0;
-    const int node = m_map.nodeUnder(pixel);
+    const int node = m_map.nodeAt(pixel);
     if (node >= 0) {
         // What is said of a message gives way to what is said of a node.
         if (m_model.frame().inspection != nullptr) {
-            m_model.request(sim::Inspect{0});
+            m_model.request(sim::InspectPacket{0});
         }
         selectNode(node, add);
         return;
     }
-    if (const ShownFlight* flight = flightAt(m_map.scene(), m_map.flights().shown(), pixel)) {
-        m_model.request(sim::Inspect{flight->message.serial});
-        Q_EMIT m_map.messageChosen(flight->message.serial);
+    if (const VisibleFlight* flight = flightAt(m_map.scene(), m_map.flights().visible(), pixel)) {
+        m_model.request(sim::InspectPacket{flight->message.serial});
+        Q_EMIT m_map.messageSelected(flight->message.serial);
         return;
     }
     m_drag = Drag::Ready;
 }
 
-void MapPointer::move(const QPointF& pixel) {
+void MapPointer::handleMove(const QPointF& pixel) {
     switch (m_drag) {
         case Drag::Pan:
-            m_map.pan(pixel - m_at);
+            m_map.pan(pixel - m_lastPos);
             break;
         case Drag::Lasso:
             if (QLineF(m_lasso.last(), pixel).length() >= kLassoStep) {
@@ -159,15 +159,15 @@ void MapPointer::move(const QPointF& pixel) {
             }
             break;
         case Drag::Ready:
-            m_drag = QLineF(m_pressed, pixel).length() > kTremble ? Drag::Box : Drag::Ready;
+            m_drag = QLineF(m_pressPos, pixel).length() > kDragThreshold ? Drag::Box : Drag::Ready;
             break;
         case Drag::None:
-            hover(pixel);
+            updateHover(pixel);
             break;
         case Drag::Box:
             break;
     }
-    m_at = pixel;
+    m_lastPos = pixel;
     if (m_drag != Drag::None) {
         m_map.update();
     }
@@ -178,8 +178,8 @@ void MapPointer::endDrag(Qt::KeyboardModifiers modifiers) {
     const bool add = (modifiers & Qt::ControlModifier) != 0;
     switch (drag) {
         case Drag::Box:
-            selectInside(m_map.scene().layout.inside(
-                             m_map.scene().view.toLayout(QRectF(m_pressed, m_at).normalized())),
+            selectInside(m_map.scene().layout.nodesInside(m_map.scene().view.toLayout(
+                             QRectF(m_pressPos, m_lastPos).normalized())),
                          add);
             break;
         case Drag::Lasso:
@@ -189,7 +189,7 @@ void MapPointer::endDrag(Qt::KeyboardModifiers modifiers) {
             m_model.select({});
             break;
         case Drag::Pan:
-            m_map.setCursor(m_map.partitioning() ? Qt::CrossCursor : Qt::ArrowCursor);
+            m_map.setCursor(m_map.isPartitioning() ? Qt::CrossCursor : Qt::ArrowCursor);
             break;
         case Drag::None:
             return;
@@ -198,7 +198,7 @@ void MapPointer::endDrag(Qt::KeyboardModifiers modifiers) {
 }
 
 void MapPointer::selectNode(int node, bool add) {
-    const sim::HostId host = m_map.scene().hostOf(node);
+    const sim::HostId host = m_map.scene().hostAt(node);
     QList<sim::HostId> hosts = add ? m_model.selection() : QList<sim::HostId>{};
     if (!hosts.removeOne(host)) {
         hosts.append(host);
@@ -209,21 +209,21 @@ void MapPointer::selectNode(int node, bool add) {
 void MapPointer::selectInside(const std::vector<int>& nodes, bool add) {
     QList<sim::HostId> hosts = add ? m_model.selection() : QList<sim::HostId>{};
     for (const int node : nodes) {
-        hosts.append(m_map.scene().hostOf(node));
+        hosts.append(m_map.scene().hostAt(node));
     }
     m_model.select(hosts);
 }
 
-std::vector<int> MapPointer::lassoed() const {
+std::vector<int> MapPointer::nodesInLasso() const {
     QPolygonF inLayout;
     for (const QPointF& pixel : m_lasso) {
         inLayout << m_map.scene().view.toLayout(pixel);
     }
-    return m_map.scene().layout.inside(inLayout);
+    return m_map.scene().layout.nodesInside(inLayout);
 }
 
 void MapPointer::partitionInside() {
-    const std::vector<int> nodes = lassoed();
+    const std::vector<int> nodes = nodesInLasso();
     m_lasso.clear();
     m_map.setPartitioning(false);
     if (nodes.empty() || static_cast<int>(nodes.size()) == m_map.scene().count()) {
@@ -231,36 +231,36 @@ void MapPointer::partitionInside() {
     }
     std::vector<sim::HostId> group;
     for (const int node : nodes) {
-        group.push_back(m_map.scene().hostOf(node));
+        group.push_back(m_map.scene().hostAt(node));
     }
-    m_model.requestIntervention(sim::Partition{{group}});
+    m_model.requestFault(sim::Partition{{group}});
 }
 
-void MapPointer::hover(const QPointF& pixel) {
-    const int node = m_map.nodeUnder(pixel);
+void MapPointer::updateHover(const QPointF& pixel) {
+    const int node = m_map.nodeAt(pixel);
     const bool message =
-        node < 0 && flightAt(m_map.scene(), m_map.flights().shown(), pixel) != nullptr;
-    if (!m_map.partitioning()) {
+        node < 0 && flightAt(m_map.scene(), m_map.flights().visible(), pixel) != nullptr;
+    if (!m_map.isPartitioning()) {
         m_map.setCursor(node >= 0 || message ? Qt::PointingHandCursor : Qt::ArrowCursor);
     }
-    m_map.hover(node);
+    m_map.setHoveredNode(node);
 }
 
 /// What a message carries is known a moment after it was asked for.
 void MapPointer::onFrame() {
     const auto& inspection = m_model.frame().inspection;
     if (m_tipSerial != 0 && inspection && inspection->serial == m_tipSerial) {
-        showTip(m_map.mapFromGlobal(m_tipAt), m_tipAt);
+        showToolTip(m_map.mapFromGlobal(m_tipAt), m_tipAt);
         m_tipSerial = 0;
     }
 }
 
-void MapPointer::showTip(const QPoint& place, const QPoint& global) {
-    const int node = m_map.nodeUnder(place);
-    const ShownFlight* flight =
-        node < 0 ? flightAt(m_map.scene(), m_map.flights().shown(), place) : nullptr;
+void MapPointer::showToolTip(const QPoint& pos, const QPoint& global) {
+    const int node = m_map.nodeAt(pos);
+    const VisibleFlight* flight =
+        node < 0 ? flightAt(m_map.scene(), m_map.flights().visible(), pos) : nullptr;
     if (flight == nullptr) {
-        QToolTip::showText(global, TextFormat::toolTip(m_map.textOf(node)), &m_map);
+        QToolTip::showText(global, TextFormat::toolTip(m_map.nodeDescription(node)), &m_map);
         return;
     }
     // What it carries is known a moment later, when the engine has opened it.
@@ -269,19 +269,20 @@ void MapPointer::showTip(const QPoint& place, const QPoint& global) {
     if (serial != 0 && (inspection == nullptr || inspection->serial != serial)) {
         m_tipSerial = serial;
         m_tipAt = global;
-        m_model.request(sim::Inspect{serial});
+        m_model.request(sim::InspectPacket{serial});
     }
     QToolTip::showText(
-        global, TextFormat::toolTip(MapText::message(m_map.scene(), flight->message)), &m_map);
+        global, TextFormat::toolTip(MapText::describeMessage(m_map.scene(), flight->message)),
+        &m_map);
 }
 
 void MapPointer::openMenu(const QContextMenuEvent& event) {
-    const int node = m_map.nodeUnder(event.pos());
-    if (node >= 0 && !m_model.selection().contains(m_map.scene().hostOf(node))) {
+    const int node = m_map.nodeAt(event.pos());
+    if (node >= 0 && !m_model.selection().contains(m_map.scene().hostAt(node))) {
         selectNode(node, /*add=*/false);
     }
-    const ShownFlight* flight =
-        node < 0 ? flightAt(m_map.scene(), m_map.flights().shown(), event.pos()) : nullptr;
+    const VisibleFlight* flight =
+        node < 0 ? flightAt(m_map.scene(), m_map.flights().visible(), event.pos()) : nullptr;
     if (flight != nullptr) {
         openMessageMenu(flight->message.serial, event.globalPos());
     } else {
@@ -298,21 +299,21 @@ void MapPointer::openMessageMenu(std::uint64_t serial, const QPoint& global) {
     menu->setObjectName(QStringLiteral("mapMessageMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
-    const auto add = [&](const QString& words, const sim::LabCommand& command) {
-        QAction* action = menu->addAction(words);
+    const auto add = [&](const QString& text, const sim::LabCommand& command) {
+        QAction* action = menu->addAction(text);
         action->setEnabled(serial != 0);
         action->setToolTip(serial != 0 ? QString()
                                        : tr("A piece of a stream: TCP would send it again."));
         connect(action, &QAction::triggered, this, [this, command] { m_model.request(command); });
     };
     const auto delay = [&](std::chrono::milliseconds by) {
-        return sim::InterventionRun{sim::DelayMessage{serial, by}};
+        return sim::ApplyAction{sim::DelayMessage{serial, by}};
     };
-    add(tr("Drop this message"), sim::InterventionRun{sim::DropMessage{serial}});
+    add(tr("Drop this message"), sim::ApplyAction{sim::DropMessage{serial}});
     add(tr("Delay by 100 ms"), delay(std::chrono::milliseconds(100)));
     add(tr("Delay by 1 s"), delay(std::chrono::seconds(1)));
     menu->addSeparator();
-    add(tr("Show what it carries"), sim::Inspect{serial});
+    add(tr("Show what it carries"), sim::InspectPacket{serial});
     menu->popup(global);
 }
 

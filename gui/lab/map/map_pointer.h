@@ -32,17 +32,17 @@ protected:
 private:
     enum class Drag { None, Ready, Box, Lasso, Pan };
 
-    void press(const QMouseEvent& event);
+    void handlePress(const QMouseEvent& event);
     void beginDrag(const QPointF& pixel, Qt::KeyboardModifiers modifiers);
-    void move(const QPointF& pixel);
+    void handleMove(const QPointF& pixel);
     void endDrag(Qt::KeyboardModifiers modifiers);
-    bool holdSpace(bool held, bool isRepeat);
+    bool handleSpaceKey(bool isDown, bool isRepeat);
     void selectNode(int node, bool add);
     void selectInside(const std::vector<int>& nodes, bool add);
     void partitionInside();
-    std::vector<int> lassoed() const;
-    void hover(const QPointF& pixel);
-    void showTip(const QPoint& place, const QPoint& global);
+    std::vector<int> nodesInLasso() const;
+    void updateHover(const QPointF& pixel);
+    void showToolTip(const QPoint& pos, const QPoint& global);
     void onFrame();
     void openMenu(const QContextMenuEvent& event);
     void openMessageMenu(std::uint64_t serial, const QPoint& global);
@@ -50,8 +50,8 @@ private:
     LabMap& m_map;
     LabModel& m_model;
     Drag m_drag = Drag::None;
-    QPointF m_pressed;
-    QPointF m_at;
+    QPointF m_pressPos;
+    QPointF m_lastPos;
     QPolygonF m_lasso;
     bool m_spaceHeld = false;
     bool m_spacePanned = false;

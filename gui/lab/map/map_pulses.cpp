@@ -11,46 +11,46 @@ namespace {
 
 constexpr double kGrowth = 8;
 
-QColor pulseColour(NodeLook::Shape shape) {
-    const StateColours colours = coloursOf(shape);
-    const bool hollow = shape == NodeLook::Shape::Left || shape == NodeLook::Shape::Unknown;
-    return hollow ? colours.outline : colours.fill;
+QColor rippleColor(NodeStyle::Shape shape) {
+    const StateColors colors = stateColors(shape);
+    const bool hollow = shape == NodeStyle::Shape::Left || shape == NodeStyle::Shape::Unknown;
+    return hollow ? colors.outline : colors.fill;
 }
 
 }  // namespace
 
-bool MapPulses::look(bool truth, sim::HostId viewpoint) {
-    const bool same = truth == m_truth && viewpoint == m_viewpoint;
-    m_truth = truth;
+bool MapRipples::setViewpoint(bool showActualState, sim::HostId viewpoint) {
+    const bool same = showActualState == m_showActualState && viewpoint == m_viewpoint;
+    m_showActualState = showActualState;
     m_viewpoint = viewpoint;
     return same;
 }
 
-void MapPulses::add(const std::vector<int>& nodes, double wall) {
+void MapRipples::add(const std::vector<int>& nodes, double wallMs) {
     for (const int node : nodes) {
-        if (m_pulses.size() < kMost) {
-            m_pulses.push_back({node, wall});
+        if (m_ripples.size() < kMaxRipples) {
+            m_ripples.push_back({node, wallMs});
         }
     }
 }
 
-void MapPulses::paint(QPainter& painter, const MapScene& scene, double wall) {
-    m_pulses.erase(std::remove_if(m_pulses.begin(), m_pulses.end(),
-                                  [&](const Pulse& pulse) {
-                                      return wall >= pulse.begin + kLength ||
-                                             pulse.node >= scene.count();
-                                  }),
-                   m_pulses.end());
+void MapRipples::paint(QPainter& painter, const MapScene& scene, double wallMs) {
+    m_ripples.erase(std::remove_if(m_ripples.begin(), m_ripples.end(),
+                                   [&](const Ripple& ripple) {
+                                       return wallMs >= ripple.begin + kDurationMs ||
+                                              ripple.node >= scene.count();
+                                   }),
+                    m_ripples.end());
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setBrush(Qt::NoBrush);
-    for (const Pulse& pulse : m_pulses) {
-        const double gone = std::clamp((wall - pulse.begin) / kLength, 0.0, 1.0);
-        const double eased = 1 - (1 - gone) * (1 - gone);
-        QColor colour = pulseColour(scene.look(pulse.node).shape);
-        colour.setAlphaF(static_cast<float>(1 - gone));
-        const double reach = scene.radius() + 2 + kGrowth * eased;
-        painter.setPen(QPen(colour, 2));
-        painter.drawEllipse(scene.at(pulse.node), reach, reach);
+    for (const Ripple& ripple : m_ripples) {
+        const double progress = std::clamp((wallMs - ripple.begin) / kDurationMs, 0.0, 1.0);
+        const double eased = 1 - (1 - progress) * (1 - progress);
+        QColor color = rippleColor(scene.nodeStyle(ripple.node).shape);
+        color.setAlphaF(static_cast<float>(1 - progress));
+        const double radius = scene.radius() + 2 + kGrowth * eased;
+        painter.setPen(QPen(color, 2));
+        painter.drawEllipse(scene.at(ripple.node), radius, radius);
     }
 }
 

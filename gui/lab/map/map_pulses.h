@@ -9,29 +9,29 @@ class QPainter;
 namespace swimscope::gui {
 
 /// A ring that grows and fades around a node whose state has changed, so that an eye finds it.
-class MapPulses {
+class MapRipples {
 public:
     /// Milliseconds of real time.
-    static constexpr double kLength = 400;
+    static constexpr double kDurationMs = 400;
     /// When more change at once, nobody could follow.
-    static constexpr std::size_t kMost = 60;
+    static constexpr std::size_t kMaxRipples = 60;
 
     /// From here on by the truth or by what `viewpoint` believes; false when that is another way of
     /// looking than before.
-    bool look(bool truth, sim::HostId viewpoint);
-    void add(const std::vector<int>& nodes, double wall);
-    void clear() { m_pulses.clear(); }
-    bool empty() const { return m_pulses.empty(); }
-    void paint(QPainter& painter, const MapScene& scene, double wall);
+    bool setViewpoint(bool showActualState, sim::HostId viewpoint);
+    void add(const std::vector<int>& nodes, double wallMs);
+    void clear() { m_ripples.clear(); }
+    bool empty() const { return m_ripples.empty(); }
+    void paint(QPainter& painter, const MapScene& scene, double wallMs);
 
 private:
-    struct Pulse {
+    struct Ripple {
         int node = -1;
         double begin = 0;
     };
 
-    std::vector<Pulse> m_pulses;
-    bool m_truth = false;
+    std::vector<Ripple> m_ripples;
+    bool m_showActualState = false;
     sim::HostId m_viewpoint = sim::kNoHost;
 };
 

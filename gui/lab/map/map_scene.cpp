@@ -6,122 +6,124 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr double kLargestRing = 18;
-constexpr double kLargestCell = 14;
+constexpr double kMaxRingNodeRadius = 18;
+constexpr double kMaxGridNodeRadius = 14;
 /// A name fits below a node of a grid.
-constexpr double kLabelledPitch = 68;
+constexpr double kMinLabeledPitch = 68;
 
-NodeLook::Shape shapeOfTruth(sim::LabTruth truth) {
-    switch (truth) {
-        case sim::LabTruth::NotStarted:
-            return NodeLook::Shape::Unknown;
-        case sim::LabTruth::Killed:
-            return NodeLook::Shape::Dead;
-        case sim::LabTruth::Left:
-            return NodeLook::Shape::Left;
-        case sim::LabTruth::Running:
-        case sim::LabTruth::Paused:
-        case sim::LabTruth::Slow:
-        case sim::LabTruth::CutOff:
+NodeStyle::Shape shapeForActualState(sim::HostStatus actual) {
+    switch (actual) {
+        case sim::HostStatus::NotStarted:
+            return NodeStyle::Shape::Unknown;
+        case sim::HostStatus::Killed:
+            return NodeStyle::Shape::Dead;
+        case sim::HostStatus::Left:
+            return NodeStyle::Shape::Left;
+        case sim::HostStatus::Running:
+        case sim::HostStatus::Paused:
+        case sim::HostStatus::Slow:
+        case sim::HostStatus::Isolated:
             break;
     }
-    return NodeLook::Shape::Alive;
+    return NodeStyle::Shape::Alive;
 }
 
 /// Only on who is held for alive: a doubt is mark enough.
-NodeLook::Mark markOf(sim::LabTruth truth, NodeLook::Shape shape) {
-    if (shape != NodeLook::Shape::Alive) {
-        return NodeLook::Mark::None;
+NodeStyle::Mark markForActualState(sim::HostStatus actual, NodeStyle::Shape shape) {
+    if (shape != NodeStyle::Shape::Alive) {
+        return NodeStyle::Mark::None;
     }
-    switch (truth) {
-        case sim::LabTruth::Paused:
-            return NodeLook::Mark::Paused;
-        case sim::LabTruth::CutOff:
-            return NodeLook::Mark::CutOff;
-        case sim::LabTruth::Slow:
-            return NodeLook::Mark::Slow;
-        case sim::LabTruth::Killed:
-        case sim::LabTruth::Left:
+    switch (actual) {
+        case sim::HostStatus::Paused:
+            return NodeStyle::Mark::Paused;
+        case sim::HostStatus::Isolated:
+            return NodeStyle::Mark::CutOff;
+        case sim::HostStatus::Slow:
+            return NodeStyle::Mark::Slow;
+        case sim::HostStatus::Killed:
+        case sim::HostStatus::Left:
             // The news has not come yet.
-            return NodeLook::Mark::Gone;
-        case sim::LabTruth::NotStarted:
-        case sim::LabTruth::Running:
+            return NodeStyle::Mark::Gone;
+        case sim::HostStatus::NotStarted:
+        case sim::HostStatus::Running:
             break;
     }
-    return NodeLook::Mark::None;
+    return NodeStyle::Mark::None;
 }
 
 }  // namespace
 
-std::uint16_t NodeLook::key() const {
+std::uint16_t NodeStyle::key() const {
     const unsigned bits = static_cast<unsigned>(shape) | static_cast<unsigned>(mark) << 3 |
                           static_cast<unsigned>(pip) << 6 | (selected ? 1U << 8 : 0U) |
-                          (outside ? 1U << 9 : 0U);
+                          (isExternal ? 1U << 9 : 0U);
     return static_cast<std::uint16_t>(bits);
 }
 
-void HeardTally::follow(const sim::LabFrame& frame, sim::HostId subject) {
-    if (frame.beliefs == m_beliefs && subject == m_subject && m_pips.size() == frame.nodes.size()) {
+void SuspicionTally::update(const sim::LabFrame& frame, sim::HostId subject) {
+    if (frame.reportedStates == m_reportedStates && subject == m_subject &&
+        m_pips.size() == frame.nodes.size()) {
         return;
     }
-    m_beliefs = frame.beliefs;
+    m_reportedStates = frame.reportedStates;
     m_subject = subject;
-    m_pips.assign(frame.nodes.size(), NodeLook::Pip::None);
-    m_suspecting = 0;
-    m_burying = 0;
-    if (m_beliefs == nullptr || subject == sim::kNoHost) {
+    m_pips.assign(frame.nodes.size(), NodeStyle::Pip::None);
+    m_suspectCount = 0;
+    m_deadCount = 0;
+    if (m_reportedStates == nullptr || subject == sim::kNoHost) {
         return;
     }
-    for (const sim::LabBelief& belief : *m_beliefs) {
-        const bool counts = belief.subject == subject && belief.observer != sim::kNoHost &&
-                            belief.observer <= m_pips.size();
-        const bool suspect = belief.state == swim::State::Suspect;
-        if (!counts || (!suspect && belief.state != swim::State::Dead)) {
+    for (const sim::LabReportedState& report : *m_reportedStates) {
+        const bool counts = report.subject == subject && report.observer != sim::kNoHost &&
+                            report.observer <= m_pips.size();
+        const bool suspect = report.state == swim::State::Suspect;
+        if (!counts || (!suspect && report.state != swim::State::Dead)) {
             continue;
         }
-        m_pips[belief.observer - 1] = suspect ? NodeLook::Pip::Suspect : NodeLook::Pip::Dead;
-        ++(suspect ? m_suspecting : m_burying);
+        m_pips[report.observer - 1] = suspect ? NodeStyle::Pip::Suspect : NodeStyle::Pip::Dead;
+        ++(suspect ? m_suspectCount : m_deadCount);
     }
 }
 
 double MapScene::radius() const {
-    const double wanted = layout.radius() * view.scale();
-    return ring() ? std::clamp(wanted, 1.5, std::max(layout.radius(), kLargestRing))
-                  : std::clamp(wanted, 1.0, kLargestCell);
+    const double scaledRadius = layout.radius() * view.scale();
+    return isRing() ? std::clamp(scaledRadius, 1.5, std::max(layout.radius(), kMaxRingNodeRadius))
+                    : std::clamp(scaledRadius, 1.0, kMaxGridNodeRadius);
 }
 
-bool MapScene::labelled() const {
-    return ring() ? count() <= MapLayout::kMostLabelled || pitch() > 2 * kLabelledPitch / 3
-                  : pitch() >= kLabelledPitch;
+bool MapScene::showsAllLabels() const {
+    return isRing() ? count() <= MapLayout::kMaxLabeledNodes || pitch() > 2 * kMinLabeledPitch / 3
+                    : pitch() >= kMinLabeledPitch;
 }
 
 int MapScene::indexOf(sim::HostId host) const {
-    const bool there = host != sim::kNoHost && static_cast<int>(host) <= count();
-    return there ? static_cast<int>(host) - 1 : -1;
+    const bool isValid = host != sim::kNoHost && static_cast<int>(host) <= count();
+    return isValid ? static_cast<int>(host) - 1 : -1;
 }
 
-const sim::LabDissemination* MapScene::news() const {
-    const auto& news = model.frame().dissemination;
-    const bool spreads =
-        news != nullptr && !news->looking && !news->missing && !news->over && news->members > 0;
-    return spreads ? news.get() : nullptr;
+const sim::LabDissemination* MapScene::trackedGossip() const {
+    const auto& gossip = model.frame().dissemination;
+    const bool spreads = gossip != nullptr && !gossip->searchProgress && !gossip->notFound &&
+                         !gossip->finished && gossip->members > 0;
+    return spreads ? gossip.get() : nullptr;
 }
 
-NodeLook MapScene::look(int index) const {
-    const sim::LabNode& shown = node(index);
-    NodeLook look;
-    look.shape = truth ? shapeOfTruth(shown.truth) : model.stateOf(shown);
-    look.mark = markOf(shown.truth, look.shape);
-    look.pip = heard.of(static_cast<std::size_t>(index));
-    look.outside = shown.outside;
-    look.truth = shown.truth;
-    return look;
+NodeStyle MapScene::nodeStyle(int index) const {
+    const sim::LabNode& labNode = node(index);
+    NodeStyle style;
+    style.shape =
+        showActualState ? shapeForActualState(labNode.truth) : model.displayState(labNode);
+    style.mark = markForActualState(labNode.truth, style.shape);
+    style.pip = tally.pipAt(static_cast<std::size_t>(index));
+    style.isExternal = labNode.external;
+    style.actualState = labNode.truth;
+    return style;
 }
 
-std::vector<NodeLook> MapScene::looks() const {
-    std::vector<NodeLook> all(static_cast<std::size_t>(count()));
+std::vector<NodeStyle> MapScene::nodeStyles() const {
+    std::vector<NodeStyle> all(static_cast<std::size_t>(count()));
     for (int i = 0; i < count(); ++i) {
-        all[static_cast<std::size_t>(i)] = look(i);
+        all[static_cast<std::size_t>(i)] = nodeStyle(i);
     }
     for (const sim::HostId host : model.selection()) {
         if (const int i = indexOf(host); i >= 0) {
@@ -131,9 +133,9 @@ std::vector<NodeLook> MapScene::looks() const {
     return all;
 }
 
-const sim::LabSuspicion* shownSuspicion(const MapScene& scene, int index) {
+const sim::LabSuspicion* visibleSuspicion(const MapScene& scene, int index) {
     const sim::LabNode& node = scene.node(index);
-    const bool suspected = node.belief == swim::State::Suspect || node.against[1] > 0;
+    const bool suspected = node.reportedState == swim::State::Suspect || node.stateCounts[1] > 0;
     return node.suspicion && suspected && node.suspicion->deadline > scene.model.frame().now
                ? &*node.suspicion
                : nullptr;

@@ -13,7 +13,7 @@
 namespace swimscope::gui {
 
 /// How a node looks, in few enough bits to be compared and to name a stamp.
-class NodeLook {
+class NodeStyle {
 public:
     using Shape = MemberState;
     /// What is truly the matter with it, drawn into the shape.
@@ -24,33 +24,33 @@ public:
     Mark mark = Mark::None;
     Pip pip = Pip::None;
     bool selected = false;
-    bool outside = false;
+    bool isExternal = false;
     /// Said beside it, also where nothing is drawn of it.
-    sim::LabTruth truth = sim::LabTruth::Running;
+    sim::HostStatus actualState = sim::HostStatus::Running;
 
-    bool operator==(const NodeLook&) const = default;
+    bool operator==(const NodeStyle&) const = default;
     std::uint16_t key() const;
     /// Worth a label among many.
-    bool quiet() const { return shape == Shape::Alive && mark == Mark::None && !selected; }
+    bool isUnremarkable() const { return shape == Shape::Alive && mark == Mark::None && !selected; }
 };
 
 /// Which nodes hold the selected one for suspect or dead.
-class HeardTally {
+class SuspicionTally {
 public:
     /// Looks again only when the beliefs or the subject are others.
-    void follow(const sim::LabFrame& frame, sim::HostId subject);
-    NodeLook::Pip of(std::size_t node) const {
-        return node < m_pips.size() ? m_pips[node] : NodeLook::Pip::None;
+    void update(const sim::LabFrame& frame, sim::HostId subject);
+    NodeStyle::Pip pipAt(std::size_t node) const {
+        return node < m_pips.size() ? m_pips[node] : NodeStyle::Pip::None;
     }
-    int suspecting() const { return m_suspecting; }
-    int burying() const { return m_burying; }
+    int suspectCount() const { return m_suspectCount; }
+    int deadCount() const { return m_deadCount; }
 
 private:
-    std::shared_ptr<const std::vector<sim::LabBelief>> m_beliefs;
+    std::shared_ptr<const std::vector<sim::LabReportedState>> m_reportedStates;
     sim::HostId m_subject = sim::kNoHost;
-    std::vector<NodeLook::Pip> m_pips;
-    int m_suspecting = 0;
-    int m_burying = 0;
+    std::vector<NodeStyle::Pip> m_pips;
+    int m_suspectCount = 0;
+    int m_deadCount = 0;
 };
 
 /// What all painters of a map share. Nodes are numbered from 0, as in the frame.
@@ -63,12 +63,12 @@ struct MapScene {
     QSize size;
     double devicePixelRatio = 1;
     /// By the truth instead of the viewpoint's belief.
-    bool truth = false;
+    bool showActualState = false;
     bool focused = false;
     int hovered = -1;
-    HeardTally heard;
+    SuspicionTally tally;
 
-    bool ring() const { return layout.shape() == MapShape::Ring; }
+    bool isRing() const { return layout.shape() == MapShape::Ring; }
     /// A frame with fewer nodes may have come before the layout has heard of it.
     int count() const {
         return std::min(layout.count(), static_cast<int>(model.frame().nodes.size()));
@@ -81,21 +81,21 @@ struct MapScene {
     /// What a node of a grid has for itself on the screen.
     double cell() const { return layout.cell() * view.scale(); }
     /// Every node has its name beside it.
-    bool labelled() const;
+    bool showsAllLabels() const;
     const sim::LabNode& node(int index) const {
         return model.frame().nodes[static_cast<std::size_t>(index)];
     }
     /// -1 for who is not there.
     int indexOf(sim::HostId host) const;
-    sim::HostId hostOf(int index) const { return static_cast<sim::HostId>(index + 1); }
-    NodeLook look(int index) const;
+    sim::HostId hostAt(int index) const { return static_cast<sim::HostId>(index + 1); }
+    NodeStyle nodeStyle(int index) const;
     /// What is being followed while it spreads; null for nothing.
-    const sim::LabDissemination* news() const;
+    const sim::LabDissemination* trackedGossip() const;
     /// The looks of all nodes; selected ones are those of the model.
-    std::vector<NodeLook> looks() const;
+    std::vector<NodeStyle> nodeStyles() const;
 };
 
 /// The suspicion that the map shows of a node, null when there is none to show.
-const sim::LabSuspicion* shownSuspicion(const MapScene& scene, int index);
+const sim::LabSuspicion* visibleSuspicion(const MapScene& scene, int index);
 
 }  // namespace swimscope::gui

@@ -12,19 +12,19 @@ int clampedCell(double offset, double cell, int count) {
     return std::clamp(static_cast<int>(std::floor(offset / cell)), 0, count - 1);
 }
 
-double lengthOf(const QPointF& way) {
-    return std::hypot(way.x(), way.y());
+double vectorLength(const QPointF& dir) {
+    return std::hypot(dir.x(), dir.y());
 }
 
-QPointF directionOf(MapLayout::Way way) {
-    switch (way) {
-        case MapLayout::Way::Left:
+QPointF unitVector(MapLayout::Direction dir) {
+    switch (dir) {
+        case MapLayout::Direction::Left:
             return {-1, 0};
-        case MapLayout::Way::Right:
+        case MapLayout::Direction::Right:
             return {1, 0};
-        case MapLayout::Way::Up:
+        case MapLayout::Direction::Up:
             return {0, -1};
-        case MapLayout::Way::Down:
+        case MapLayout::Direction::Down:
             break;
     }
     return {0, 1};
@@ -33,76 +33,76 @@ QPointF directionOf(MapLayout::Way way) {
 }  // namespace
 
 void MapLayout::fillGrid() {
-    m_cell = std::max(m_pitch, 2.0);
+    m_gridCellSize = std::max(m_pitch, 2.0);
     m_extent = QRectF();
-    if (!m_at.empty()) {
-        QPointF least = m_at.front();
-        QPointF most = m_at.front();
-        for (const QPointF& place : m_at) {
-            least = {std::min(least.x(), place.x()), std::min(least.y(), place.y())};
-            most = {std::max(most.x(), place.x()), std::max(most.y(), place.y())};
+    if (!m_positions.empty()) {
+        QPointF minimum = m_positions.front();
+        QPointF maximum = m_positions.front();
+        for (const QPointF& pos : m_positions) {
+            minimum = {std::min(minimum.x(), pos.x()), std::min(minimum.y(), pos.y())};
+            maximum = {std::max(maximum.x(), pos.x()), std::max(maximum.y(), pos.y())};
         }
-        m_extent = QRectF(least, most);
+        m_extent = QRectF(minimum, maximum);
     }
-    m_columns = static_cast<int>(m_extent.width() / m_cell) + 1;
-    m_rows = static_cast<int>(m_extent.height() / m_cell) + 1;
-    m_begins.assign(static_cast<std::size_t>(m_columns * m_rows) + 1, 0);
-    for (const QPointF& place : m_at) {
-        ++m_begins[cellOf(place) + 1];
+    m_columns = static_cast<int>(m_extent.width() / m_gridCellSize) + 1;
+    m_rows = static_cast<int>(m_extent.height() / m_gridCellSize) + 1;
+    m_cellStarts.assign(static_cast<std::size_t>(m_columns * m_rows) + 1, 0);
+    for (const QPointF& pos : m_positions) {
+        ++m_cellStarts[cellIndex(pos) + 1];
     }
-    for (std::size_t i = 1; i < m_begins.size(); ++i) {
-        m_begins[i] += m_begins[i - 1];
+    for (std::size_t i = 1; i < m_cellStarts.size(); ++i) {
+        m_cellStarts[i] += m_cellStarts[i - 1];
     }
-    std::vector<int> next(m_begins.begin(), m_begins.end() - 1);
-    m_sorted.resize(m_at.size());
-    for (std::size_t i = 0; i < m_at.size(); ++i) {
-        m_sorted[static_cast<std::size_t>(next[cellOf(m_at[i])]++)] = static_cast<int>(i);
+    std::vector<int> next(m_cellStarts.begin(), m_cellStarts.end() - 1);
+    m_sorted.resize(m_positions.size());
+    for (std::size_t i = 0; i < m_positions.size(); ++i) {
+        m_sorted[static_cast<std::size_t>(next[cellIndex(m_positions[i])]++)] = static_cast<int>(i);
     }
 }
 
-std::size_t MapLayout::cellOf(const QPointF& place) const {
-    const int column = clampedCell(place.x() - m_extent.left(), m_cell, m_columns);
-    const int row = clampedCell(place.y() - m_extent.top(), m_cell, m_rows);
+std::size_t MapLayout::cellIndex(const QPointF& pos) const {
+    const int column = clampedCell(pos.x() - m_extent.left(), m_gridCellSize, m_columns);
+    const int row = clampedCell(pos.y() - m_extent.top(), m_gridCellSize, m_rows);
     const int cell = row * m_columns + column;
     return static_cast<std::size_t>(cell);
 }
 
 template <typename Take>
-void MapLayout::eachNear(const QRectF& box, const Take& take) const {
-    if (m_at.empty()) {
+void MapLayout::forEachNear(const QRectF& box, const Take& visit) const {
+    if (m_positions.empty()) {
         return;
     }
-    const int left = clampedCell(box.left() - m_extent.left(), m_cell, m_columns);
-    const int right = clampedCell(box.right() - m_extent.left(), m_cell, m_columns);
-    const int top = clampedCell(box.top() - m_extent.top(), m_cell, m_rows);
-    const int bottom = clampedCell(box.bottom() - m_extent.top(), m_cell, m_rows);
+    const int left = clampedCell(box.left() - m_extent.left(), m_gridCellSize, m_columns);
+    const int right = clampedCell(box.right() - m_extent.left(), m_gridCellSize, m_columns);
+    const int top = clampedCell(box.top() - m_extent.top(), m_gridCellSize, m_rows);
+    const int bottom = clampedCell(box.bottom() - m_extent.top(), m_gridCellSize, m_rows);
     for (int row = top; row <= bottom; ++row) {
         const int rowStart = row * m_columns;
         const auto first = static_cast<std::size_t>(rowStart) + static_cast<std::size_t>(left);
         const auto last = static_cast<std::size_t>(rowStart) + static_cast<std::size_t>(right);
-        for (int i = m_begins[first]; i < m_begins[last + 1]; ++i) {
-            take(m_sorted[static_cast<std::size_t>(i)]);
+        for (int i = m_cellStarts[first]; i < m_cellStarts[last + 1]; ++i) {
+            visit(m_sorted[static_cast<std::size_t>(i)]);
         }
     }
 }
 
-int MapLayout::nodeAt(const QPointF& place, double slack) const {
+int MapLayout::nodeAt(const QPointF& pos, double slack) const {
     const double reach = m_radius + slack;
     int nearest = -1;
-    double least = reach;
-    eachNear(QRectF(place - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)), [&](int node) {
-        const double away = lengthOf(at(node) - place);
-        if (away <= least) {
-            least = away;
+    double minimum = reach;
+    forEachNear(QRectF(pos - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)), [&](int node) {
+        const double distance = vectorLength(at(node) - pos);
+        if (distance <= minimum) {
+            minimum = distance;
             nearest = node;
         }
     });
     return nearest;
 }
 
-std::vector<int> MapLayout::inside(const QRectF& box) const {
+std::vector<int> MapLayout::nodesInside(const QRectF& box) const {
     std::vector<int> found;
-    eachNear(box, [&](int node) {
+    forEachNear(box, [&](int node) {
         if (box.contains(at(node))) {
             found.push_back(node);
         }
@@ -111,9 +111,9 @@ std::vector<int> MapLayout::inside(const QRectF& box) const {
     return found;
 }
 
-std::vector<int> MapLayout::inside(const QPolygonF& lasso) const {
+std::vector<int> MapLayout::nodesInside(const QPolygonF& lasso) const {
     std::vector<int> found;
-    eachNear(lasso.boundingRect(), [&](int node) {
+    forEachNear(lasso.boundingRect(), [&](int node) {
         if (lasso.containsPoint(at(node), Qt::OddEvenFill)) {
             found.push_back(node);
         }
@@ -122,26 +122,27 @@ std::vector<int> MapLayout::inside(const QPolygonF& lasso) const {
     return found;
 }
 
-int MapLayout::neighbour(int node, Way way) const {
+int MapLayout::neighbor(int node, Direction dir) const {
     if (node < 0 || node >= count()) {
         return empty() ? -1 : 0;
     }
     if (m_shape == MapShape::Ring) {
-        const bool clockwise = way == Way::Right || way == Way::Down;
+        const bool clockwise = dir == Direction::Right || dir == Direction::Down;
         return (node + (clockwise ? 1 : count() - 1)) % count();
     }
-    const QPointF direction = directionOf(way);
+    const QPointF direction = unitVector(dir);
     const QPointF from = at(node);
     int best = node;
-    double least = std::numeric_limits<double>::max();
+    double minimum = std::numeric_limits<double>::max();
     // The nearest that lies more that way than aside; gaps between zones are a few cells wide.
     const double reach = 12 * m_pitch;
-    eachNear(QRectF(from - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)), [&](int other) {
+    forEachNear(QRectF(from - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)), [&](int other) {
         const QPointF step = at(other) - from;
         const double ahead = QPointF::dotProduct(step, direction);
-        const double aside = lengthOf(step - direction * ahead);
-        if (other != node && ahead > 0.3 * m_pitch && aside <= ahead && ahead + 2 * aside < least) {
-            least = ahead + 2 * aside;
+        const double aside = vectorLength(step - direction * ahead);
+        if (other != node && ahead > 0.3 * m_pitch && aside <= ahead &&
+            ahead + 2 * aside < minimum) {
+            minimum = ahead + 2 * aside;
             best = other;
         }
     });

@@ -11,7 +11,7 @@ namespace swimscope::gui {
 
 /// One node as a picture: painting a shape once and copying it is what lets ten thousand of them be
 /// drawn in a frame. Also of messages by direction and of timer arcs by their share.
-class MapStamps {
+class MapSprites {
 public:
     static constexpr int kDirections = 32;
     static constexpr int kArcSteps = 60;
@@ -21,25 +21,25 @@ public:
     /// Theme or zoom have changed.
     void clear();
 
-    const QPixmap& node(const NodeLook& look);
+    const QPixmap& node(const NodeStyle& style);
     /// `angle` in radians.
-    const QPixmap& message(MessageLook look, double angle, double size);
+    const QPixmap& message(MessageStyle style, double angle, double size);
     /// A timer ring of which `share` is left, from 0 to 1.
-    const QPixmap& arc(double share);
+    const QPixmap& arc(double fraction);
     /// The stamp around `centre`; the shape itself where a picture is made of shapes.
-    void drawNode(QPainter& painter, const QPointF& centre, const NodeLook& look);
-    void drawMessage(QPainter& painter, const QPointF& centre, MessageLook look, double angle,
+    void drawNode(QPainter& painter, const QPointF& center, const NodeStyle& style);
+    void drawMessage(QPainter& painter, const QPointF& center, MessageStyle style, double angle,
                      double size);
-    void drawArc(QPainter& painter, const QPointF& centre, double share);
+    void drawArc(QPainter& painter, const QPointF& center, double fraction);
     /// Around `centre`, on whole pixels, where copying is cheapest and nothing is blurred.
-    QRectF placeOf(const QPointF& centre, const QPixmap& stamp) const;
-    void draw(QPainter& painter, const QPointF& centre, const QPixmap& stamp) const;
+    QRectF targetRect(const QPointF& center, const QPixmap& sprite) const;
+    void draw(QPainter& painter, const QPointF& center, const QPixmap& sprite) const;
 
 private:
-    QPixmap blank(double side) const;
-    double sideOf(const NodeLook& look) const;
-    void paintWhole(QPainter& painter, const QRectF& room, const NodeLook& look) const;
-    void paintArc(QPainter& painter, const QPointF& centre, double share) const;
+    QPixmap makeBlankPixmap(double side) const;
+    double spriteSize(const NodeStyle& style) const;
+    void paintNodeSprite(QPainter& painter, const QRectF& area, const NodeStyle& style) const;
+    void paintArc(QPainter& painter, const QPointF& center, double fraction) const;
 
     double m_messageSize = 1;
     double m_radius = 0;
@@ -53,8 +53,8 @@ private:
 };
 
 /// The picture keeps shapes, as SVG does, and not pixels.
-bool paintsVectors(const QPainter& painter);
+bool isVectorPainter(const QPainter& painter);
 /// The shape alone, around the centre, with its mark and its pip.
-void paintNode(QPainter& painter, const QPointF& centre, double radius, const NodeLook& look);
+void paintNode(QPainter& painter, const QPointF& center, double radius, const NodeStyle& style);
 
 }  // namespace swimscope::gui

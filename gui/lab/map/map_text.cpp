@@ -15,8 +15,8 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kMostPartsShown = 6;
-constexpr int kMostFieldsShown = 5;
+constexpr int kMaxParts = 6;
+constexpr int kMaxFields = 5;
 
 std::optional<base::Instant> killedAt(const sim::LabFrame& frame, sim::HostId host) {
     if (frame.marks == nullptr) {
@@ -29,28 +29,28 @@ std::optional<base::Instant> killedAt(const sim::LabFrame& frame, sim::HostId ho
     return found == marks.rend() ? std::nullopt : std::optional(found->at);
 }
 
-bool couldHear(const sim::LabNode& node) {
-    return node.truth == sim::LabTruth::Running || node.truth == sim::LabTruth::Slow ||
-           node.truth == sim::LabTruth::Paused || node.truth == sim::LabTruth::CutOff;
+bool isProcessAlive(const sim::LabNode& node) {
+    return node.truth == sim::HostStatus::Running || node.truth == sim::HostStatus::Slow ||
+           node.truth == sim::HostStatus::Paused || node.truth == sim::HostStatus::Isolated;
 }
 
 }  // namespace
 
-QString MapText::truth(sim::LabTruth truth) {
-    switch (truth) {
-        case sim::LabTruth::NotStarted:
+QString MapText::actualState(sim::HostStatus state) {
+    switch (state) {
+        case sim::HostStatus::NotStarted:
             return tr("not started");
-        case sim::LabTruth::Running:
+        case sim::HostStatus::Running:
             return tr("running");
-        case sim::LabTruth::Killed:
+        case sim::HostStatus::Killed:
             return tr("killed");
-        case sim::LabTruth::Paused:
+        case sim::HostStatus::Paused:
             return tr("paused");
-        case sim::LabTruth::Slow:
+        case sim::HostStatus::Slow:
             return tr("slow");
-        case sim::LabTruth::Left:
+        case sim::HostStatus::Left:
             return tr("gone");
-        case sim::LabTruth::CutOff:
+        case sim::HostStatus::Isolated:
             break;
     }
     return tr("cut off");
@@ -61,7 +61,7 @@ QString MapText::seconds(base::Duration duration) {
 }
 
 QString MapText::countdown(const MapScene& scene, int index) {
-    const sim::LabSuspicion* suspicion = shownSuspicion(scene, index);
+    const sim::LabSuspicion* suspicion = visibleSuspicion(scene, index);
     return suspicion == nullptr
                ? QString()
                : tr("dead in %1").arg(seconds(suspicion->deadline - scene.model.frame().now));
@@ -69,29 +69,30 @@ QString MapText::countdown(const MapScene& scene, int index) {
 
 QString MapText::note(const MapScene& scene, int index) {
     const sim::LabNode& node = scene.node(index);
-    QStringList words;
+    QStringList parts;
     if (node.id == scene.model.frame().viewpoint) {
-        words << tr("viewpoint");
+        parts << tr("viewpoint");
     }
-    if (node.outside) {
-        words << tr("outside");
+    if (node.external) {
+        parts << tr("outside");
     }
-    if (node.truth == sim::LabTruth::Killed) {
+    if (node.truth == sim::HostStatus::Killed) {
         const auto at = killedAt(scene.model.frame(), node.id);
-        words << (at ? tr("killed at %1").arg(seconds(at->time_since_epoch())) : truth(node.truth));
-    } else if (node.truth != sim::LabTruth::Running) {
-        words << truth(node.truth);
+        parts << (at ? tr("killed at %1").arg(seconds(at->time_since_epoch()))
+                     : actualState(node.truth));
+    } else if (node.truth != sim::HostStatus::Running) {
+        parts << actualState(node.truth);
     }
-    return TextFormat::list(words);
+    return TextFormat::list(parts);
 }
 
 QString MapText::keys(const sim::LabFrame& frame, const sim::LabNode& node) {
-    if (node.keys.reads.empty() || !tellsKeys(frame)) {
+    if (node.keys.installed.empty() || !hasMultipleKeys(frame)) {
         return {};
     }
-    const QString written = QString::number(node.keys.writes);
+    const QString written = QString::number(node.keys.primary);
     QStringList read;
-    for (const std::uint32_t key : node.keys.reads) {
+    for (const std::uint32_t key : node.keys.installed) {
         read << QString::number(key);
     }
     if (read.size() == 1) {
@@ -101,33 +102,34 @@ QString MapText::keys(const sim::LabFrame& frame, const sim::LabNode& node) {
     return tr("writes with key %1, reads %2 and %3").arg(written, TextFormat::list(read), last);
 }
 
-QString MapText::sentence(const MapScene& scene, int index) {
+QString MapText::describeNode(const MapScene& scene, int index) {
     const sim::LabNode& node = scene.node(index);
-    QStringList words{scene.model.nodeName(node.id)};
-    words << TextFormat::stateWord(scene.model.stateOf(node));
-    if (node.truth != sim::LabTruth::Running) {
-        words << tr("truly %1").arg(truth(node.truth));
+    QStringList parts{scene.model.nodeName(node.id)};
+    parts << TextFormat::stateLabel(scene.model.displayState(node));
+    if (node.truth != sim::HostStatus::Running) {
+        parts << tr("truly %1").arg(actualState(node.truth));
     }
     if (node.id == scene.model.frame().viewpoint) {
-        words << tr("viewpoint");
+        parts << tr("viewpoint");
     }
     if (const QString left = countdown(scene, index); !left.isEmpty()) {
-        words << left;
+        parts << left;
     }
-    if (const QString held = keys(scene.model.frame(), node); !held.isEmpty()) {
-        words << held;
+    if (const QString keyText = keys(scene.model.frame(), node); !keyText.isEmpty()) {
+        parts << keyText;
     }
-    if (const QString links = FaultWords::inForceAt(scene.model, node.id); !links.isEmpty()) {
-        words << links;
+    if (const QString links = FaultFormatter::activeFaultsFor(scene.model, node.id);
+        !links.isEmpty()) {
+        parts << links;
     }
-    return TextFormat::list(words);
+    return TextFormat::list(parts);
 }
 
-QString MapText::message(const MapScene& scene, const sim::LabMessage& message) {
+QString MapText::describeMessage(const MapScene& scene, const sim::LabMessage& message) {
     const LabModel& model = scene.model;
     QStringList lines;
     lines << tr("%1: %2 \u2192 %3, %4")
-                 .arg(messageKindWord(message.kind), model.nodeName(message.from),
+                 .arg(messageKindLabel(message.kind), model.nodeName(message.from),
                       model.nodeName(message.to), TextFormat::size(message.size));
     lines << tr("sent at %1, under way for %2 ms")
                  .arg(seconds(message.sent.time_since_epoch()),
@@ -137,10 +139,10 @@ QString MapText::message(const MapScene& scene, const sim::LabMessage& message) 
     if (inspection == nullptr || message.serial == 0 || inspection->serial != message.serial) {
         return lines.join(QLatin1Char('\n'));
     }
-    for (std::size_t i = 0; i < inspection->parts.size() && i < kMostPartsShown; ++i) {
-        const sim::LabPart& part = inspection->parts[i];
+    for (std::size_t i = 0; i < inspection->parts.size() && i < kMaxParts; ++i) {
+        const sim::DecodedMessage& part = inspection->parts[i];
         QStringList fields;
-        for (std::size_t f = 0; f < part.fields.size() && f < kMostFieldsShown; ++f) {
+        for (std::size_t f = 0; f < part.fields.size() && f < kMaxFields; ++f) {
             const auto& [name, value] = part.fields[f];
             fields << engineText(name) + QLatin1Char(' ') + engineText(value);
         }
@@ -150,42 +152,42 @@ QString MapText::message(const MapScene& scene, const sim::LabMessage& message) 
     return lines.join(QLatin1Char('\n'));
 }
 
-QList<MapText::Heard> MapText::heard(const MapScene& scene) {
+QList<MapText::CountLine> MapText::countLines(const MapScene& scene) {
     const sim::LabFrame& frame = scene.model.frame();
     const sim::HostId subject = scene.model.current();
-    QList<Heard> lines;
-    if (const sim::LabDissemination* news = scene.news()) {
-        lines << Heard{
+    QList<CountLine> lines;
+    if (const sim::LabDissemination* gossip = scene.trackedGossip()) {
+        lines << CountLine{
             tr("have heard the news:"),
-            tr("%1 of %2").arg(QLocale().toString(news->know), QLocale().toString(news->members)),
+            tr("%1 of %2")
+                .arg(QLocale().toString(gossip->informed), QLocale().toString(gossip->members)),
             std::nullopt};
     }
-    if (scene.heard.suspecting() + scene.heard.burying() == 0) {
+    if (scene.tally.suspectCount() + scene.tally.deadCount() == 0) {
         return lines;
     }
-    int others = 0;
+    int peers = 0;
     for (const sim::LabNode& node : frame.nodes) {
-        others += node.id != subject && couldHear(node) ? 1 : 0;
+        peers += node.id != subject && isProcessAlive(node) ? 1 : 0;
     }
-    const auto add = [&](const QString& words, int count, swim::State state) {
+    const auto add = [&](const QString& parts, int count, swim::State state) {
         if (count > 0) {
             const QLocale locale;
-            lines << Heard{
-                words,
-                tr("%1 of %2")
-                    .arg(locale.toString(count), locale.toString(std::max(others, count))),
+            lines << CountLine{
+                parts,
+                tr("%1 of %2").arg(locale.toString(count), locale.toString(std::max(peers, count))),
                 state};
         }
     };
-    add(tr("heard the doubt:"), scene.heard.suspecting(), swim::State::Suspect);
-    add(tr("hold it dead:"), scene.heard.burying(), swim::State::Dead);
+    add(tr("heard the doubt:"), scene.tally.suspectCount(), swim::State::Suspect);
+    add(tr("hold it dead:"), scene.tally.deadCount(), swim::State::Dead);
     return lines;
 }
 
 QString MapText::summary(const MapScene& scene) {
     std::array<int, 5> counts{};
     for (int i = 0; i < scene.count(); ++i) {
-        ++counts[static_cast<std::size_t>(scene.look(i).shape)];
+        ++counts[static_cast<std::size_t>(scene.nodeStyle(i).shape)];
     }
     const QString nodes = tr("%1 nodes: %2 alive, %3 suspect, %4 dead, %5 left, %6 unknown")
                               .arg(scene.count())
@@ -194,7 +196,7 @@ QString MapText::summary(const MapScene& scene) {
                               .arg(counts[2])
                               .arg(counts[3])
                               .arg(counts[4]);
-    const QStringList links = FaultWords::inForce(scene.model);
+    const QStringList links = FaultFormatter::activeFaults(scene.model);
     return (QStringList{nodes} + links).join(tr("; "));
 }
 

@@ -13,7 +13,7 @@ class MapText {
 
 public:
     /// "cut off"; how things stand with a node, whatever anybody believes.
-    static QString truth(sim::LabTruth truth);
+    static QString actualState(sim::HostStatus state);
     /// "6.4 s", of virtual time.
     static QString seconds(base::Duration duration);
     /// "dead in 30.7 s"; empty when nobody suspects it.
@@ -24,17 +24,17 @@ public:
     /// the first, and for what does not run.
     static QString keys(const sim::LabFrame& frame, const sim::LabNode& node);
     /// "n-07, suspect, truly cut off, dead in 30.7 s".
-    static QString sentence(const MapScene& scene, int index);
+    static QString describeNode(const MapScene& scene, int index);
     /// Lines of a tool tip about a message, with its content when it has been opened.
-    static QString message(const MapScene& scene, const sim::LabMessage& message);
+    static QString describeMessage(const MapScene& scene, const sim::LabMessage& message);
     /// "heard the doubt", and how many of how many: of a doubt, and of the news that is followed.
-    struct Heard {
-        QString words;
+    struct CountLine {
+        QString label;
         QString count;
         /// Nothing: it is about news.
         std::optional<swim::State> state;
     };
-    static QList<Heard> heard(const MapScene& scene);
+    static QList<CountLine> countLines(const MapScene& scene);
     /// What a screen reader says of the whole map.
     static QString summary(const MapScene& scene);
 };

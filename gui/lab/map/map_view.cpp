@@ -22,7 +22,7 @@ namespace {
 constexpr int kToolRow = 40;
 constexpr int kShapes = 3;
 /// A bare view that is lower gives the legend's height to the map.
-constexpr int kRoomForLegend = 300;
+constexpr int kMinHeightForLegend = 300;
 constexpr double kButtonZoom = 1.25;
 constexpr int kZoomMargin = 10;
 
@@ -32,23 +32,23 @@ MapView::MapView(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     setObjectName(QStringLiteral("mapView"));
     m_map = new LabMap(model, this);
     auto* column = makeColumn(this);
-    column->addWidget(makeBar());
+    column->addWidget(makeToolBar());
     column->addWidget(m_map, 1);
-    makeZoom();
+    makeZoomButtons();
     connect(m_map, &LabMap::shapeChanged, this, &MapView::onShape);
     connect(m_map, &LabMap::partitioningChanged, m_partition, &QToolButton::setChecked);
-    connect(m_map, &LabMap::messageChosen, this, &MapView::messageChosen);
+    connect(m_map, &LabMap::messageSelected, this, &MapView::messageSelected);
     connect(m_map, &LabMap::detailsRequested, this, &MapView::detailsRequested);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* MapView::makeBar() {
+QWidget* MapView::makeToolBar() {
     QFrame* bar = makePanel(this, QStringLiteral("mapBar"), "bar");
     m_bar = bar;
-    fixHeight(*bar, kToolRow);
+    setScaledHeight(*bar, kToolRow);
     m_shapes = makeSegments(bar, QStringLiteral("mapShape"), kShapes);
-    m_truth = new QCheckBox(bar);
-    m_truth->setObjectName(QStringLiteral("mapTruth"));
+    m_actualStateBox = new QCheckBox(bar);
+    m_actualStateBox->setObjectName(QStringLiteral("mapTruth"));
     m_partition = makeIconButton(bar, QStringLiteral("mapPartition"), QStringLiteral("partition"));
     m_partition->setCheckable(true);
     m_legend = new MessageLegend(bar);
@@ -61,17 +61,17 @@ QWidget* MapView::makeBar() {
                 [this, shape] { m_map->setShape(static_cast<MapShape>(shape)); });
     }
     row->addSpacing(12);
-    row->addWidget(m_truth);
+    row->addWidget(m_actualStateBox);
     row->addSpacing(8);
     row->addWidget(m_partition);
     row->addSpacing(10);
     row->addWidget(m_legend, 1);
-    connect(m_truth, &QCheckBox::toggled, m_map, &LabMap::setTruth);
+    connect(m_actualStateBox, &QCheckBox::toggled, m_map, &LabMap::setShowActualState);
     connect(m_partition, &QToolButton::toggled, m_map, &LabMap::setPartitioning);
     return bar;
 }
 
-void MapView::makeZoom() {
+void MapView::makeZoomButtons() {
     m_zoom = new QWidget(m_map);
     m_zoom->setObjectName(QStringLiteral("mapZoom"));
     m_zoomOut = makeIconButton(m_zoom, QStringLiteral("mapZoomOut"), QStringLiteral("minus"));
@@ -85,38 +85,38 @@ void MapView::makeZoom() {
     }
     connect(m_zoomOut, &QToolButton::clicked, m_map, [this] { m_map->zoomBy(1 / kButtonZoom); });
     connect(m_zoomIn, &QToolButton::clicked, m_map, [this] { m_map->zoomBy(kButtonZoom); });
-    connect(m_fit, &QToolButton::clicked, m_map, &LabMap::fit);
+    connect(m_fit, &QToolButton::clicked, m_map, &LabMap::zoomToFit);
     m_map->installEventFilter(this);
-    placeZoom();
+    positionZoomButtons();
 }
 
-void MapView::setBare(bool bare) {
-    m_bare = bare;
+void MapView::setPresentationMode(bool enabled) {
+    m_presentationMode = enabled;
     for (QToolButton* shape : m_shapes) {
-        shape->setVisible(!bare);
+        shape->setVisible(!enabled);
     }
-    m_truth->setVisible(!bare);
-    m_partition->setVisible(!bare);
-    fitBar();
+    m_actualStateBox->setVisible(!enabled);
+    m_partition->setVisible(!enabled);
+    updateToolBarVisibility();
 }
 
-void MapView::fitBar() {
-    m_bar->setVisible(!m_bare || height() >= scaled(kRoomForLegend));
+void MapView::updateToolBarVisibility() {
+    m_bar->setVisible(!m_presentationMode || height() >= scaled(kMinHeightForLegend));
 }
 
 void MapView::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    fitBar();
+    updateToolBarVisibility();
 }
 
-void MapView::placeZoom() {
+void MapView::positionZoomButtons() {
     m_zoom->adjustSize();
     m_zoom->move(m_map->width() - m_zoom->width() - kZoomMargin, kZoomMargin);
 }
 
 bool MapView::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_map && event->type() == QEvent::Resize) {
-        placeZoom();
+        positionZoomButtons();
     }
     return QWidget::eventFilter(watched, event);
 }
@@ -124,7 +124,7 @@ bool MapView::eventFilter(QObject* watched, QEvent* event) {
 void MapView::onShape() {
     const int count = static_cast<int>(m_model.frame().nodes.size());
     const QLocale locale;
-    const std::array limits = {MapLayout::kMostInRing, MapLayout::kMostInZones};
+    const std::array limits = {MapLayout::kMaxRingNodes, MapLayout::kMaxZoneNodes};
     for (int shape = 0; shape < kShapes; ++shape) {
         const bool fits = MapLayout::fits(static_cast<MapShape>(shape), count);
         m_shapes[shape]->setEnabled(fits);
@@ -136,30 +136,30 @@ void MapView::onShape() {
         m_shapes[shape]->setAccessibleDescription(m_shapes[shape]->toolTip());
     }
     m_shapes[static_cast<int>(m_map->shape())]->setChecked(true);
-    m_map->setNote(count > MapLayout::kMostInZones
+    m_map->setNote(count > MapLayout::kMaxZoneNodes
                        ? tr("A matrix, because more than %1 nodes have no room for shapes.")
-                             .arg(locale.toString(MapLayout::kMostInZones))
+                             .arg(locale.toString(MapLayout::kMaxZoneNodes))
                        : QString());
     m_zoom->setVisible(count > 0);
 }
 
 void MapView::retranslate() {
     setAccessibleName(tr("Map"));
-    const std::array words = {tr("Ring"), tr("Zones"), tr("Matrix")};
+    const std::array titles = {tr("Ring"), tr("Zones"), tr("Matrix")};
     for (int shape = 0; shape < kShapes; ++shape) {
-        m_shapes[shape]->setText(words[static_cast<std::size_t>(shape)]);
-        m_shapes[shape]->setAccessibleName(words[static_cast<std::size_t>(shape)]);
+        m_shapes[shape]->setText(titles[static_cast<std::size_t>(shape)]);
+        m_shapes[shape]->setAccessibleName(titles[static_cast<std::size_t>(shape)]);
     }
-    m_truth->setText(tr("As it truly is"));
-    m_truth->setAccessibleName(m_truth->text());
-    m_truth->setToolTip(tr("Shows how nodes are instead of what is believed of them."));
+    m_actualStateBox->setText(tr("As it truly is"));
+    m_actualStateBox->setAccessibleName(m_actualStateBox->text());
+    m_actualStateBox->setToolTip(tr("Shows how nodes are instead of what is believed of them."));
     m_partition->setToolTip(
         tr("Draw a partition: circle the nodes that shall be cut off from the rest (Shift and "
            "drag)."));
     m_partition->setAccessibleName(tr("Draw a partition"));
-    const auto name = [](QToolButton* button, const QString& what) {
-        button->setToolTip(what);
-        button->setAccessibleName(what);
+    const auto name = [](QToolButton* button, const QString& text) {
+        button->setToolTip(text);
+        button->setAccessibleName(text);
     };
     name(m_zoomOut, tr("Zoom out"));
     name(m_zoomIn, tr("Zoom in"));

@@ -23,10 +23,10 @@ public:
     explicit MapView(LabModel& model, QWidget* parent = nullptr);
     LabMap& map() { return *m_map; }
     /// Only the map and its legend, and without that where the height is wanted.
-    void setBare(bool bare);
+    void setPresentationMode(bool enabled);
 
 Q_SIGNALS:
-    void messageChosen(quint64 serial);
+    void messageSelected(quint64 serial);
     void detailsRequested(swimscope::sim::HostId host);
 
 protected:
@@ -34,19 +34,19 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    QWidget* makeBar();
-    void makeZoom();
-    void placeZoom();
-    void fitBar();
+    QWidget* makeToolBar();
+    void makeZoomButtons();
+    void positionZoomButtons();
+    void updateToolBarVisibility();
     void onShape();
     void retranslate();
 
     LabModel& m_model;
     LabMap* m_map;
     QFrame* m_bar;
-    bool m_bare = false;
+    bool m_presentationMode = false;
     QList<QToolButton*> m_shapes;
-    QCheckBox* m_truth;
+    QCheckBox* m_actualStateBox;
     QToolButton* m_partition;
     MessageLegend* m_legend;
     /// At the map's upper right corner.

@@ -11,7 +11,7 @@ namespace swimscope::gui {
 
 namespace {
 
-struct MessageGlyphWords {
+struct MessageGlyphText {
     Q_DECLARE_TR_FUNCTIONS(MessageGlyph)
 };
 
@@ -20,186 +20,186 @@ const QPolygonF& arrowShape() {
     return shape;
 }
 
-void paintRing(QPainter& painter, const QColor& colour, bool dot) {
+void paintRing(QPainter& painter, const QColor& color, bool dot) {
     painter.setPen(QPen(theme().surface, 4.6));
     painter.setBrush(theme().surface);
     painter.drawEllipse(QPointF(), 4.6, 4.6);
-    painter.setPen(QPen(colour, 2));
+    painter.setPen(QPen(color, 2));
     painter.drawEllipse(QPointF(), 4.6, 4.6);
     if (dot) {
         painter.setPen(Qt::NoPen);
-        painter.setBrush(colour);
+        painter.setBrush(color);
         painter.drawEllipse(QPointF(), 1.8, 1.8);
     }
 }
 
 /// Filled, with an edge in the colour of the ground, so that it stands out from lines.
-void paintFilled(QPainter& painter, const QPolygonF& shape, const QColor& colour) {
+void paintFilled(QPainter& painter, const QPolygonF& shape, const QColor& color) {
     painter.setPen(QPen(theme().surface, 2.4, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.setBrush(Qt::NoBrush);
     painter.drawPolygon(shape);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(colour);
+    painter.setBrush(color);
     painter.drawPolygon(shape);
 }
 
-void paintBarredArrow(QPainter& painter, const QColor& colour) {
+void paintBarredArrow(QPainter& painter, const QColor& color) {
     painter.setPen(QPen(theme().surface, 4.2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.setBrush(theme().surface);
     painter.drawPolygon(arrowShape());
-    painter.setPen(QPen(colour, 1.7, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setPen(QPen(color, 1.7, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.drawPolygon(arrowShape());
     painter.drawLine(QPointF(-4, -5.4), QPointF(4, 5.4));
 }
 
-void paintBars(QPainter& painter, const QColor& colour) {
+void paintBars(QPainter& painter, const QColor& color) {
     for (const double x : {-2.6, 2.6}) {
         painter.setPen(QPen(theme().surface, 5.4, Qt::SolidLine, Qt::FlatCap));
         painter.drawLine(QPointF(x, -6.4), QPointF(x, 6.4));
     }
     for (const double x : {-2.6, 2.6}) {
-        painter.setPen(QPen(colour, 2.8, Qt::SolidLine, Qt::FlatCap));
+        painter.setPen(QPen(color, 2.8, Qt::SolidLine, Qt::FlatCap));
         painter.drawLine(QPointF(x, -5.6), QPointF(x, 5.6));
     }
 }
 
-void paintSealed(QPainter& painter, const QColor& colour) {
+void paintOpaque(QPainter& painter, const QColor& color) {
     const QRectF box(-4, -4, 8, 8);
     painter.setPen(QPen(theme().surface, 2.4));
-    painter.setBrush(colour);
+    painter.setBrush(color);
     painter.drawRect(box.adjusted(-1, -1, 1, 1));
 }
 
 }  // namespace
 
-MessageLook lookOf(sim::MessageKind kind) {
+MessageStyle messageStyle(sim::MessageKind kind) {
     switch (kind) {
         case sim::MessageKind::Ping:
-            return MessageLook::Ping;
+            return MessageStyle::Ping;
         case sim::MessageKind::IndirectPing:
-            return MessageLook::Indirect;
+            return MessageStyle::Indirect;
         case sim::MessageKind::Ack:
-            return MessageLook::Ack;
+            return MessageStyle::Ack;
         case sim::MessageKind::Nack:
-            return MessageLook::Nack;
+            return MessageStyle::Nack;
         case sim::MessageKind::Suspect:
         case sim::MessageKind::Alive:
         case sim::MessageKind::Dead:
         case sim::MessageKind::User:
         case sim::MessageKind::Gossip:
-            return MessageLook::Gossip;
+            return MessageStyle::Gossip;
         case sim::MessageKind::Stream:
-            return MessageLook::PushPull;
+            return MessageStyle::PushPull;
         case sim::MessageKind::Opaque:
             break;
     }
-    return MessageLook::Sealed;
+    return MessageStyle::Opaque;
 }
 
-QColor messageColour(MessageLook look) {
+QColor messageColor(MessageStyle style) {
     const Theme& t = theme();
-    switch (look) {
-        case MessageLook::Ping:
-        case MessageLook::Indirect:
+    switch (style) {
+        case MessageStyle::Ping:
+        case MessageStyle::Indirect:
             return t.s1;
-        case MessageLook::Ack:
+        case MessageStyle::Ack:
             return t.s2;
-        case MessageLook::Gossip:
+        case MessageStyle::Gossip:
             return t.s3;
-        case MessageLook::PushPull:
+        case MessageStyle::PushPull:
             return t.s4;
-        case MessageLook::Nack:
+        case MessageStyle::Nack:
             return t.s5;
-        case MessageLook::Sealed:
-        case MessageLook::Count:
+        case MessageStyle::Opaque:
+        case MessageStyle::Count:
             break;
     }
     return t.s6;
 }
 
-QString messageWord(MessageLook look) {
-    switch (look) {
-        case MessageLook::Ping:
-            return MessageGlyphWords::tr("ping");
-        case MessageLook::Ack:
-            return MessageGlyphWords::tr("ack");
-        case MessageLook::Indirect:
-            return MessageGlyphWords::tr("indirect");
-        case MessageLook::Nack:
-            return MessageGlyphWords::tr("nack");
-        case MessageLook::Gossip:
-            return MessageGlyphWords::tr("gossip");
-        case MessageLook::PushPull:
-            return MessageGlyphWords::tr("push/pull");
-        case MessageLook::Sealed:
-        case MessageLook::Count:
+QString messageStyleName(MessageStyle style) {
+    switch (style) {
+        case MessageStyle::Ping:
+            return MessageGlyphText::tr("ping");
+        case MessageStyle::Ack:
+            return MessageGlyphText::tr("ack");
+        case MessageStyle::Indirect:
+            return MessageGlyphText::tr("indirect");
+        case MessageStyle::Nack:
+            return MessageGlyphText::tr("nack");
+        case MessageStyle::Gossip:
+            return MessageGlyphText::tr("gossip");
+        case MessageStyle::PushPull:
+            return MessageGlyphText::tr("push/pull");
+        case MessageStyle::Opaque:
+        case MessageStyle::Count:
             break;
     }
-    return MessageGlyphWords::tr("sealed");
+    return MessageGlyphText::tr("sealed");
 }
 
-QString messageKindWord(sim::MessageKind kind) {
+QString messageKindLabel(sim::MessageKind kind) {
     switch (kind) {
         case sim::MessageKind::Ping:
-            return MessageGlyphWords::tr("Ping");
+            return MessageGlyphText::tr("Ping");
         case sim::MessageKind::IndirectPing:
-            return MessageGlyphWords::tr("Request for an indirect ping");
+            return MessageGlyphText::tr("Request for an indirect ping");
         case sim::MessageKind::Ack:
-            return MessageGlyphWords::tr("Ack");
+            return MessageGlyphText::tr("Ack");
         case sim::MessageKind::Nack:
-            return MessageGlyphWords::tr("Nack");
+            return MessageGlyphText::tr("Nack");
         case sim::MessageKind::Suspect:
-            return MessageGlyphWords::tr("Gossip: a suspicion");
+            return MessageGlyphText::tr("Gossip: a suspicion");
         case sim::MessageKind::Alive:
-            return MessageGlyphWords::tr("Gossip: somebody lives");
+            return MessageGlyphText::tr("Gossip: somebody lives");
         case sim::MessageKind::Dead:
-            return MessageGlyphWords::tr("Gossip: a death");
+            return MessageGlyphText::tr("Gossip: a death");
         case sim::MessageKind::User:
-            return MessageGlyphWords::tr("User message");
+            return MessageGlyphText::tr("User message");
         case sim::MessageKind::Gossip:
-            return MessageGlyphWords::tr("Several messages in one");
+            return MessageGlyphText::tr("Several messages in one");
         case sim::MessageKind::Stream:
-            return MessageGlyphWords::tr("Piece of a stream (push/pull)");
+            return MessageGlyphText::tr("Piece of a stream (push/pull)");
         case sim::MessageKind::Opaque:
             break;
     }
-    return MessageGlyphWords::tr("Encrypted or compressed");
+    return MessageGlyphText::tr("Encrypted or compressed");
 }
 
-void paintMessage(QPainter& painter, const QPointF& centre, MessageLook look, double angle,
+void paintMessage(QPainter& painter, const QPointF& center, MessageStyle style, double angle,
                   double size) {
-    const QColor colour = messageColour(look);
+    const QColor color = messageColor(style);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.translate(centre);
+    painter.translate(center);
     painter.scale(size, size);
-    if (look != MessageLook::Gossip) {
+    if (style != MessageStyle::Gossip) {
         painter.rotate(qRadiansToDegrees(angle));
     }
-    switch (look) {
-        case MessageLook::Ping:
-            paintRing(painter, colour, /*dot=*/false);
+    switch (style) {
+        case MessageStyle::Ping:
+            paintRing(painter, color, /*dot=*/false);
             break;
-        case MessageLook::Indirect:
-            paintRing(painter, colour, /*dot=*/true);
+        case MessageStyle::Indirect:
+            paintRing(painter, color, /*dot=*/true);
             break;
-        case MessageLook::Ack:
-            paintFilled(painter, arrowShape(), colour);
+        case MessageStyle::Ack:
+            paintFilled(painter, arrowShape(), color);
             break;
-        case MessageLook::Nack:
-            paintBarredArrow(painter, colour);
+        case MessageStyle::Nack:
+            paintBarredArrow(painter, color);
             break;
-        case MessageLook::Gossip: {
+        case MessageStyle::Gossip: {
             static const QPolygonF star = starShape(6.2, 2.7);
-            paintFilled(painter, star, colour);
+            paintFilled(painter, star, color);
             break;
         }
-        case MessageLook::PushPull:
-            paintBars(painter, colour);
+        case MessageStyle::PushPull:
+            paintBars(painter, color);
             break;
-        case MessageLook::Sealed:
-        case MessageLook::Count:
-            paintSealed(painter, colour);
+        case MessageStyle::Opaque:
+        case MessageStyle::Count:
+            paintOpaque(painter, color);
             break;
     }
     painter.restore();

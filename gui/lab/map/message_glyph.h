@@ -11,16 +11,16 @@ class QPainter;
 namespace swimscope::gui {
 
 /// What a message is drawn as: one shape and one colour each.
-enum class MessageLook { Ping, Ack, Indirect, Nack, Gossip, PushPull, Sealed, Count };
+enum class MessageStyle { Ping, Ack, Indirect, Nack, Gossip, PushPull, Opaque, Count };
 
-MessageLook lookOf(sim::MessageKind kind);
-QColor messageColour(MessageLook look);
+MessageStyle messageStyle(sim::MessageKind kind);
+QColor messageColor(MessageStyle style);
 /// The word of the legend, translated.
-QString messageWord(MessageLook look);
+QString messageStyleName(MessageStyle style);
 /// The kind of one message, more exactly: "news of a suspicion".
-QString messageKindWord(sim::MessageKind kind);
+QString messageKindLabel(sim::MessageKind kind);
 /// Flying towards `angle` (radians, 0 to the right), about 11 pixels wide at a size of 1.
-void paintMessage(QPainter& painter, const QPointF& centre, MessageLook look, double angle,
+void paintMessage(QPainter& painter, const QPointF& center, MessageStyle style, double angle,
                   double size = 1);
 
 }  // namespace swimscope::gui

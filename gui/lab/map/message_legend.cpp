@@ -18,12 +18,12 @@ namespace swimscope::gui {
 namespace {
 
 /// Sealed ones are seen in encrypted clusters only, and need no place here.
-constexpr int kShown = static_cast<int>(MessageLook::Sealed);
-constexpr int kGlyphRoom = 20;
+constexpr int kEntryCount = static_cast<int>(MessageStyle::Opaque);
+constexpr int kGlyphWidth = 20;
 constexpr int kLegendGap = 10;
 
-QString wordOf(int look) {
-    return messageWord(static_cast<MessageLook>(look));
+QString entryLabel(int entry) {
+    return messageStyleName(static_cast<MessageStyle>(entry));
 }
 
 }  // namespace
@@ -33,46 +33,47 @@ MessageLegend::MessageLegend(QWidget* parent) : QWidget(parent) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             qOverload<>(&QWidget::update));
-    describe();
-    followChanges(*this, {QEvent::LanguageChange, QEvent::FontChange}, [this] {
-        describe();
+    updateAccessibleText();
+    onWidgetEvents(*this, {QEvent::LanguageChange, QEvent::FontChange}, [this] {
+        updateAccessibleText();
         updateGeometry();
         update();
     });
 }
 
-void MessageLegend::describe() {
-    QStringList words;
-    for (int look = 0; look < kShown; ++look) {
-        words << wordOf(look);
+void MessageLegend::updateAccessibleText() {
+    QStringList labels;
+    for (int entry = 0; entry < kEntryCount; ++entry) {
+        labels << entryLabel(entry);
     }
     setAccessibleName(tr("Legend of messages"));
-    setAccessibleDescription(TextFormat::list(words));
+    setAccessibleDescription(TextFormat::list(labels));
 }
 
-int MessageLegend::widthOf(int look, bool words) const {
+int MessageLegend::entryWidth(int entry, bool labels) const {
     const QFontMetrics metrics(typeFont(TypeRole::Small));
-    return scaled(kGlyphRoom) + (words ? metrics.horizontalAdvance(wordOf(look)) + kLegendGap : 0);
+    return scaled(kGlyphWidth) +
+           (labels ? metrics.horizontalAdvance(entryLabel(entry)) + kLegendGap : 0);
 }
 
-int MessageLegend::wholeWidth(bool words) const {
-    int whole = 0;
-    for (int look = 0; look < kShown; ++look) {
-        whole += widthOf(look, words);
+int MessageLegend::totalWidth(bool labels) const {
+    int total = 0;
+    for (int entry = 0; entry < kEntryCount; ++entry) {
+        total += entryWidth(entry, labels);
     }
-    return whole;
+    return total;
 }
 
-bool MessageLegend::showsWords() const {
-    return width() >= wholeWidth(/*words=*/true);
+bool MessageLegend::showsLabels() const {
+    return width() >= totalWidth(/*labels=*/true);
 }
 
 QSize MessageLegend::sizeHint() const {
-    return {wholeWidth(/*words=*/true), scaled(24)};
+    return {totalWidth(/*labels=*/true), scaled(24)};
 }
 
 QSize MessageLegend::minimumSizeHint() const {
-    return {wholeWidth(/*words=*/false), scaled(24)};
+    return {totalWidth(/*labels=*/false), scaled(24)};
 }
 
 bool MessageLegend::event(QEvent* event) {
@@ -81,10 +82,10 @@ bool MessageLegend::event(QEvent* event) {
     }
     const auto* help = static_cast<QHelpEvent*>(event);
     int left = 0;
-    for (int look = 0; look < kShown; ++look) {
-        left += widthOf(look, showsWords());
+    for (int entry = 0; entry < kEntryCount; ++entry) {
+        left += entryWidth(entry, showsLabels());
         if (help->pos().x() < left) {
-            QToolTip::showText(help->globalPos(), wordOf(look), this);
+            QToolTip::showText(help->globalPos(), entryLabel(entry), this);
             return true;
         }
     }
@@ -94,18 +95,19 @@ bool MessageLegend::event(QEvent* event) {
 
 void MessageLegend::paintEvent(QPaintEvent*) {
     QPainter painter(this);
-    const bool words = showsWords();
+    const bool labels = showsLabels();
     painter.setFont(typeFont(TypeRole::Small));
     int left = 0;
-    for (int look = 0; look < kShown; ++look) {
-        paintMessage(painter, QPointF(left + scaled(kGlyphRoom) / 2.0, height() / 2.0),
-                     static_cast<MessageLook>(look), 0);
-        if (words) {
+    for (int entry = 0; entry < kEntryCount; ++entry) {
+        paintMessage(painter, QPointF(left + scaled(kGlyphWidth) / 2.0, height() / 2.0),
+                     static_cast<MessageStyle>(entry), 0);
+        if (labels) {
             painter.setPen(theme().text2);
-            painter.drawText(QRect(left + scaled(kGlyphRoom), 0, width(), height()),
-                             Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, wordOf(look));
+            painter.drawText(QRect(left + scaled(kGlyphWidth), 0, width(), height()),
+                             Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
+                             entryLabel(entry));
         }
-        left += widthOf(look, words);
+        left += entryWidth(entry, labels);
     }
 }
 

@@ -15,16 +15,16 @@ public:
     explicit MessageLegend(QWidget* parent = nullptr);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
-    bool showsWords() const;
+    bool showsLabels() const;
 
 protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    int widthOf(int look, bool words) const;
-    int wholeWidth(bool words) const;
-    void describe();
+    int entryWidth(int entry, bool labels) const;
+    int totalWidth(bool labels) const;
+    void updateAccessibleText();
 };
 
 }  // namespace swimscope::gui

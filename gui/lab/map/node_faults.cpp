@@ -2,31 +2,31 @@
 
 namespace swimscope::gui {
 
-void NodeFaults::process(ProcessFault::Kind kind) {
-    QString whyNot = m_model.selection().isEmpty() ? tr("Select a node first.") : QString();
+void NodeFaults::applyProcessFault(ProcessFault::Kind kind) {
+    QString disabledReason = m_model.selection().isEmpty() ? tr("Select a node first.") : QString();
     bool done = false;
     for (const sim::HostId host : m_model.selection()) {
-        const QString reason = ProcessFault::whyNot(kind, m_model, host);
+        const QString reason = ProcessFault::unavailableReason(kind, m_model, host);
         if (reason.isEmpty()) {
-            m_model.requestIntervention(ProcessFault::make(kind, host));
+            m_model.requestFault(ProcessFault::make(kind, host));
             done = true;
-        } else if (whyNot.isEmpty()) {
-            whyNot = reason;
+        } else if (disabledReason.isEmpty()) {
+            disabledReason = reason;
         }
     }
     if (!done) {
-        m_model.refuse(whyNot);
+        m_model.reportError(disabledReason);
     }
 }
 
 void NodeFaults::pauseOrResume() {
     const sim::LabNode* current = m_model.node(m_model.current());
-    const bool resume = current != nullptr && current->truth == sim::LabTruth::Paused;
-    process(resume ? ProcessFault::Resume : ProcessFault::Pause);
+    const bool resume = current != nullptr && current->truth == sim::HostStatus::Paused;
+    applyProcessFault(resume ? ProcessFault::Resume : ProcessFault::Pause);
 }
 
 void NodeFaults::heal() {
-    m_model.requestIntervention(sim::Heal{});
+    m_model.requestFault(sim::Heal{});
 }
 
 void NodeFaults::cutFromViewpoint() {
@@ -34,12 +34,12 @@ void NodeFaults::cutFromViewpoint() {
     bool cut = false;
     for (const sim::HostId host : m_model.selection()) {
         if (viewpoint != sim::kNoHost && host != viewpoint) {
-            m_model.requestIntervention(sim::Cut{viewpoint, host, /*oneWay=*/false});
+            m_model.requestFault(sim::Cut{viewpoint, host, /*oneWay=*/false});
             cut = true;
         }
     }
     if (!cut) {
-        m_model.refuse(tr("Choose whose view it is, then another node to cut it off from."));
+        m_model.reportError(tr("Choose whose view it is, then another node to cut it off from."));
     }
 }
 

@@ -15,17 +15,17 @@ class NodeFaults {
 public:
     explicit NodeFaults(LabModel& model) : m_model(model) {}
 
-    void kill() { process(ProcessFault::Kill); }
+    void kill() { applyProcessFault(ProcessFault::Kill); }
     void pauseOrResume();
-    void restart() { process(ProcessFault::Restart); }
-    void leave() { process(ProcessFault::Leave); }
+    void restart() { applyProcessFault(ProcessFault::Restart); }
+    void leave() { applyProcessFault(ProcessFault::Leave); }
     /// Of the whole cluster.
     void heal();
     /// Says so when it is everybody's view, or the viewpoint itself is meant.
     void cutFromViewpoint();
 
 private:
-    void process(ProcessFault::Kind kind);
+    void applyProcessFault(ProcessFault::Kind kind);
 
     LabModel& m_model;
 };

@@ -8,41 +8,41 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kPause = 200;
+constexpr int kMinIntervalMs = 200;
 
 }  // namespace
 
-CalmRefresh::CalmRefresh(LabModel& model, std::function<void()> refresh, QObject* parent)
+RefreshThrottle::RefreshThrottle(LabModel& model, std::function<void()> refresh, QObject* parent)
     : QObject(parent), m_model(model), m_refresh(std::move(refresh)) {
-    m_pause.setSingleShot(true);
-    m_pause.setInterval(kPause);
-    connect(&m_pause, &QTimer::timeout, this, [this] {
-        if (m_missed) {
+    m_cooldown.setSingleShot(true);
+    m_cooldown.setInterval(kMinIntervalMs);
+    connect(&m_cooldown, &QTimer::timeout, this, [this] {
+        if (m_pending) {
             onFrame();
         }
     });
-    connect(&model, &LabModel::frameChanged, this, &CalmRefresh::onFrame);
-    connect(&model, &LabModel::selectionChanged, this, &CalmRefresh::refreshNow);
+    connect(&model, &LabModel::frameChanged, this, &RefreshThrottle::onFrame);
+    connect(&model, &LabModel::selectionChanged, this, &RefreshThrottle::refreshNow);
 }
 
-void CalmRefresh::hold(bool held) {
-    m_held = held;
-    if (!held && m_missed) {
+void RefreshThrottle::setSuspended(bool suspended) {
+    m_suspended = suspended;
+    if (!suspended && m_pending) {
         refreshNow();
     }
 }
 
-void CalmRefresh::onFrame() {
+void RefreshThrottle::onFrame() {
     const bool running = m_model.frame().running;
-    m_missed = true;
-    if (!running || (!m_held && !m_pause.isActive())) {
+    m_pending = true;
+    if (!running || (!m_suspended && !m_cooldown.isActive())) {
         refreshNow();
     }
 }
 
-void CalmRefresh::refreshNow() {
-    m_missed = false;
-    m_pause.start();
+void RefreshThrottle::refreshNow() {
+    m_pending = false;
+    m_cooldown.start();
     m_refresh();
 }
 

@@ -16,17 +16,17 @@ namespace swimscope::gui {
 namespace {
 
 /// Beyond it another node that agrees hardly changes anything.
-constexpr std::uint32_t kMostBars = 4;
+constexpr std::uint32_t kMaxBars = 4;
 constexpr int kBarThickness = 8;
 
 class DeadlineBar final : public QWidget {
 public:
     DeadlineBar(QWidget* parent, bool strong) : QWidget(parent), m_strong(strong) {
-        fixHeight(*this, kBarThickness);
+        setScaledHeight(*this, kBarThickness);
         setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     }
-    void setShare(double share) {
-        m_share = std::clamp(share, 0.0, 1.0);
+    void setFraction(double fraction) {
+        m_fraction = std::clamp(fraction, 0.0, 1.0);
         update();
     }
 
@@ -40,12 +40,12 @@ protected:
         QColor fill = theme().suspF;
         fill.setAlphaF(m_strong ? 1.0F : 0.65F);
         painter.setBrush(fill);
-        painter.drawRoundedRect(QRectF(0, 0, width() * m_share, height()), 2, 2);
+        painter.drawRoundedRect(QRectF(0, 0, width() * m_fraction, height()), 2, 2);
     }
 
 private:
     bool m_strong;
-    double m_share = 0;
+    double m_fraction = 0;
 };
 
 }  // namespace
@@ -54,20 +54,20 @@ DeadlineCard::DeadlineCard(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("deadlineCard"));
     setProperty("panel", QStringLiteral("card"));
     m_title = makeLabel(this, QStringLiteral("deadlineTitle"), TypeRole::Heading);
-    m_sentence = makeLabel(this, QStringLiteral("deadlineSentence"));
-    m_sentence->setWordWrap(true);
-    m_sentence->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_summary = makeLabel(this, QStringLiteral("deadlineSentence"));
+    m_summary->setWordWrap(true);
+    m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(12, 10, 12, 12);
     grid->setHorizontalSpacing(10);
     grid->setVerticalSpacing(6);
     grid->addWidget(m_title, 0, 0, 1, 3);
-    grid->addWidget(m_sentence, 1, 0, 1, 3);
+    grid->addWidget(m_summary, 1, 0, 1, 3);
     grid->setColumnStretch(1, 1);
     hide();
-    followChanges(*this, {QEvent::LanguageChange}, [this] {
+    onWidgetEvents(*this, {QEvent::LanguageChange}, [this] {
         if (m_suspicion) {
-            fill();
+            refresh();
         }
     });
 }
@@ -79,14 +79,15 @@ void DeadlineCard::addRow() {
         new DeadlineBar(this, row == 0),
         makeLabel(this, QStringLiteral("deadlineLeft%1").arg(row), TypeRole::Small)};
     auto* grid = static_cast<QGridLayout*>(layout());
-    grid->addWidget(added.who, row + 2, 0);
+    grid->addWidget(added.label, row + 2, 0);
     grid->addWidget(added.bar, row + 2, 1);
-    grid->addWidget(added.left, row + 2, 2, Qt::AlignRight);
+    grid->addWidget(added.timeLeft, row + 2, 2, Qt::AlignRight);
     m_rows.append(added);
 }
 
-QString DeadlineCard::agreement(std::uint32_t others) {
-    return others == 0 ? tr("alone") : tr("%n agree(s)", nullptr, static_cast<int>(others));
+QString DeadlineCard::formatConfirmations(std::uint32_t confirmations) {
+    return confirmations == 0 ? tr("alone")
+                              : tr("%n agree(s)", nullptr, static_cast<int>(confirmations));
 }
 
 void DeadlineCard::show(const std::optional<sim::LabSuspicion>& suspicion, base::Instant now) {
@@ -94,41 +95,42 @@ void DeadlineCard::show(const std::optional<sim::LabSuspicion>& suspicion, base:
     m_now = now;
     setVisible(suspicion.has_value());
     if (suspicion) {
-        fill();
+        refresh();
     }
 }
 
-void DeadlineCard::fill() {
+void DeadlineCard::refresh() {
     const sim::LabSuspicion& suspicion = *m_suspicion;
     m_title->setText(tr("Next deadline"));
-    m_sentence->setText(
+    m_summary->setText(
         tr("Declared dead in %1, unless it refutes that.")
-            .arg(TimeText::span(std::max(base::Duration{}, suspicion.deadline - m_now))));
+            .arg(TimeText::formatDuration(std::max(base::Duration{}, suspicion.deadline - m_now))));
     setAccessibleName(m_title->text());
-    const std::uint32_t most = std::min(std::max(suspicion.expected, suspicion.confirmations),
-                                        suspicion.confirmations + kMostBars - 1);
-    const auto bars = static_cast<int>(most - suspicion.confirmations + 1);
+    const std::uint32_t maximum = std::min(std::max(suspicion.expected, suspicion.confirmations),
+                                           suspicion.confirmations + kMaxBars - 1);
+    const auto bars = static_cast<int>(maximum - suspicion.confirmations + 1);
     while (m_rows.size() < bars) {
         addRow();
     }
     for (int row = 0; row < m_rows.size(); ++row) {
-        const Row& shown = m_rows[row];
-        for (QWidget* part :
-             {static_cast<QWidget*>(shown.who), shown.bar, static_cast<QWidget*>(shown.left)}) {
+        const Row& entry = m_rows[row];
+        for (QWidget* part : {static_cast<QWidget*>(entry.label), entry.bar,
+                              static_cast<QWidget*>(entry.timeLeft)}) {
             part->setVisible(row < bars);
         }
-        const std::uint32_t others = suspicion.confirmations + static_cast<std::uint32_t>(row);
+        const std::uint32_t confirmations =
+            suspicion.confirmations + static_cast<std::uint32_t>(row);
         const base::Duration left =
-            std::max(base::Duration{}, sim::deadlineWith(suspicion, others, m_now) - m_now);
-        shown.who->setText(agreement(others));
-        shown.left->setText(TimeText::span(left));
-        static_cast<DeadlineBar*>(shown.bar)->setShare(
-            base::toSeconds(left) / std::max(0.001, base::toSeconds(suspicion.longest)));
+            std::max(base::Duration{}, sim::deadlineWith(suspicion, confirmations, m_now) - m_now);
+        entry.label->setText(formatConfirmations(confirmations));
+        entry.timeLeft->setText(TimeText::formatDuration(left));
+        static_cast<DeadlineBar*>(entry.bar)->setFraction(
+            base::toSeconds(left) / std::max(0.001, base::toSeconds(suspicion.maxTimeout)));
     }
 }
 
-QString DeadlineCard::sentence() const {
-    return m_sentence->text();
+QString DeadlineCard::summaryText() const {
+    return m_summary->text();
 }
 
 }  // namespace swimscope::gui

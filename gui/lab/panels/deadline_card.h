@@ -19,23 +19,23 @@ class DeadlineCard final : public QFrame {
 public:
     explicit DeadlineCard(QWidget* parent = nullptr);
     void show(const std::optional<sim::LabSuspicion>& suspicion, base::Instant now);
-    QString sentence() const;
+    QString summaryText() const;
 
 private:
     struct Row {
-        QLabel* who;
+        QLabel* label;
         QWidget* bar;
-        QLabel* left;
+        QLabel* timeLeft;
     };
 
     void addRow();
-    void fill();
-    static QString agreement(std::uint32_t others);
+    void refresh();
+    static QString formatConfirmations(std::uint32_t confirmations);
 
     std::optional<sim::LabSuspicion> m_suspicion;
     base::Instant m_now{};
     QLabel* m_title;
-    QLabel* m_sentence;
+    QLabel* m_summary;
     QList<Row> m_rows;
 };
 

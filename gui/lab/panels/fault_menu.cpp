@@ -18,7 +18,7 @@ namespace {
 using std::chrono::milliseconds;
 
 /// Names and percentages are a peer's words and ours; none of them is a mnemonic.
-QString plain(QString text) {
+QString escapeMnemonics(QString text) {
     return text.replace(QLatin1Char('&'), QLatin1String("&&"));
 }
 
@@ -26,25 +26,25 @@ QString plain(QString text) {
 
 FaultMenu::FaultMenu(QMenu& menu, LabModel& model) : m_menu(menu), m_model(model) {}
 
-void FaultMenu::fill() {
+void FaultMenu::populate() {
     m_menu.clear();
     // Submenus outlive clear().
     qDeleteAll(m_menu.findChildren<QMenu*>(QString(), Qt::FindDirectChildrenOnly));
     m_menu.setToolTipsVisible(true);
     addTitle();
-    addProcesses();
-    addSlow();
-    addParts();
+    addProcessFaults();
+    addSlowMenu();
+    addPartialFailureMenu();
     m_menu.addSeparator();
-    addCuts();
-    addMends();
+    addCutMenu();
+    addRestoreMenu();
     addPartition();
     addJoin();
-    addLinks();
-    addFirewall();
+    addLinkMenus();
+    addFirewallMenu();
     m_menu.addSeparator();
-    add(m_menu, QStringLiteral("faultHeal"), tr("Heal everything"), {sim::Heal{}}, {});
-    add(m_menu, QStringLiteral("faultAdd"), tr("Add a node"), {sim::AddHost{}}, {})
+    addFaultAction(m_menu, QStringLiteral("faultHeal"), tr("Heal everything"), {sim::Heal{}}, {});
+    addFaultAction(m_menu, QStringLiteral("faultAdd"), tr("Add a node"), {sim::AddHost{}}, {})
         ->setIcon(icon(QStringLiteral("plus")));
 }
 
@@ -58,14 +58,17 @@ QMenu& FaultMenu::submenu(const char* name, const QString& text, const QString& 
     return menu;
 }
 
-QAction* FaultMenu::add(QMenu& menu, const QString& name, const QString& text, Faults faults,
-                        QString whyNot) {
-    QAction* action = menu.addAction(plain(text));
+QAction* FaultMenu::addFaultAction(QMenu& menu, const QString& name, const QString& text,
+                                   Faults faults, QString disabledReason) {
+    QAction* action = menu.addAction(escapeMnemonics(text));
     action->setObjectName(name);
     if (m_model.frame().live && std::erase_if(faults, sim::needsSimulation) > 0) {
-        whyNot = tr("Only a simulation can do this: here are real programs on real sockets.");
+        disabledReason =
+            tr("Only a simulation can do this: here are real programs on real sockets.");
     }
-    offer(*action, m_model.over() ? tr("The lab has ended.") : faults.empty() ? whyNot : QString());
+    setDisabledReason(*action, m_model.hasEnded() ? tr("The lab has ended.")
+                               : faults.empty()   ? disabledReason
+                                                  : QString());
     if (action->isEnabled()) {
         // A menu that is wider than the screen cuts its texts.
         action->setToolTip(text);
@@ -73,31 +76,32 @@ QAction* FaultMenu::add(QMenu& menu, const QString& name, const QString& text, F
     LabModel& model = m_model;
     QObject::connect(action, &QAction::triggered, &model, [&model, faults = std::move(faults)] {
         for (const sim::Fault& fault : faults) {
-            model.requestIntervention(fault);
+            model.requestFault(fault);
         }
     });
     return action;
 }
 
-QAction* FaultMenu::addEach(QMenu& menu, ProcessFault::Kind like, const QString& name,
-                            const QString& text, const std::function<Faults(sim::HostId)>& make) {
+QAction* FaultMenu::addForEachNode(QMenu& menu, ProcessFault::Kind like, const QString& name,
+                                   const QString& text,
+                                   const std::function<Faults(sim::HostId)>& make) {
     Faults all;
-    QString whyNot = whyNoSelection();
+    QString disabledReason = selectionError();
     for (const sim::HostId host : m_model.selection()) {
-        const QString reason = ProcessFault::whyNot(like, m_model, host);
+        const QString reason = ProcessFault::unavailableReason(like, m_model, host);
         if (reason.isEmpty()) {
             const Faults faults = make(host);
             all.insert(all.end(), faults.begin(), faults.end());
-        } else if (whyNot.isEmpty()) {
-            whyNot = reason;
+        } else if (disabledReason.isEmpty()) {
+            disabledReason = reason;
         }
     }
-    return add(menu, name, text, std::move(all), whyNot);
+    return addFaultAction(menu, name, text, std::move(all), disabledReason);
 }
 
-QAction* FaultMenu::addProcess(QMenu& menu, ProcessFault::Kind kind, const QString& name,
-                               const QString& text, base::Duration by) {
-    return addEach(menu, kind, name, text, [kind, by](sim::HostId host) -> Faults {
+QAction* FaultMenu::addProcessFault(QMenu& menu, ProcessFault::Kind kind, const QString& name,
+                                    const QString& text, base::Duration by) {
+    return addForEachNode(menu, kind, name, text, [kind, by](sim::HostId host) -> Faults {
         return {ProcessFault::make(kind, host, by)};
     });
 }
@@ -107,13 +111,13 @@ void FaultMenu::addTitle() {
     const QString title = count == 0   ? tr("No node selected")
                           : count == 1 ? m_model.nodeName(m_model.current())
                                        : tr("%n node(s)", nullptr, count);
-    QAction* action = m_menu.addAction(plain(title));
+    QAction* action = m_menu.addAction(escapeMnemonics(title));
     action->setObjectName(QStringLiteral("faultTitle"));
     action->setEnabled(false);
     m_menu.addSeparator();
 }
 
-void FaultMenu::addProcesses() {
+void FaultMenu::addProcessFaults() {
     struct Entry {
         ProcessFault::Kind kind;
         const char* name;
@@ -125,36 +129,38 @@ void FaultMenu::addProcesses() {
         Entry{ProcessFault::Pause, "faultPause", tr("Pause"), "pause"},
         Entry{ProcessFault::Resume, "faultResume", tr("Resume"), "run"},
         Entry{ProcessFault::Restart, "faultRestart", tr("Restart"), "restart"},
-        Entry{ProcessFault::RestartElsewhere, "faultMove", tr("Restart at a new address"), ""},
+        Entry{ProcessFault::RestartAtNewAddress, "faultMove", tr("Restart at a new address"), ""},
         Entry{ProcessFault::Leave, "faultLeave", tr("Leave"), "disconnect"},
     };
     for (const Entry& entry : entries) {
-        QAction* action = addProcess(m_menu, entry.kind, QLatin1String(entry.name), entry.text);
+        QAction* action =
+            addProcessFault(m_menu, entry.kind, QLatin1String(entry.name), entry.text);
         if (*entry.iconName != '\0') {
             action->setIcon(icon(QLatin1String(entry.iconName)));
         }
     }
 }
 
-void FaultMenu::addSlow() {
+void FaultMenu::addSlowMenu() {
     QMenu& menu = submenu("faultSlow", tr("Slow"));
     const std::array steps{std::pair(500, tr("500 ms late")), std::pair(1000, tr("1 s late")),
                            std::pair(3000, tr("3 s late"))};
-    for (const auto& [late, text] : steps) {
-        addProcess(menu, ProcessFault::Slow, QStringLiteral("faultSlow%1").arg(late), text,
-                   milliseconds(late));
+    for (const auto& [delayMs, text] : steps) {
+        addProcessFault(menu, ProcessFault::Slow, QStringLiteral("faultSlow%1").arg(delayMs), text,
+                        milliseconds(delayMs));
     }
     menu.addSeparator();
-    addProcess(menu, ProcessFault::Slow, QStringLiteral("faultSlow0"), tr("At full speed again"));
+    addProcessFault(menu, ProcessFault::Slow, QStringLiteral("faultSlow0"),
+                    tr("At full speed again"));
 }
 
 /// What fails of a process while the rest goes on.
-void FaultMenu::addParts() {
+void FaultMenu::addPartialFailureMenu() {
     using Part = sim::Disable::Part;
     QMenu& menu = submenu("faultParts", tr("Fail in part"));
     const auto offerEach = [&](const char* name, const QString& text,
                                const std::function<Faults(sim::HostId)>& make) {
-        addEach(menu, ProcessFault::Pause, QLatin1String(name), text, make);
+        addForEachNode(menu, ProcessFault::Pause, QLatin1String(name), text, make);
     };
     offerEach("faultStutter", tr("Hangs for 4 s, again and again"), [](sim::HostId host) -> Faults {
         return {sim::Stutter{host, std::chrono::seconds(4), milliseconds(200)}};
@@ -168,41 +174,46 @@ void FaultMenu::addParts() {
               });
     menu.addSeparator();
     offerEach("faultWhole", tr("All works again"), [](sim::HostId host) -> Faults {
-        return {sim::Disable{host, Part::Nothing}, sim::Stutter{host, {}, {}}};
+        return {sim::Disable{host, Part::None}, sim::Stutter{host, {}, {}}};
     });
 }
 
 void FaultMenu::addJoin() {
     const QList<sim::HostId>& selection = m_model.selection();
     const bool pair = selection.size() == 2;
-    const QString whyNot = pair ? ProcessFault::whyNot(ProcessFault::Leave, m_model, selection[0])
-                                : tr("Select two nodes first.");
-    add(m_menu, QStringLiteral("faultJoin"),
+    const QString disabledReason =
+        pair ? ProcessFault::unavailableReason(ProcessFault::Leave, m_model, selection[0])
+             : tr("Select two nodes first.");
+    addFaultAction(
+        m_menu, QStringLiteral("faultJoin"),
         pair ? tr("Let %1 join %2")
                    .arg(m_model.nodeName(selection[0]), m_model.nodeName(selection[1]))
              : tr("Let one join the other"),
-        whyNot.isEmpty() ? Faults{sim::JoinHosts{selection[0], {selection[1]}}} : Faults{}, whyNot);
+        disabledReason.isEmpty() ? Faults{sim::JoinHosts{selection[0], {selection[1]}}} : Faults{},
+        disabledReason);
 }
 
-void FaultMenu::addFirewall() {
+void FaultMenu::addFirewallMenu() {
     using sim::Transport;
     QMenu& menu = submenu(
         "faultBlock", m_model.selection().isEmpty() ? tr("Firewall everywhere") : tr("Firewall"));
-    const auto block = [this](Transport what, bool on) {
-        return links([what, on](sim::Between where) -> sim::Fault {
-            return sim::Block{where, what, on, /*own=*/false};
+    const auto block = [this](Transport transport, bool on) {
+        return makeLinkFaults([transport, on](sim::LinkSelector where) -> sim::Fault {
+            return sim::Block{where, transport, on, /*own=*/false};
         });
     };
-    add(menu, QStringLiteral("faultBlockUdp"), tr("Block UDP"), block(Transport::Datagram, true),
-        {});
-    add(menu, QStringLiteral("faultBlockTcp"), tr("Block TCP"), block(Transport::Stream, true), {});
+    addFaultAction(menu, QStringLiteral("faultBlockUdp"), tr("Block UDP"),
+                   block(Transport::Datagram, true), {});
+    addFaultAction(menu, QStringLiteral("faultBlockTcp"), tr("Block TCP"),
+                   block(Transport::Stream, true), {});
     Faults open = block(Transport::Datagram, false);
     const Faults streams = block(Transport::Stream, false);
     open.insert(open.end(), streams.begin(), streams.end());
-    add(menu, QStringLiteral("faultUnblock"), tr("Let everything through"), std::move(open), {});
+    addFaultAction(menu, QStringLiteral("faultUnblock"), tr("Let everything through"),
+                   std::move(open), {});
 }
 
-FaultMenu::Faults FaultMenu::besideViewpoint(
+FaultMenu::Faults FaultMenu::makeViewpointFaults(
     const std::function<sim::Fault(sim::HostId, sim::HostId)>& make) const {
     Faults faults;
     const sim::HostId viewpoint = m_model.frame().viewpoint;
@@ -214,64 +225,66 @@ FaultMenu::Faults FaultMenu::besideViewpoint(
     return faults;
 }
 
-QString FaultMenu::whyNoSelection() const {
+QString FaultMenu::selectionError() const {
     return m_model.selection().isEmpty() ? tr("Select a node first.") : QString();
 }
 
-QString FaultMenu::whyNoViewpoint() const {
+QString FaultMenu::viewpointError() const {
     if (m_model.selection().isEmpty()) {
-        return whyNoSelection();
+        return selectionError();
     }
     return m_model.frame().viewpoint == sim::kNoHost ? tr("Choose a node at \"Seen by\" first.")
                                                      : tr("It is the viewpoint itself.");
 }
 
-void FaultMenu::addCuts() {
+void FaultMenu::addCutMenu() {
     QMenu& menu = submenu("faultCut", tr("Cut"), QStringLiteral("cut-link"));
     const auto cut = [](bool in, bool oneWay) {
         return [in, oneWay](sim::HostId viewpoint, sim::HostId host) -> sim::Fault {
             return in ? sim::Cut{viewpoint, host, oneWay} : sim::Cut{host, viewpoint, oneWay};
         };
     };
-    const QString whyNot = whyNoViewpoint();
-    add(menu, QStringLiteral("faultCutBoth"), tr("From the viewpoint"),
-        besideViewpoint(cut(true, false)), whyNot);
-    add(menu, QStringLiteral("faultCutIn"), tr("One way in: it hears nothing of the viewpoint"),
-        besideViewpoint(cut(true, true)), whyNot);
-    add(menu, QStringLiteral("faultCutOut"), tr("One way out: the viewpoint hears nothing of it"),
-        besideViewpoint(cut(false, true)), whyNot);
+    const QString disabledReason = viewpointError();
+    addFaultAction(menu, QStringLiteral("faultCutBoth"), tr("From the viewpoint"),
+                   makeViewpointFaults(cut(true, false)), disabledReason);
+    addFaultAction(menu, QStringLiteral("faultCutIn"),
+                   tr("One way in: it hears nothing of the viewpoint"),
+                   makeViewpointFaults(cut(true, true)), disabledReason);
+    addFaultAction(menu, QStringLiteral("faultCutOut"),
+                   tr("One way out: the viewpoint hears nothing of it"),
+                   makeViewpointFaults(cut(false, true)), disabledReason);
     menu.addSeparator();
     const QList<sim::HostId>& selection = m_model.selection();
     if (selection.size() == 2) {
-        add(menu, QStringLiteral("faultCutPair"),
-            tr("Between %1 and %2")
-                .arg(m_model.nodeName(selection[0]), m_model.nodeName(selection[1])),
-            {sim::Cut{selection[0], selection[1], /*oneWay=*/false}}, {});
+        addFaultAction(menu, QStringLiteral("faultCutPair"),
+                       tr("Between %1 and %2")
+                           .arg(m_model.nodeName(selection[0]), m_model.nodeName(selection[1])),
+                       {sim::Cut{selection[0], selection[1], /*oneWay=*/false}}, {});
     }
     sim::Partition alone;
     for (const sim::HostId host : selection) {
         alone.groups.push_back({host});
     }
-    add(menu, QStringLiteral("faultCutAll"), tr("From all others"),
-        selection.isEmpty() ? Faults{} : Faults{std::move(alone)}, whyNoSelection());
+    addFaultAction(menu, QStringLiteral("faultCutAll"), tr("From all others"),
+                   selection.isEmpty() ? Faults{} : Faults{std::move(alone)}, selectionError());
 }
 
-void FaultMenu::addMends() {
+void FaultMenu::addRestoreMenu() {
     QMenu& menu = submenu("faultMend", tr("Mend"));
-    add(menu, QStringLiteral("faultMendViewpoint"), tr("To the viewpoint"),
-        besideViewpoint([](sim::HostId viewpoint, sim::HostId host) -> sim::Fault {
-            return sim::Mend{viewpoint, host};
-        }),
-        whyNoViewpoint());
+    addFaultAction(menu, QStringLiteral("faultMendViewpoint"), tr("To the viewpoint"),
+                   makeViewpointFaults([](sim::HostId viewpoint, sim::HostId host) -> sim::Fault {
+                       return sim::RestoreLink{viewpoint, host};
+                   }),
+                   viewpointError());
     const QList<sim::HostId>& selection = m_model.selection();
     if (selection.size() == 2) {
-        add(menu, QStringLiteral("faultMendPair"),
-            tr("Between %1 and %2")
-                .arg(m_model.nodeName(selection[0]), m_model.nodeName(selection[1])),
-            {sim::Mend{selection[0], selection[1]}}, {});
+        addFaultAction(menu, QStringLiteral("faultMendPair"),
+                       tr("Between %1 and %2")
+                           .arg(m_model.nodeName(selection[0]), m_model.nodeName(selection[1])),
+                       {sim::RestoreLink{selection[0], selection[1]}}, {});
     }
-    add(menu, QStringLiteral("faultMendPartition"), tr("End the partition"), {sim::Partition{}},
-        {});
+    addFaultAction(menu, QStringLiteral("faultMendPartition"), tr("End the partition"),
+                   {sim::Partition{}}, {});
 }
 
 void FaultMenu::addPartition() {
@@ -282,88 +295,92 @@ void FaultMenu::addPartition() {
     if (splits) {
         faults.push_back(sim::Partition{{{selection.begin(), selection.end()}}});
     }
-    add(m_menu, QStringLiteral("faultPartition"), tr("Partition the selected from the rest"),
-        std::move(faults), selection.isEmpty() ? whyNoSelection() : tr("There is no rest."))
+    addFaultAction(m_menu, QStringLiteral("faultPartition"),
+                   tr("Partition the selected from the rest"), std::move(faults),
+                   selection.isEmpty() ? selectionError() : tr("There is no rest."))
         ->setIcon(icon(QStringLiteral("partition")));
 }
 
-FaultMenu::Faults FaultMenu::links(const MakeFault& make) const {
+FaultMenu::Faults FaultMenu::makeLinkFaults(const MakeFault& make) const {
     if (m_model.selection().isEmpty()) {
-        return {make(sim::Between{})};
+        return {make(sim::LinkSelector{})};
     }
     Faults faults;
     for (const sim::HostId host : m_model.selection()) {
-        faults.push_back(make(sim::Between{host, sim::kNoHost}));
+        faults.push_back(make(sim::LinkSelector{host, sim::kNoHost}));
     }
     return faults;
 }
 
-std::optional<sim::Link> FaultMenu::linkNow() const {
+std::optional<sim::Link> FaultMenu::currentLink() const {
     const sim::LabFrame& frame = m_model.frame();
-    const sim::Link atTheStart = frame.script == nullptr ? sim::Link{} : frame.script->cluster.link;
-    const sim::Link everywhere = frame.links->everywhere.value_or(atTheStart);
+    const sim::Link initial = frame.script == nullptr ? sim::Link{} : frame.script->cluster.link;
+    const sim::Link everywhere = frame.links->defaultLink.value_or(initial);
     if (m_model.selection().size() > 1) {
         return std::nullopt;
     }
-    const sim::Link* own = frame.links->of(m_model.current());
-    return own != nullptr ? *own : everywhere;
+    const sim::Link* hostLink = frame.links->findHostLink(m_model.current());
+    return hostLink != nullptr ? *hostLink : everywhere;
 }
 
-void FaultMenu::tick(QAction& action, bool on) {
+void FaultMenu::setChecked(QAction& action, bool on) {
     action.setCheckable(true);
     action.setChecked(on);
 }
 
-void FaultMenu::addShares(QMenu& menu, const QString& name, const QList<int>& percents,
-                          double sim::Link::*now,
-                          const std::function<sim::Fault(sim::Between, double)>& make) {
-    const std::optional<sim::Link> link = linkNow();
+void FaultMenu::addPercentActions(
+    QMenu& menu, const QString& name, const QList<int>& percents, double sim::Link::*field,
+    const std::function<sim::Fault(sim::LinkSelector, double)>& make) {
+    const std::optional<sim::Link> link = currentLink();
     for (const int percent : percents) {
         const QString text = percent == 0 ? tr("None") : tr("%1 %").arg(percent);
-        QAction* action =
-            add(menu, name + QString::number(percent), text,
-                links([&](sim::Between where) { return make(where, percent / 100.0); }), {});
-        tick(*action, link && std::abs((*link).*now - percent / 100.0) < 1e-9);
+        QAction* action = addFaultAction(
+            menu, name + QString::number(percent), text,
+            makeLinkFaults([&](sim::LinkSelector where) { return make(where, percent / 100.0); }),
+            {});
+        setChecked(*action, link && std::abs((*link).*field - percent / 100.0) < 1e-9);
     }
 }
 
-void FaultMenu::addLinks() {
+void FaultMenu::addLinkMenus() {
     const bool all = m_model.selection().isEmpty();
-    addShares(submenu("faultLoss", all ? tr("Loss everywhere") : tr("Loss")),
-              QStringLiteral("faultLoss"), {0, 5, 10, 20, 50}, &sim::Link::loss,
-              [](sim::Between where, double share) -> sim::Fault {
-                  return sim::SetLoss{where, share};
-              });
-    const std::optional<sim::Link> link = linkNow();
+    addPercentActions(submenu("faultLoss", all ? tr("Loss everywhere") : tr("Loss")),
+                      QStringLiteral("faultLoss"), {0, 5, 10, 20, 50}, &sim::Link::loss,
+                      [](sim::LinkSelector where, double fraction) -> sim::Fault {
+                          return sim::SetLoss{where, fraction};
+                      });
+    const std::optional<sim::Link> link = currentLink();
     QMenu& latency = submenu("faultLatency", all ? tr("Latency everywhere") : tr("Latency"));
-    for (const int late : {0, 50, 200, 1000}) {
-        const QString text = late == 0 ? tr("None") : tr("%1 ms").arg(late);
-        const auto constant = sim::Latency::constant(milliseconds(late));
-        QAction* action = add(latency, QStringLiteral("faultLatency%1").arg(late), text,
-                              links([constant](sim::Between where) -> sim::Fault {
-                                  return sim::SetLatency{where, constant};
-                              }),
-                              {});
-        tick(*action, link && link->latency == constant);
+    for (const int delayMs : {0, 50, 200, 1000}) {
+        const QString text = delayMs == 0 ? tr("None") : tr("%1 ms").arg(delayMs);
+        const auto constant = sim::Latency::constant(milliseconds(delayMs));
+        QAction* action =
+            addFaultAction(latency, QStringLiteral("faultLatency%1").arg(delayMs), text,
+                           makeLinkFaults([constant](sim::LinkSelector where) -> sim::Fault {
+                               return sim::SetLatency{where, constant};
+                           }),
+                           {});
+        setChecked(*action, link && link->latency == constant);
     }
-    addShares(submenu("faultDuplicate", all ? tr("Duplicates everywhere") : tr("Duplicates")),
-              QStringLiteral("faultDuplicate"), {0, 10, 50}, &sim::Link::duplicate,
-              [](sim::Between where, double share) -> sim::Fault {
-                  return sim::SetDuplicate{where, share};
-              });
-    addShares(submenu("faultReorder", all ? tr("Reordering everywhere") : tr("Reordering")),
-              QStringLiteral("faultReorder"), {0, 10, 50}, &sim::Link::reorder,
-              [](sim::Between where, double share) -> sim::Fault {
-                  return sim::SetReorder{where, share, milliseconds(20)};
-              });
+    addPercentActions(
+        submenu("faultDuplicate", all ? tr("Duplicates everywhere") : tr("Duplicates")),
+        QStringLiteral("faultDuplicate"), {0, 10, 50}, &sim::Link::duplicate,
+        [](sim::LinkSelector where, double fraction) -> sim::Fault {
+            return sim::SetDuplicate{where, fraction};
+        });
+    addPercentActions(submenu("faultReorder", all ? tr("Reordering everywhere") : tr("Reordering")),
+                      QStringLiteral("faultReorder"), {0, 10, 50}, &sim::Link::reorder,
+                      [](sim::LinkSelector where, double fraction) -> sim::Fault {
+                          return sim::SetReorder{where, fraction, milliseconds(20)};
+                      });
 }
 
 void fillFaultMenu(QMenu& menu, LabModel& model) {
-    FaultMenu(menu, model).fill();
+    FaultMenu(menu, model).populate();
 }
 
-void openFaultMenu(QWidget& over, LabModel& model, const QPoint& global) {
-    auto* menu = new QMenu(&over);
+void openFaultMenu(QWidget& parent, LabModel& model, const QPoint& global) {
+    auto* menu = new QMenu(&parent);
     menu->setObjectName(QStringLiteral("mapNodeMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);

@@ -28,41 +28,42 @@ class FaultMenu {
 
 public:
     FaultMenu(QMenu& menu, LabModel& model);
-    void fill();
+    void populate();
 
 private:
     using Faults = std::vector<sim::Fault>;
-    using MakeFault = std::function<sim::Fault(sim::Between)>;
+    using MakeFault = std::function<sim::Fault(sim::LinkSelector)>;
 
     QMenu& submenu(const char* name, const QString& text, const QString& iconName = {});
-    QAction* add(QMenu& menu, const QString& name, const QString& text, Faults faults,
-                 QString whyNot);
+    QAction* addFaultAction(QMenu& menu, const QString& name, const QString& text, Faults faults,
+                            QString disabledReason);
     /// For those of the selected to whom `like` can be done.
-    QAction* addEach(QMenu& menu, ProcessFault::Kind like, const QString& name, const QString& text,
-                     const std::function<Faults(sim::HostId)>& make);
-    QAction* addProcess(QMenu& menu, ProcessFault::Kind kind, const QString& name,
-                        const QString& text, base::Duration by = {});
+    QAction* addForEachNode(QMenu& menu, ProcessFault::Kind like, const QString& name,
+                            const QString& text, const std::function<Faults(sim::HostId)>& make);
+    QAction* addProcessFault(QMenu& menu, ProcessFault::Kind kind, const QString& name,
+                             const QString& text, base::Duration by = {});
     void addTitle();
-    void addProcesses();
-    void addSlow();
-    void addParts();
-    void addCuts();
-    void addMends();
+    void addProcessFaults();
+    void addSlowMenu();
+    void addPartialFailureMenu();
+    void addCutMenu();
+    void addRestoreMenu();
     void addPartition();
     void addJoin();
-    void addFirewall();
-    void addLinks();
-    void addShares(QMenu& menu, const QString& name, const QList<int>& percents,
-                   double sim::Link::*now,
-                   const std::function<sim::Fault(sim::Between, double)>& make);
-    Faults links(const MakeFault& make) const;
+    void addFirewallMenu();
+    void addLinkMenus();
+    void addPercentActions(QMenu& menu, const QString& name, const QList<int>& percents,
+                           double sim::Link::*field,
+                           const std::function<sim::Fault(sim::LinkSelector, double)>& make);
+    Faults makeLinkFaults(const MakeFault& make) const;
     /// Of the links that are meant; nothing when they differ.
-    std::optional<sim::Link> linkNow() const;
-    static void tick(QAction& action, bool on);
+    std::optional<sim::Link> currentLink() const;
+    static void setChecked(QAction& action, bool on);
     /// One fault for each selected node beside the viewpoint.
-    Faults besideViewpoint(const std::function<sim::Fault(sim::HostId, sim::HostId)>& make) const;
-    QString whyNoViewpoint() const;
-    QString whyNoSelection() const;
+    Faults makeViewpointFaults(
+        const std::function<sim::Fault(sim::HostId, sim::HostId)>& make) const;
+    QString viewpointError() const;
+    QString selectionError() const;
 
     QMenu& m_menu;
     LabModel& m_model;
@@ -70,6 +71,6 @@ private:
 
 void fillFaultMenu(QMenu& menu, LabModel& model);
 /// The same as a menu of its own.
-void openFaultMenu(QWidget& over, LabModel& model, const QPoint& global);
+void openFaultMenu(QWidget& parent, LabModel& model, const QPoint& global);
 
 }  // namespace swimscope::gui

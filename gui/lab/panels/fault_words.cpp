@@ -11,14 +11,14 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kMostNames = 3;
+constexpr int kMaxNames = 3;
 
-QString share(double value) {
+QString formatPercent(double value) {
     return QLocale().toString(value * 100, 'g', 3);
 }
 
 /// "12 | 8", the largest side first.
-QString sidesText(const std::vector<std::uint32_t>& sides) {
+QString formatGroupSizes(const std::vector<std::uint32_t>& sides) {
     std::map<std::uint32_t, int> counts;
     for (const std::uint32_t side : sides) {
         ++counts[side];
@@ -28,24 +28,24 @@ QString sidesText(const std::vector<std::uint32_t>& sides) {
         sizes << count;
     }
     std::sort(sizes.rbegin(), sizes.rend());
-    QStringList words;
+    QStringList parts;
     for (const int size : sizes) {
-        words << QLocale().toString(size);
+        parts << QLocale().toString(size);
     }
-    return words.join(QStringLiteral(" | "));
+    return parts.join(QStringLiteral(" | "));
 }
 
-sim::Link linkAtTheStart(const LabModel& model) {
+sim::Link initialLink(const LabModel& model) {
     const auto& script = model.frame().script;
     return script == nullptr ? sim::Link{} : script->cluster.link;
 }
 
 /// Says one fault.
-class Teller {
-    Q_DECLARE_TR_FUNCTIONS(FaultWords)
+class FaultTextVisitor {
+    Q_DECLARE_TR_FUNCTIONS(FaultFormatter)
 
 public:
-    explicit Teller(const LabModel& model) : m_model(model) {}
+    explicit FaultTextVisitor(const LabModel& model) : m_model(model) {}
 
     QString operator()(const sim::Kill& fault) const {
         return tr("%1 is killed").arg(name(fault.host));
@@ -60,16 +60,18 @@ public:
         return fault.newAddress ? tr("%1 is restarted at a new address").arg(name(fault.host))
                                 : tr("%1 is restarted").arg(name(fault.host));
     }
-    QString operator()(const sim::Leave& fault) const {
+    QString operator()(const sim::LeaveGracefully& fault) const {
         return tr("%1 is told to leave").arg(name(fault.host));
     }
     QString operator()(const sim::Block& fault) const {
-        if (fault.own) {
-            return at(fault.where, fault.on ? tr("nothing may be sent") : tr("all may be sent"));
+        if (fault.rejectLocally) {
+            return withLocation(fault.links,
+                                fault.enabled ? tr("nothing may be sent") : tr("all may be sent"));
         }
-        const bool datagrams = fault.what == sim::Transport::Datagram;
-        return at(fault.where, fault.on ? (datagrams ? tr("UDP is blocked") : tr("TCP is blocked"))
-                                        : (datagrams ? tr("UDP passes") : tr("TCP passes")));
+        const bool datagrams = fault.transport == sim::Transport::Datagram;
+        return withLocation(
+            fault.links, fault.enabled ? (datagrams ? tr("UDP is blocked") : tr("TCP is blocked"))
+                                       : (datagrams ? tr("UDP passes") : tr("TCP passes")));
     }
     QString operator()(const sim::Disable& fault) const {
         switch (fault.part) {
@@ -77,13 +79,14 @@ public:
                 return tr("%1 has no file handles left").arg(name(fault.host));
             case sim::Disable::Part::Gossip:
                 return tr("the gossip of %1 is stuck").arg(name(fault.host));
-            case sim::Disable::Part::Nothing:
+            case sim::Disable::Part::None:
                 break;
         }
         return tr("%1 works again").arg(name(fault.host));
     }
     QString operator()(const sim::Slow& fault) const {
-        const bool slow = fault.by.low() > base::Duration{} || fault.by.high() > base::Duration{};
+        const bool slow =
+            fault.delay.low() > base::Duration{} || fault.delay.high() > base::Duration{};
         return slow ? tr("%1 is slowed").arg(name(fault.host))
                     : tr("%1 is at full speed again").arg(name(fault.host));
     }
@@ -95,7 +98,7 @@ public:
         return (fault.oneWay ? tr("nothing passes from %1 to %2") : tr("%1 and %2 are cut apart"))
             .arg(name(fault.from), name(fault.to));
     }
-    QString operator()(const sim::Mend& fault) const {
+    QString operator()(const sim::RestoreLink& fault) const {
         return tr("the cut between %1 and %2 is mended").arg(name(fault.from), name(fault.to));
     }
     QString operator()(const sim::Partition& fault) const {
@@ -103,19 +106,24 @@ public:
     }
     QString operator()(const sim::Heal&) const { return tr("everything is healed"); }
     QString operator()(const sim::SetLoss& fault) const {
-        return at(fault.where,
-                  fault.share > 0 ? tr("%1 % loss").arg(share(fault.share)) : tr("no loss"));
+        return withLocation(fault.links, fault.probability > 0
+                                             ? tr("%1 % loss").arg(formatPercent(fault.probability))
+                                             : tr("no loss"));
     }
     QString operator()(const sim::SetLatency& fault) const {
-        return at(fault.where, tr("another latency"));
+        return withLocation(fault.links, tr("another latency"));
     }
     QString operator()(const sim::SetDuplicate& fault) const {
-        return at(fault.where, fault.share > 0 ? tr("%1 % duplicates").arg(share(fault.share))
-                                               : tr("no duplicates"));
+        return withLocation(fault.links,
+                            fault.probability > 0
+                                ? tr("%1 % duplicates").arg(formatPercent(fault.probability))
+                                : tr("no duplicates"));
     }
     QString operator()(const sim::SetReorder& fault) const {
-        return at(fault.where, fault.share > 0 ? tr("%1 % reordered").arg(share(fault.share))
-                                               : tr("nothing reordered"));
+        return withLocation(fault.links,
+                            fault.probability > 0
+                                ? tr("%1 % reordered").arg(formatPercent(fault.probability))
+                                : tr("nothing reordered"));
     }
     QString operator()(const sim::AddHost& fault) const {
         const QString name = TextFormat::text(fault.name);
@@ -126,7 +134,7 @@ public:
     }
     QString operator()(const sim::BroadcastText& fault) const {
         return tr("%1 tells all: %2")
-            .arg(name(fault.host), TextFormat::preview(fault.bytes, kMostTold));
+            .arg(name(fault.host), TextFormat::preview(fault.bytes, kMaxPreviewLength));
     }
     QString operator()(const sim::SendText& fault) const {
         return tr("%1 sends %2 a message").arg(name(fault.host), name(fault.to));
@@ -147,20 +155,20 @@ public:
     }
 
 private:
-    static constexpr int kMostTold = 40;
+    static constexpr int kMaxPreviewLength = 40;
 
     /// A node of the future has no name yet.
     QString name(sim::HostId host) const {
         const QString name = m_model.nodeName(host);
         return name.isEmpty() ? tr("node %1").arg(host) : name;
     }
-    QString at(const sim::Between& where, const QString& what) const {
+    QString withLocation(const sim::LinkSelector& where, const QString& text) const {
         if (where.from == sim::kNoHost) {
-            return tr("everywhere: %1").arg(what);
+            return tr("everywhere: %1").arg(text);
         }
         return where.to == sim::kNoHost
-                   ? tr("at %1: %2").arg(name(where.from), what)
-                   : tr("between %1 and %2: %3").arg(name(where.from), name(where.to), what);
+                   ? tr("at %1: %2").arg(name(where.from), text)
+                   : tr("between %1 and %2: %3").arg(name(where.from), name(where.to), text);
     }
 
     const LabModel& m_model;
@@ -168,47 +176,46 @@ private:
 
 }  // namespace
 
-QString FaultWords::fault(const LabModel& model, const sim::Fault& fault) {
-    return std::visit(Teller(model), fault);
+QString FaultFormatter::formatFault(const LabModel& model, const sim::Fault& fault) {
+    return std::visit(FaultTextVisitor(model), fault);
 }
 
-QString FaultWords::intervention(const LabModel& model, const sim::Intervention& intervention) {
-    if (const auto* delay = std::get_if<sim::DelayMessage>(&intervention)) {
+QString FaultFormatter::formatAction(const LabModel& model, const sim::LabAction& action) {
+    if (const auto* delay = std::get_if<sim::DelayMessage>(&action)) {
         return tr("a message is held back for %1 ms")
-            .arg(QLocale().toString(base::toMilliseconds(delay->by), 'f', 0));
+            .arg(QLocale().toString(base::toMilliseconds(delay->delay), 'f', 0));
     }
-    const auto* done = std::get_if<sim::Fault>(&intervention);
-    return done != nullptr ? fault(model, *done) : tr("a message is dropped");
+    const auto* done = std::get_if<sim::Fault>(&action);
+    return done != nullptr ? formatFault(model, *done) : tr("a message is dropped");
 }
 
-QString FaultWords::doneAt(const LabModel& model, base::Instant at) {
+QString FaultFormatter::formatActionsAt(const LabModel& model, base::Instant at) {
     const sim::LabFrame& frame = model.frame();
     QStringList done;
     if (frame.branches != nullptr && frame.branch > 0 && frame.branch <= frame.branches->size()) {
-        for (const sim::PlacedIntervention& placed :
-             (*frame.branches)[frame.branch - 1].interventions) {
-            if (placed.place.at == at) {
-                done << intervention(model, placed.intervention);
+        for (const sim::RecordedAction& placed : (*frame.branches)[frame.branch - 1].actions) {
+            if (placed.position.at == at) {
+                done << formatAction(model, placed.action);
             }
         }
     }
     if (frame.script != nullptr) {
         for (const sim::ScriptEntry& entry : frame.script->entries) {
-            const auto* played = std::get_if<sim::Fault>(&entry.what);
+            const auto* played = std::get_if<sim::Fault>(&entry.content);
             if (played != nullptr && entry.at == at) {
-                done << fault(model, *played);
+                done << formatFault(model, *played);
             }
         }
     }
-    if (done.size() > kMostNames) {
-        const auto more = static_cast<int>(done.size()) - kMostNames;
-        done.resize(kMostNames);
+    if (done.size() > kMaxNames) {
+        const auto more = static_cast<int>(done.size()) - kMaxNames;
+        done.resize(kMaxNames);
         done << tr("and %n more", nullptr, more);
     }
     return done.join(tr("; "));
 }
 
-QString FaultWords::latency(const sim::Latency& latency) {
+QString FaultFormatter::formatLatency(const sim::Latency& latency) {
     const auto text = [](base::Duration duration) {
         return QLocale().toString(base::toMilliseconds(duration), 'g', 4);
     };
@@ -218,85 +225,86 @@ QString FaultWords::latency(const sim::Latency& latency) {
     return tr("latency %1 ms").arg(text(latency.low()));
 }
 
-QString FaultWords::link(const sim::Link& link, const sim::Link& before) {
-    QStringList words;
+QString FaultFormatter::formatLinkChanges(const sim::Link& link, const sim::Link& before) {
+    QStringList parts;
     if (link.loss != before.loss) {
-        words << (link.loss > 0 ? tr("%1 % loss").arg(share(link.loss)) : tr("no loss"));
+        parts << (link.loss > 0 ? tr("%1 % loss").arg(formatPercent(link.loss)) : tr("no loss"));
     }
     if (!(link.latency == before.latency)) {
-        words << latency(link.latency);
+        parts << formatLatency(link.latency);
     }
     if (link.duplicate != before.duplicate) {
-        words << (link.duplicate > 0 ? tr("%1 % duplicates").arg(share(link.duplicate))
+        parts << (link.duplicate > 0 ? tr("%1 % duplicates").arg(formatPercent(link.duplicate))
                                      : tr("no duplicates"));
     }
     if (link.reorder != before.reorder) {
-        words << (link.reorder > 0 ? tr("%1 % reordered").arg(share(link.reorder))
+        parts << (link.reorder > 0 ? tr("%1 % reordered").arg(formatPercent(link.reorder))
                                    : tr("nothing reordered"));
     }
-    return TextFormat::list(words);
+    return TextFormat::list(parts);
 }
 
-QStringList FaultWords::inForce(const LabModel& model) {
+QStringList FaultFormatter::activeFaults(const LabModel& model) {
     const sim::LabLinks& links = *model.frame().links;
     QStringList lines;
-    if (!links.sides.empty()) {
-        lines << tr("partition: %1").arg(sidesText(links.sides));
+    if (!links.groups.empty()) {
+        lines << tr("partition: %1").arg(formatGroupSizes(links.groups));
     }
-    if (links.everywhere) {
-        const QString words = link(*links.everywhere, linkAtTheStart(model));
-        if (!words.isEmpty()) {
-            lines << tr("everywhere: %1").arg(words);
+    if (links.defaultLink) {
+        const QString parts = formatLinkChanges(*links.defaultLink, initialLink(model));
+        if (!parts.isEmpty()) {
+            lines << tr("everywhere: %1").arg(parts);
         }
     }
     if (links.cutCount > 0) {
         lines << tr("%n link(s) cut", nullptr, static_cast<int>(links.cutCount));
     }
-    const auto others = static_cast<int>(links.ofHost.size() + links.between.size());
-    if (others > 0) {
-        lines << tr("%n link(s) or node(s) with other links", nullptr, others);
+    const auto modified = static_cast<int>(links.hostLinks.size() + links.pairLinks.size());
+    if (modified > 0) {
+        lines << tr("%n link(s) or node(s) with other links", nullptr, modified);
     }
     return lines;
 }
 
-QString FaultWords::inForceAt(const LabModel& model, sim::HostId host) {
+QString FaultFormatter::activeFaultsFor(const LabModel& model, sim::HostId host) {
     const sim::LabLinks& links = *model.frame().links;
-    QStringList apart;
-    QStringList words;
+    QStringList cutPeers;
+    QStringList parts;
     int more = 0;
     for (const sim::LabLinks::Cut& cut : links.cuts) {
         if (cut.from != host && cut.to != host) {
             continue;
         }
         const QString other = model.nodeName(cut.from == host ? cut.to : cut.from);
-        if (apart.size() + words.size() >= kMostNames) {
+        if (cutPeers.size() + parts.size() >= kMaxNames) {
             ++more;
         } else if (!cut.oneWay) {
-            apart << other;
+            cutPeers << other;
         } else {
-            words << (cut.from == host ? tr("%1 hears nothing of it").arg(other)
+            parts << (cut.from == host ? tr("%1 hears nothing of it").arg(other)
                                        : tr("it hears nothing of %1").arg(other));
         }
     }
-    if (!apart.isEmpty()) {
-        words.prepend(tr("cut from %1").arg(TextFormat::list(apart)));
+    if (!cutPeers.isEmpty()) {
+        parts.prepend(tr("cut from %1").arg(TextFormat::list(cutPeers)));
     }
     if (more > 0) {
-        words << tr("and %n more", nullptr, more);
+        parts << tr("and %n more", nullptr, more);
     }
-    const sim::Link usual = links.everywhere.value_or(linkAtTheStart(model));
-    if (const sim::Link* own = links.of(host)) {
-        words << link(*own, usual);
+    const sim::Link defaultLink = links.defaultLink.value_or(initialLink(model));
+    if (const sim::Link* hostLink = links.findHostLink(host)) {
+        parts << formatLinkChanges(*hostLink, defaultLink);
     }
-    for (const auto& [pair, link] : links.between) {
+    for (const auto& [pair, link] : links.pairLinks) {
         // Both directions are set together.
         if (pair.first == host) {
-            words
-                << tr("to %1: %2").arg(model.nodeName(pair.second), FaultWords::link(link, usual));
+            parts << tr("to %1: %2")
+                         .arg(model.nodeName(pair.second),
+                              FaultFormatter::formatLinkChanges(link, defaultLink));
         }
     }
-    words.removeAll(QString());
-    return words.join(tr("; "));
+    parts.removeAll(QString());
+    return parts.join(tr("; "));
 }
 
 }  // namespace swimscope::gui

@@ -9,7 +9,7 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kRoomForWords = 1200;
+constexpr int kMinWidthForLabel = 1200;
 
 }  // namespace
 
@@ -19,13 +19,13 @@ InvitationButton::InvitationButton(LabModel& model, QWidget* parent)
     setProperty("kind", QStringLiteral("tool"));
     setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     setIcon(gui::icon(QStringLiteral("join")));
-    connect(this, &QToolButton::clicked, this, &InvitationButton::open);
+    connect(this, &QToolButton::clicked, this, &InvitationButton::showWindow);
     connect(&model, &LabModel::frameChanged, this, &InvitationButton::onFrame);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
     onFrame();
 }
 
-void InvitationButton::open() {
+void InvitationButton::showWindow() {
     m_window->show();
     m_window->raise();
     m_window->activateWindow();
@@ -33,26 +33,29 @@ void InvitationButton::open() {
 
 /// Who opened a lab to a network did it for others, and is shown what to tell them.
 void InvitationButton::onFrame() {
-    const auto& invitation = m_model.frame().invitation;
-    setVisible(invitation != nullptr && !m_model.over());
-    if (invitation != m_invited) {
-        m_invited = invitation;
-        if (invitation != nullptr && invitation->toNetwork) {
-            open();
+    const auto& invitation = m_model.frame().joinInfo;
+    setVisible(invitation != nullptr && !m_model.hasEnded());
+    if (invitation != m_invitation) {
+        m_invitation = invitation;
+        if (invitation != nullptr && invitation->openToNetwork) {
+            showWindow();
         }
     }
     retranslate();
 }
 
 void InvitationButton::retranslate() {
-    const int guests = m_model.guests();
-    const QString said = guests == 0 ? tr("Invite") : tr("%n guest(s)", nullptr, guests);
+    const int externalCount = m_model.externalNodeCount();
+    const QString fullText =
+        externalCount == 0 ? tr("Invite") : tr("%n guest(s)", nullptr, externalCount);
     // The names of the lab's views come first where there is little room.
-    const bool roomy = window()->width() >= scaled(kRoomForWords);
-    const QString shown = roomy ? said : guests == 0 ? QString() : QString::number(guests);
-    if (text() != shown || accessibleName() != said) {
-        setText(shown);
-        setAccessibleName(said);
+    const bool isWide = window()->width() >= scaled(kMinWidthForLabel);
+    const QString visibleText = isWide               ? fullText
+                                : externalCount == 0 ? QString()
+                                                     : QString::number(externalCount);
+    if (text() != visibleText || accessibleName() != fullText) {
+        setText(visibleText);
+        setAccessibleName(fullText);
         setToolTip(tr("How other programs join this lab"));
     }
 }

@@ -20,12 +20,12 @@ public:
 
 private:
     void onFrame();
-    void open();
+    void showWindow();
     void retranslate();
 
     LabModel& m_model;
     InvitationWindow* m_window;
-    std::shared_ptr<const sim::LabInvitation> m_invited;
+    std::shared_ptr<const sim::LabJoinInfo> m_invitation;
 };
 
 }  // namespace swimscope::gui

@@ -22,22 +22,22 @@ public:
     explicit InvitationWindow(LabModel& model, QWidget* parent = nullptr);
 
 private:
-    QWidget* makePrograms();
+    QWidget* makeProgramRow();
     void onFrame();
-    void fillPrograms();
-    void copy(const sim::GuestProgram& program);
+    void updateProgramButtons();
+    void copyProgram(const sim::ExampleProgram& program);
     void retranslate();
 
     LabModel& m_model;
-    std::shared_ptr<const sim::LabInvitation> m_shown;
-    QLabel* m_word;
+    std::shared_ptr<const sim::LabJoinInfo> m_invitation;
+    QLabel* m_heading;
     QLabel* m_address;
     QLabel* m_label;
-    QLabel* m_guests;
-    QLabel* m_reach;
-    QLabel* m_who;
-    QPushButton* m_open;
-    QLabel* m_offer;
+    QLabel* m_externalCount;
+    QLabel* m_reachability;
+    QLabel* m_accessNote;
+    QPushButton* m_openToNetwork;
+    QLabel* m_programsNote;
     QWidget* m_programs;
     QLabel* m_copied;
 };

@@ -22,16 +22,16 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kMessageHead = 32;
+constexpr int kMessageHeaderHeight = 32;
 using std::chrono::milliseconds;
 
 /// The message as the newest picture has it, null when it is not in the air any more. On another
 /// branch the same number may be another message's.
-const sim::LabMessage* inTheAir(const sim::LabFrame& frame, const sim::LabMessage& shown) {
+const sim::LabMessage* findInFlight(const sim::LabFrame& frame, const sim::LabMessage& target) {
     const auto found =
-        std::find_if(frame.messages.begin(), frame.messages.end(), [&shown](const auto& message) {
-            return message.serial == shown.serial && message.from == shown.from &&
-                   message.to == shown.to && message.sent == shown.sent;
+        std::find_if(frame.messages.begin(), frame.messages.end(), [&target](const auto& message) {
+            return message.serial == target.serial && message.from == target.from &&
+                   message.to == target.to && message.sent == target.sent;
         });
     return found == frame.messages.end() ? nullptr : &*found;
 }
@@ -42,98 +42,99 @@ MessagePanel::MessagePanel(LabModel& model, QWidget* parent) : QFrame(parent), m
     setObjectName(QStringLiteral("messagePanel"));
     setProperty("panel", QStringLiteral("surface"));
     auto* column = makeColumn(this);
-    column->addWidget(makeHead());
+    column->addWidget(makeHeader());
     column->addWidget(makeContent(), 1);
-    column->addWidget(makeActs());
+    column->addWidget(makeButtons());
     connect(&model, &LabModel::frameChanged, this, &MessagePanel::onFrame);
     connect(&model, &LabModel::selectionChanged, this, [this] {
-        if (m_shown != nullptr && m_model.current() != sim::kNoHost) {
-            m_model.request(sim::Inspect{0});
+        if (m_inspection != nullptr && m_model.current() != sim::kNoHost) {
+            m_model.request(sim::InspectPacket{0});
         }
     });
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* MessagePanel::makeHead() {
+QWidget* MessagePanel::makeHeader() {
     QFrame* head = makePanel(this, QStringLiteral("messageHead"), "dockTitle");
-    fixHeight(*head, kMessageHead);
+    setScaledHeight(*head, kMessageHeaderHeight);
     m_title = makeLabel(head, QStringLiteral("messageTitle"), TypeRole::Heading);
     m_close = makeIconButton(head, QStringLiteral("messageClose"), QStringLiteral("close"));
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(12, 0, 8, 0);
     row->addWidget(m_title, 1);
     row->addWidget(m_close);
-    connect(m_close, &QToolButton::clicked, this, [this] { m_model.request(sim::Inspect{0}); });
+    connect(m_close, &QToolButton::clicked, this,
+            [this] { m_model.request(sim::InspectPacket{0}); });
     return head;
 }
 
 QWidget* MessagePanel::makeContent() {
     auto* body = new QWidget(this);
-    m_way = makeLabel(body, QStringLiteral("messageWay"), TypeRole::Heading);
-    m_flight = makeLabel(body, QStringLiteral("messageFlight"), TypeRole::Small, "secondary");
-    m_flight->setWordWrap(true);
-    QScrollArea* area = makeScroll(body, QStringLiteral("messageScroll"));
-    scrollByKeys(*area);
+    m_route = makeLabel(body, QStringLiteral("messageWay"), TypeRole::Heading);
+    m_status = makeLabel(body, QStringLiteral("messageFlight"), TypeRole::Small, "secondary");
+    m_status->setWordWrap(true);
+    QScrollArea* area = makeScrollArea(body, QStringLiteral("messageScroll"));
+    enableKeyboardScrolling(*area);
     m_scroll = area;
-    auto* ground = makePanel(area, QStringLiteral("messageGround"), "surface");
-    m_content = makeLabel(ground, QStringLiteral("messageContent"), TypeRole::Mono);
+    auto* background = makePanel(area, QStringLiteral("messageGround"), "surface");
+    m_content = makeLabel(background, QStringLiteral("messageContent"), TypeRole::Mono);
     m_content->setWordWrap(true);
     m_content->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_content->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* inner = new QVBoxLayout(ground);
+    auto* inner = new QVBoxLayout(background);
     inner->setContentsMargins(0, 0, 0, 0);
     inner->addWidget(m_content);
-    area->setWidget(ground);
+    area->setWidget(background);
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(12, 8, 12, 4);
     column->setSpacing(4);
-    column->addWidget(m_way);
-    column->addWidget(m_flight);
+    column->addWidget(m_route);
+    column->addWidget(m_status);
     column->addWidget(area, 1);
     return body;
 }
 
-QWidget* MessagePanel::makeActs() {
-    auto* acts = new QWidget(this);
-    m_drop = makeButton(acts, QStringLiteral("messageDrop"));
-    m_delay = makeButton(acts, QStringLiteral("messageDelay"));
-    m_delayLong = makeButton(acts, QStringLiteral("messageDelayLong"));
-    auto* row = new QHBoxLayout(acts);
+QWidget* MessagePanel::makeButtons() {
+    auto* buttons = new QWidget(this);
+    m_drop = makeButton(buttons, QStringLiteral("messageDrop"));
+    m_delay = makeButton(buttons, QStringLiteral("messageDelay"));
+    m_delayLong = makeButton(buttons, QStringLiteral("messageDelayLong"));
+    auto* row = new QHBoxLayout(buttons);
     row->setContentsMargins(12, 4, 12, 12);
     row->setSpacing(6);
     for (QPushButton* button : {m_drop, m_delay, m_delayLong}) {
         row->addWidget(button, 1);
     }
     const auto delay = [this](milliseconds by) {
-        m_model.request(sim::InterventionRun{sim::DelayMessage{m_shown->serial, by}});
+        m_model.request(sim::ApplyAction{sim::DelayMessage{m_inspection->serial, by}});
     };
     connect(m_drop, &QPushButton::clicked, this,
-            [this] { m_model.request(sim::InterventionRun{sim::DropMessage{m_shown->serial}}); });
+            [this] { m_model.request(sim::ApplyAction{sim::DropMessage{m_inspection->serial}}); });
     connect(m_delay, &QPushButton::clicked, this, [delay] { delay(milliseconds(100)); });
     connect(m_delayLong, &QPushButton::clicked, this, [delay] { delay(milliseconds(1000)); });
-    return acts;
+    return buttons;
 }
 
 void MessagePanel::onFrame() {
-    if (m_model.frame().inspection != m_shown) {
+    if (m_model.frame().inspection != m_inspection) {
         showContent();
     }
-    if (m_shown != nullptr) {
-        showFlight();
+    if (m_inspection != nullptr) {
+        showDeliveryStatus();
     }
 }
 
 void MessagePanel::showContent() {
-    m_shown = m_model.frame().inspection;
-    setVisible(m_shown != nullptr);
-    Q_EMIT opened(m_shown != nullptr);
-    if (m_shown == nullptr) {
+    m_inspection = m_model.frame().inspection;
+    setVisible(m_inspection != nullptr);
+    Q_EMIT opened(m_inspection != nullptr);
+    if (m_inspection == nullptr) {
         return;
     }
-    const sim::LabMessage& message = m_shown->message;
-    m_title->setText(m_shown->parts.empty() ? tr("Message") : messageKindWord(message.kind));
-    m_way->setText(
-        m_shown->gone && message.from == sim::kNoHost
+    const sim::LabMessage& message = m_inspection->message;
+    m_title->setText(m_inspection->parts.empty() ? tr("Message") : messageKindLabel(message.kind));
+    m_route->setText(
+        m_inspection->notInFlight && message.from == sim::kNoHost
             ? QString()
             : tr("%1 → %2").arg(m_model.nodeName(message.from), m_model.nodeName(message.to)));
     m_content->setText(contentText());
@@ -141,7 +142,7 @@ void MessagePanel::showContent() {
 
 QString MessagePanel::contentText() const {
     QStringList lines;
-    for (const sim::LabPart& part : m_shown->parts) {
+    for (const sim::DecodedMessage& part : m_inspection->parts) {
         lines << engineText(part.kind);
         for (const auto& [name, value] : part.fields) {
             lines << QStringLiteral("  %1  %2").arg(engineText(name), engineText(value));
@@ -150,24 +151,25 @@ QString MessagePanel::contentText() const {
     return lines.join(QLatin1Char('\n'));
 }
 
-void MessagePanel::showFlight() {
+void MessagePanel::showDeliveryStatus() {
     const sim::LabFrame& frame = m_model.frame();
-    const sim::LabMessage* message = m_shown->gone ? nullptr : inTheAir(frame, m_shown->message);
-    const bool there = message != nullptr;
-    const QString gone = tr("It is not in the air any more.");
-    if (!there) {
-        m_flight->setText(gone);
+    const sim::LabMessage* message =
+        m_inspection->notInFlight ? nullptr : findInFlight(frame, m_inspection->message);
+    const bool inFlight = message != nullptr;
+    const QString notInFlightText = tr("It is not in the air any more.");
+    if (!inFlight) {
+        m_status->setText(notInFlightText);
     } else {
-        m_flight->setText(
+        m_status->setText(
             tr("Sent at %1, arrives in %2 ms, %3")
-                .arg(TimeText::exact(message->sent),
+                .arg(TimeText::formatTime(message->sent),
                      QLocale().toString(base::toMilliseconds(message->arrival - frame.now), 'f', 1),
                      TextFormat::size(message->size)));
     }
     const QString live = tr("Single messages can be touched in a simulation only.");
     for (QPushButton* button : {m_drop, m_delay, m_delayLong}) {
-        button->setEnabled(there && !frame.live && !m_model.over());
-        button->setToolTip(frame.live ? live : (there ? QString() : gone));
+        button->setEnabled(inFlight && !frame.live && !m_model.hasEnded());
+        button->setToolTip(frame.live ? live : (inFlight ? QString() : notInFlightText));
     }
 }
 

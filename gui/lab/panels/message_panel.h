@@ -26,21 +26,21 @@ Q_SIGNALS:
     void opened(bool open);
 
 private:
-    QWidget* makeHead();
+    QWidget* makeHeader();
     QWidget* makeContent();
-    QWidget* makeActs();
+    QWidget* makeButtons();
     void onFrame();
     void showContent();
-    void showFlight();
+    void showDeliveryStatus();
     QString contentText() const;
     void retranslate();
 
     LabModel& m_model;
-    std::shared_ptr<const sim::LabInspection> m_shown;
+    std::shared_ptr<const sim::LabInspection> m_inspection;
     QLabel* m_title;
     QToolButton* m_close;
-    QLabel* m_way;
-    QLabel* m_flight;
+    QLabel* m_route;
+    QLabel* m_status;
     QLabel* m_content;
     QWidget* m_scroll;
     QPushButton* m_drop;

@@ -26,7 +26,7 @@ namespace {
 
 constexpr int kNameGlyph = 16;
 
-const char* toneOf(MemberState state) {
+const char* toneForState(MemberState state) {
     switch (state) {
         case MemberState::Alive:
             return "ok";
@@ -44,8 +44,8 @@ const char* toneOf(MemberState state) {
 
 /// Between its names a person chooses one; of several nodes the last one counts.
 bool isDown(const sim::LabNode& node) {
-    return node.truth == sim::LabTruth::Killed || node.truth == sim::LabTruth::Left ||
-           node.truth == sim::LabTruth::NotStarted;
+    return node.truth == sim::HostStatus::Killed || node.truth == sim::HostStatus::Left ||
+           node.truth == sim::HostStatus::NotStarted;
 }
 
 }  // namespace
@@ -54,7 +54,7 @@ NodePanel::NodePanel(LabModel& model, QWidget* parent) : QWidget(parent), m_mode
     setObjectName(QStringLiteral("nodePanel"));
     m_menu = new QMenu(this);
     m_menu->setObjectName(QStringLiteral("nodeFaultMenu"));
-    m_why = new WhyList(model, this);
+    m_decisions = new DecisionList(model, this);
     m_deadline = new DeadlineCard(this);
     m_health = makeLabel(this, QStringLiteral("nodeHealth"), TypeRole::Small, "secondary");
     m_health->setWordWrap(true);
@@ -67,28 +67,28 @@ NodePanel::NodePanel(LabModel& model, QWidget* parent) : QWidget(parent), m_mode
     foot->addWidget(m_deadline);
     foot->addWidget(m_health);
     auto* column = makeColumn(this);
-    column->addWidget(makeHead());
-    column->addWidget(m_why, 1);
+    column->addWidget(makeHeader());
+    column->addWidget(m_decisions, 1);
     column->addLayout(foot);
-    m_calm = new CalmRefresh(
+    m_throttle = new RefreshThrottle(
         model, [this] { refresh(); }, this);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* NodePanel::makeHead() {
+QWidget* NodePanel::makeHeader() {
     auto* head = new QWidget(this);
     m_glyph = new GlyphLabel(Glyph::Unknown, scaled(kNameGlyph), head);
     m_name = makeLabel(head, QStringLiteral("nodeName"), TypeRole::Title);
     m_name->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_state = makeLabel(head, QStringLiteral("nodeState"));
-    m_truth = makeLabel(head, QStringLiteral("nodeTruth"), TypeRole::Small, "secondary");
+    m_actualState = makeLabel(head, QStringLiteral("nodeTruth"), TypeRole::Small, "secondary");
     auto* names = new QHBoxLayout;
     names->setSpacing(8);
     names->addWidget(m_glyph);
     names->addWidget(m_name);
     names->addWidget(m_state);
     names->addStretch(1);
-    names->addWidget(m_truth);
+    names->addWidget(m_actualState);
     makeButtons(*head);
     auto* column = new QVBoxLayout(head);
     column->setContentsMargins(12, 10, 12, 12);
@@ -112,8 +112,8 @@ void NodePanel::makeButtons(QWidget& parent) {
         row->addWidget(button, 1);
     }
     row->addWidget(m_more);
-    connect(m_first, &QPushButton::clicked, this, [this] { m_firstAct(); });
-    connect(m_second, &QPushButton::clicked, this, [this] { m_secondAct(); });
+    connect(m_first, &QPushButton::clicked, this, [this] { m_firstHandler(); });
+    connect(m_second, &QPushButton::clicked, this, [this] { m_secondHandler(); });
     connect(m_cut, &QPushButton::clicked, this, [this] { openMenu(*m_cut, "faultCut"); });
     connect(m_more, &QToolButton::clicked, this, [this] { openMenu(*m_more, nullptr); });
 }
@@ -151,103 +151,105 @@ void NodePanel::showName() {
 }
 
 void NodePanel::showState(const sim::LabNode* node) {
-    const bool one = node != nullptr && m_model.selection().size() <= 1;
-    const bool chosen = m_model.current() != sim::kNoHost;
-    m_glyph->setVisible(one);
-    m_state->setVisible(one);
-    m_truth->setVisible(one && node->truth != sim::LabTruth::Running);
-    if (!one) {
+    const bool isSingle = node != nullptr && m_model.selection().size() <= 1;
+    const bool hasSelection = m_model.current() != sim::kNoHost;
+    m_glyph->setVisible(isSingle);
+    m_state->setVisible(isSingle);
+    m_actualState->setVisible(isSingle && node->truth != sim::HostStatus::Running);
+    if (!isSingle) {
         return;
     }
-    const MemberState state = m_model.stateOf(*node);
+    const MemberState state = m_model.displayState(*node);
     m_glyph->setGlyph(glyphOf(state));
-    if (!chosen) {
+    if (!hasSelection) {
         m_state->setText(tr("viewpoint"));
-        setLook(*m_state, "tone", QStringLiteral("secondary"));
+        setStyleProperty(*m_state, "tone", QStringLiteral("secondary"));
     } else {
-        m_state->setText(TextFormat::stateWord(state));
-        setLook(*m_state, "tone", QLatin1String(toneOf(state)));
+        m_state->setText(TextFormat::stateLabel(state));
+        setStyleProperty(*m_state, "tone", QLatin1String(toneForState(state)));
     }
-    m_truth->setText(tr("truly: %1").arg(MapText::truth(node->truth)));
+    m_actualState->setText(tr("truly: %1").arg(MapText::actualState(node->truth)));
 }
 
-NodePanel::Offer NodePanel::faultOffer(int kind, const QString& text, const QString& iconName) {
+NodePanel::ButtonSpec NodePanel::makeFaultAction(int kind, const QString& text,
+                                                 const QString& iconName) {
     const auto fault = static_cast<ProcessFault::Kind>(kind);
-    const QString whyNot = ProcessFault::whyNot(fault, m_model, m_model.current());
-    if (!whyNot.isEmpty()) {
-        return {text, whyNot, iconName, {}};
+    const QString disabledReason =
+        ProcessFault::unavailableReason(fault, m_model, m_model.current());
+    if (!disabledReason.isEmpty()) {
+        return {text, disabledReason, iconName, {}};
     }
     return {text, {}, iconName, [this, fault] {
                 for (const sim::HostId host : m_model.selection()) {
-                    if (ProcessFault::whyNot(fault, m_model, host).isEmpty()) {
-                        m_model.requestIntervention(ProcessFault::make(fault, host));
+                    if (ProcessFault::unavailableReason(fault, m_model, host).isEmpty()) {
+                        m_model.requestFault(ProcessFault::make(fault, host));
                     }
                 }
             }};
 }
 
-NodePanel::Offer NodePanel::firstOffer(const sim::LabNode& node) {
+NodePanel::ButtonSpec NodePanel::primaryAction(const sim::LabNode& node) {
     if (isDown(node)) {
-        return faultOffer(ProcessFault::Restart, tr("Restart"), QStringLiteral("restart"));
+        return makeFaultAction(ProcessFault::Restart, tr("Restart"), QStringLiteral("restart"));
     }
-    if (node.truth == sim::LabTruth::Paused) {
-        return faultOffer(ProcessFault::Resume, tr("Resume"), QStringLiteral("run"));
+    if (node.truth == sim::HostStatus::Paused) {
+        return makeFaultAction(ProcessFault::Resume, tr("Resume"), QStringLiteral("run"));
     }
-    if (node.truth == sim::LabTruth::CutOff || node.truth == sim::LabTruth::Slow) {
+    if (node.truth == sim::HostStatus::Isolated || node.truth == sim::HostStatus::Slow) {
         return {tr("Heal"), tr("Ends every cut, partition, slowness and pause"),
-                QStringLiteral("links"), [this] { m_model.requestIntervention(sim::Heal{}); }};
+                QStringLiteral("links"), [this] { m_model.requestFault(sim::Heal{}); }};
     }
-    return faultOffer(ProcessFault::Pause, tr("Pause"), QStringLiteral("pause"));
+    return makeFaultAction(ProcessFault::Pause, tr("Pause"), QStringLiteral("pause"));
 }
 
-NodePanel::Offer NodePanel::secondOffer(const sim::LabNode& node) {
-    return isDown(node) ? Offer{}
-                        : faultOffer(ProcessFault::Kill, tr("Kill"), QStringLiteral("kill"));
+NodePanel::ButtonSpec NodePanel::secondaryAction(const sim::LabNode& node) {
+    return isDown(node) ? ButtonSpec{}
+                        : makeFaultAction(ProcessFault::Kill, tr("Kill"), QStringLiteral("kill"));
 }
 
-void NodePanel::put(QPushButton& button, const Offer& offer) {
-    button.setVisible(!offer.text.isEmpty());
-    button.setText(offer.text);
-    button.setAccessibleName(offer.text);
-    button.setIcon(icon(offer.iconName));
-    button.setEnabled(static_cast<bool>(offer.act));
-    button.setToolTip(offer.tip);
-    button.setAccessibleDescription(offer.tip);
+void NodePanel::configureButton(QPushButton& button, const ButtonSpec& spec) {
+    button.setVisible(!spec.text.isEmpty());
+    button.setText(spec.text);
+    button.setAccessibleName(spec.text);
+    button.setIcon(icon(spec.iconName));
+    button.setEnabled(static_cast<bool>(spec.handler));
+    button.setToolTip(spec.tip);
+    button.setAccessibleDescription(spec.tip);
 }
 
 void NodePanel::showButtons(const sim::LabNode* node) {
     m_buttons->setVisible(node != nullptr);
     if (node == nullptr) {
-        m_offered.clear();
+        m_buttonSignature.clear();
         return;
     }
-    const Offer first = firstOffer(*node);
-    const Offer second = secondOffer(*node);
+    const ButtonSpec first = primaryAction(*node);
+    const ButtonSpec second = secondaryAction(*node);
     // A button that is made anew under the pointer would lose its press.
-    const QString offered = first.text + first.tip + second.text + second.tip;
-    if (offered == m_offered) {
+    const QString signature = first.text + first.tip + second.text + second.tip;
+    if (signature == m_buttonSignature) {
         return;
     }
-    m_offered = offered;
-    m_firstAct = first.act;
-    m_secondAct = second.act;
-    put(*m_first, first);
-    put(*m_second, second);
+    m_buttonSignature = signature;
+    m_firstHandler = first.handler;
+    m_secondHandler = second.handler;
+    configureButton(*m_first, first);
+    configureButton(*m_second, second);
     m_cut->setVisible(!isDown(*node));
 }
 
 void NodePanel::showLinks(sim::HostId host) {
-    const QString words = host == sim::kNoHost
-                              ? FaultWords::inForce(m_model).join(QLatin1Char('\n'))
-                              : FaultWords::inForceAt(m_model, host);
-    m_links->setText(words.isEmpty() ? QString() : tr("Links: %1").arg(words));
-    m_links->setVisible(!words.isEmpty());
+    const QString faults = host == sim::kNoHost
+                               ? FaultFormatter::activeFaults(m_model).join(QLatin1Char('\n'))
+                               : FaultFormatter::activeFaultsFor(m_model, host);
+    m_links->setText(faults.isEmpty() ? QString() : tr("Links: %1").arg(faults));
+    m_links->setVisible(!faults.isEmpty());
 }
 
 void NodePanel::showHealth(const sim::LabNode* node) {
-    const bool clockwork = node != nullptr && !isDown(*node) && m_model.selection().size() <= 1;
-    m_health->setVisible(clockwork);
-    if (!clockwork) {
+    const bool isRunning = node != nullptr && !isDown(*node) && m_model.selection().size() <= 1;
+    m_health->setVisible(isRunning);
+    if (!isRunning) {
         return;
     }
     const QString name = m_model.nodeName(node->id);
@@ -258,7 +260,7 @@ void NodePanel::showHealth(const sim::LabNode* node) {
                              .arg(name, health)
                        : tr("%1 runs at incarnation %2 with the health score %3.")
                              .arg(name, QString::number(node->incarnation), health);
-    const QString probed = m_model.nodeName(node->probing);
+    const QString probed = m_model.nodeName(node->probeTarget);
     if (!probed.isEmpty()) {
         text += tr(" It probes %1.").arg(probed);
     }
@@ -274,7 +276,7 @@ void NodePanel::retranslate() {
     m_cut->setAccessibleName(tr("Cut"));
     m_more->setToolTip(tr("Everything that can be done to it"));
     m_more->setAccessibleName(tr("Everything that can be done to it"));
-    m_offered.clear();
+    m_buttonSignature.clear();
     refresh();
 }
 

@@ -12,11 +12,11 @@ class QToolButton;
 
 namespace swimscope::gui {
 
-class CalmRefresh;
+class RefreshThrottle;
 class DeadlineCard;
 class GlyphLabel;
 class LabModel;
-class WhyList;
+class DecisionList;
 
 /// The selected node: what the viewpoint believes of it and how things really are, the faults that
 /// suit it best, why it came to that, and what happens next. Without a selection: the viewpoint. It
@@ -29,14 +29,14 @@ public:
 
 private:
     /// What a button does to the selection.
-    struct Offer {
+    struct ButtonSpec {
         QString text;
         QString tip;
         QString iconName;
-        std::function<void()> act;
+        std::function<void()> handler;
     };
 
-    QWidget* makeHead();
+    QWidget* makeHeader();
     void makeButtons(QWidget& parent);
     void refresh();
     void showName();
@@ -44,33 +44,33 @@ private:
     void showButtons(const sim::LabNode* node);
     void showLinks(sim::HostId host);
     void showHealth(const sim::LabNode* node);
-    Offer firstOffer(const sim::LabNode& node);
-    Offer secondOffer(const sim::LabNode& node);
-    Offer faultOffer(int kind, const QString& text, const QString& iconName);
-    static void put(QPushButton& button, const Offer& offer);
+    ButtonSpec primaryAction(const sim::LabNode& node);
+    ButtonSpec secondaryAction(const sim::LabNode& node);
+    ButtonSpec makeFaultAction(int kind, const QString& text, const QString& iconName);
+    static void configureButton(QPushButton& button, const ButtonSpec& spec);
     void openMenu(QWidget& below, const char* submenu);
     void retranslate();
 
     LabModel& m_model;
-    CalmRefresh* m_calm;
+    RefreshThrottle* m_throttle;
     GlyphLabel* m_glyph;
     QLabel* m_name;
     QLabel* m_state;
-    QLabel* m_truth;
+    QLabel* m_actualState;
     QWidget* m_buttons;
     QPushButton* m_first;
     QPushButton* m_second;
     QPushButton* m_cut;
     QToolButton* m_more;
     QMenu* m_menu;
-    WhyList* m_why;
+    DecisionList* m_decisions;
     DeadlineCard* m_deadline;
     QLabel* m_links;
     QLabel* m_health;
-    std::function<void()> m_firstAct;
-    std::function<void()> m_secondAct;
+    std::function<void()> m_firstHandler;
+    std::function<void()> m_secondHandler;
     /// What the buttons were made for.
-    QString m_offered;
+    QString m_buttonSignature;
 };
 
 }  // namespace swimscope::gui

@@ -6,27 +6,27 @@ namespace swimscope::gui {
 
 namespace {
 
-bool isUp(sim::LabTruth truth) {
-    return truth != sim::LabTruth::NotStarted && truth != sim::LabTruth::Killed &&
-           truth != sim::LabTruth::Left;
+bool isUp(sim::HostStatus state) {
+    return state != sim::HostStatus::NotStarted && state != sim::HostStatus::Killed &&
+           state != sim::HostStatus::Left;
 }
 
 }  // namespace
 
-QString ProcessFault::whyNot(Kind kind, const LabModel& model, sim::HostId host) {
+QString ProcessFault::unavailableReason(Kind kind, const LabModel& model, sim::HostId host) {
     const sim::LabNode* node = model.node(host);
     if (node == nullptr) {
         return tr("Select a node first.");
     }
-    if (model.over()) {
+    if (model.hasEnded()) {
         return tr("The lab has ended.");
     }
     const QString name = model.nodeName(host);
-    if (node->outside) {
+    if (node->external) {
         return tr("%1 is somebody else's program: it can be cut off, but not stopped.").arg(name);
     }
-    const bool paused = node->truth == sim::LabTruth::Paused;
-    const bool restarts = kind == Restart || kind == RestartElsewhere;
+    const bool paused = node->truth == sim::HostStatus::Paused;
+    const bool restarts = kind == Restart || kind == RestartAtNewAddress;
     if (!restarts && !isUp(node->truth)) {
         return tr("%1 does not run.").arg(name);
     }
@@ -49,10 +49,10 @@ sim::Fault ProcessFault::make(Kind kind, sim::HostId host, base::Duration by) {
             return sim::Resume{host};
         case Restart:
             return sim::Restart{host, /*newAddress=*/false, std::nullopt};
-        case RestartElsewhere:
+        case RestartAtNewAddress:
             return sim::Restart{host, /*newAddress=*/true, std::nullopt};
         case Leave:
-            return sim::Leave{host};
+            return sim::LeaveGracefully{host};
         case Slow:
             return sim::Slow{host, sim::Latency::constant(by)};
     }

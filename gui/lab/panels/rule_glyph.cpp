@@ -13,19 +13,19 @@ namespace {
 constexpr int kRuleSize = 14;
 
 void paintProbe(QPainter& painter, const QRectF& rect, sim::Rule rule) {
-    const QPointF centre = rect.center();
+    const QPointF center = rect.center();
     const double radius = rect.width() * 0.34;
     painter.setPen(QPen(theme().s1, 1.7));
     painter.setBrush(Qt::NoBrush);
     if (rule == sim::Rule::StreamProbe) {
-        painter.drawRect(QRectF(centre - QPointF(radius, radius), QSizeF(2, 2) * radius));
+        painter.drawRect(QRectF(center - QPointF(radius, radius), QSizeF(2, 2) * radius));
         return;
     }
-    painter.drawEllipse(centre, radius, radius);
+    painter.drawEllipse(center, radius, radius);
     if (rule == sim::Rule::IndirectProbe) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(theme().s1);
-        painter.drawEllipse(centre, radius * 0.42, radius * 0.42);
+        painter.drawEllipse(center, radius * 0.42, radius * 0.42);
     }
 }
 
@@ -39,7 +39,7 @@ void paintPushPull(QPainter& painter, const QRectF& rect) {
     painter.drawRect(QRectF(rect.center().x() + width * 0.5, top, width, height));
 }
 
-Glyph glyphOfRule(sim::Rule rule) {
+Glyph glyphForRule(sim::Rule rule) {
     switch (rule) {
         case sim::Rule::Join:
             return Glyph::Alive;
@@ -78,7 +78,7 @@ void paintRule(QPainter& painter, const QRectF& rect, sim::Rule rule) {
             paintPushPull(painter, rect);
             break;
         default:
-            paintGlyph(painter, rect.adjusted(1, 1, -1, -1), glyphOfRule(rule));
+            paintGlyph(painter, rect.adjusted(1, 1, -1, -1), glyphForRule(rule));
     }
     painter.restore();
 }
@@ -92,7 +92,7 @@ QSize RuleGlyph::sizeHint() const {
 }
 
 void RuleGlyph::setRule(sim::Rule rule) {
-    const QString name = word(rule);
+    const QString name = ruleName(rule);
     if (rule != m_rule || toolTip() != name) {
         m_rule = rule;
         setToolTip(name);
@@ -101,7 +101,7 @@ void RuleGlyph::setRule(sim::Rule rule) {
     }
 }
 
-QString RuleGlyph::word(sim::Rule rule) {
+QString RuleGlyph::ruleName(sim::Rule rule) {
     switch (rule) {
         case sim::Rule::Join:
             return tr("Join");

@@ -22,7 +22,7 @@ public:
     sim::Rule rule() const { return m_rule; }
     QSize sizeHint() const override;
     /// "Indirect probe"
-    static QString word(sim::Rule rule);
+    static QString ruleName(sim::Rule rule);
 
 protected:
     void paintEvent(QPaintEvent* event) override;

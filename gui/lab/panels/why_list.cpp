@@ -24,9 +24,9 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kWhyHead = 32;
+constexpr int kDecisionHeaderHeight = 32;
 
-QLabel* makeSentence(QWidget* parent, const QString& name, TypeRole role) {
+QLabel* makeWrappingLabel(QWidget* parent, const QString& name, TypeRole role) {
     QLabel* label = makeLabel(parent, name, role);
     label->setWordWrap(true);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -36,25 +36,25 @@ QLabel* makeSentence(QWidget* parent, const QString& name, TypeRole role) {
 
 }  // namespace
 
-WhyList::WhyList(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
+DecisionList::DecisionList(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("whyList"));
     auto* column = makeColumn(this);
-    column->addWidget(makeHead());
-    column->addWidget(makeSteps(), 1);
-    m_calm = new CalmRefresh(
+    column->addWidget(makeHeader());
+    column->addWidget(makeStepList(), 1);
+    m_throttle = new RefreshThrottle(
         model, [this] { refresh(); }, this);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* WhyList::makeHead() {
+QWidget* DecisionList::makeHeader() {
     QFrame* head = makePanel(this, QStringLiteral("whyHead"), "dockTitle");
-    fixHeight(*head, kWhyHead);
+    setScaledHeight(*head, kDecisionHeaderHeight);
     auto* mark = new QLabel(head);
     const auto draw = [mark] { mark->setPixmap(icon(QStringLiteral("findings")).pixmap(16, 16)); };
     draw();
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, mark, draw);
     m_title = makeLabel(head, QStringLiteral("whyTitle"), TypeRole::Heading);
-    m_when = makeLabel(head, QStringLiteral("whyWhen"), TypeRole::Small, "secondary");
+    m_timeLabel = makeLabel(head, QStringLiteral("whyWhen"), TypeRole::Small, "secondary");
     m_copy = makeIconButton(head, QStringLiteral("whyCopy"), QStringLiteral("copy"));
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(12, 0, 8, 0);
@@ -62,22 +62,22 @@ QWidget* WhyList::makeHead() {
     row->addWidget(mark);
     row->addWidget(m_title);
     row->addStretch(1);
-    row->addWidget(m_when);
+    row->addWidget(m_timeLabel);
     row->addWidget(m_copy);
-    connect(m_copy, &QToolButton::clicked, this, &WhyList::copy);
+    connect(m_copy, &QToolButton::clicked, this, &DecisionList::copyToClipboard);
     return head;
 }
 
-QWidget* WhyList::makeSteps() {
-    QScrollArea* area = makeScroll(this, QStringLiteral("whyScroll"));
-    scrollByKeys(*area);
+QWidget* DecisionList::makeStepList() {
+    QScrollArea* area = makeScrollArea(this, QStringLiteral("whyScroll"));
+    enableKeyboardScrolling(*area);
     area->setMinimumHeight(scaled(60));
     m_scroll = area;
     auto* body = makePanel(area, QStringLiteral("whyBody"), "surface");
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(12, 12, 12, 12);
     column->setSpacing(8);
-    m_headline = makeSentence(body, QStringLiteral("whyHeadline"), TypeRole::Title);
+    m_headline = makeWrappingLabel(body, QStringLiteral("whyHeadline"), TypeRole::Title);
     column->addWidget(m_headline);
     column->addSpacing(2);
     for (int row = 0; row < kRows; ++row) {
@@ -90,43 +90,44 @@ QWidget* WhyList::makeSteps() {
     return area;
 }
 
-WhyList::Row WhyList::makeRow(int row) {
+DecisionList::Row DecisionList::makeRow(int row) {
     auto* line = new QWidget(this);
-    Row made{line, makeLabel(line, QStringLiteral("whyTime%1").arg(row), TypeRole::Small, "hint"),
-             new RuleGlyph(line),
-             makeSentence(line, QStringLiteral("whyStep%1").arg(row), TypeRole::Body)};
-    made.time->setFixedWidth(std::max(
-        scaled(66), made.time->fontMetrics().horizontalAdvance(QStringLiteral("0,000.000"))));
+    Row result{line, makeLabel(line, QStringLiteral("whyTime%1").arg(row), TypeRole::Small, "hint"),
+               new RuleGlyph(line),
+               makeWrappingLabel(line, QStringLiteral("whyStep%1").arg(row), TypeRole::Body)};
+    result.time->setFixedWidth(std::max(
+        scaled(66), result.time->fontMetrics().horizontalAdvance(QStringLiteral("0,000.000"))));
     auto* columns = new QHBoxLayout(line);
     columns->setContentsMargins(0, 0, 0, 0);
     columns->setSpacing(6);
-    columns->addWidget(made.time, 0, Qt::AlignTop);
-    columns->addWidget(made.glyph, 0, Qt::AlignTop);
-    columns->addWidget(made.sentence, 1, Qt::AlignTop);
-    return made;
+    columns->addWidget(result.time, 0, Qt::AlignTop);
+    columns->addWidget(result.glyph, 0, Qt::AlignTop);
+    columns->addWidget(result.description, 1, Qt::AlignTop);
+    return result;
 }
 
-bool WhyList::concerns(const sim::LabStep& step) const {
+bool DecisionList::matchesSelection(const sim::LabDecision& step) const {
     const sim::HostId current = m_model.current();
     return current == sim::kNoHost || step.observer == current ||
-           std::find(step.about.begin(), step.about.end(), current) != step.about.end();
+           std::find(step.subjects.begin(), step.subjects.end(), current) != step.subjects.end();
 }
 
-std::vector<const sim::LabStep*> WhyList::steps() const {
-    std::vector<const sim::LabStep*> found;
-    const auto& why = m_model.frame().why;
-    if (why == nullptr) {
+std::vector<const sim::LabDecision*> DecisionList::recentSteps() const {
+    std::vector<const sim::LabDecision*> found;
+    const auto& decisions = m_model.frame().decisions;
+    if (decisions == nullptr) {
         return found;
     }
-    for (auto step = why->rbegin(); step != why->rend() && found.size() <= kRows; ++step) {
-        if (concerns(*step)) {
+    for (auto step = decisions->rbegin(); step != decisions->rend() && found.size() <= kRows;
+         ++step) {
+        if (matchesSelection(*step)) {
             found.push_back(&*step);
         }
     }
     return found;
 }
 
-QString WhyList::nothing() const {
+QString DecisionList::placeholderText() const {
     const QString current = m_model.nodeName(m_model.current());
     const QString viewpoint = m_model.nodeName(m_model.frame().viewpoint);
     if (!m_model.hasNodes()) {
@@ -141,61 +142,63 @@ QString WhyList::nothing() const {
     return tr("%1 has decided nothing about %2 lately.").arg(viewpoint, current);
 }
 
-void WhyList::showHead(const sim::LabStep* newest) {
-    const QString sentence = newest == nullptr ? nothing() : engineText(newest->why.sentence);
-    m_headline->setText(sentence);
-    m_when->setText(newest == nullptr ? QString()
-                                      : tr("%1, %2").arg(TimeText::exact(newest->at),
-                                                         m_model.nodeName(newest->observer)));
+void DecisionList::showHeadline(const sim::LabDecision* newest) {
+    const QString description =
+        newest == nullptr ? placeholderText() : engineText(newest->explanation.text);
+    m_headline->setText(description);
+    m_timeLabel->setText(newest == nullptr ? QString()
+                                           : tr("%1, %2").arg(TimeText::formatTime(newest->at),
+                                                              m_model.nodeName(newest->observer)));
     m_copy->setEnabled(newest != nullptr);
     m_copy->setToolTip(newest != nullptr ? m_copy->accessibleName()
                                          : tr("There is nothing to copy yet"));
 }
 
-void WhyList::refresh() {
-    const auto found = steps();
-    const sim::LabStep* newest = found.empty() ? nullptr : found.front();
-    showHead(newest);
+void DecisionList::refresh() {
+    const auto found = recentSteps();
+    const sim::LabDecision* newest = found.empty() ? nullptr : found.front();
+    showHeadline(newest);
     m_text = newest == nullptr
                  ? QString()
-                 : TimeText::exact(newest->at) + QLatin1Char('\t') + m_headline->text();
+                 : TimeText::formatTime(newest->at) + QLatin1Char('\t') + m_headline->text();
     for (int row = 0; row < kRows; ++row) {
-        const Row& shown = m_rows[row];
+        const Row& entry = m_rows[row];
         const auto at = static_cast<std::size_t>(row) + 1;
-        shown.line->setVisible(at < found.size());
+        entry.line->setVisible(at < found.size());
         if (at >= found.size()) {
             continue;
         }
-        const sim::LabStep& step = *found[at];
-        const QString sentence = engineText(step.why.sentence);
-        shown.time->setText(TimeText::bare(step.at));
-        shown.glyph->setRule(step.why.rule);
-        if (shown.sentence->text() != sentence) {
-            shown.sentence->setText(sentence);
+        const sim::LabDecision& step = *found[at];
+        const QString description = engineText(step.explanation.text);
+        entry.time->setText(TimeText::formatTimeValue(step.at));
+        entry.glyph->setRule(step.explanation.rule);
+        if (entry.description->text() != description) {
+            entry.description->setText(description);
         }
-        m_text += QLatin1Char('\n') + TimeText::exact(step.at) + QLatin1Char('\t') + sentence;
+        m_text +=
+            QLatin1Char('\n') + TimeText::formatTime(step.at) + QLatin1Char('\t') + description;
     }
 }
 
-QString WhyList::text() const {
+QString DecisionList::text() const {
     return m_text;
 }
 
-void WhyList::copy() const {
+void DecisionList::copyToClipboard() const {
     QGuiApplication::clipboard()->setText(m_text);
 }
 
-void WhyList::enterEvent(QEnterEvent* event) {
+void DecisionList::enterEvent(QEnterEvent* event) {
     QWidget::enterEvent(event);
-    m_calm->hold(true);
+    m_throttle->setSuspended(true);
 }
 
-void WhyList::leaveEvent(QEvent* event) {
+void DecisionList::leaveEvent(QEvent* event) {
     QWidget::leaveEvent(event);
-    m_calm->hold(false);
+    m_throttle->setSuspended(false);
 }
 
-void WhyList::retranslate() {
+void DecisionList::retranslate() {
     setAccessibleName(tr("Why"));
     m_title->setText(tr("Why"));
     m_scroll->setAccessibleName(tr("What was decided, and why"));

@@ -12,20 +12,20 @@ class QToolButton;
 
 namespace swimscope::gui {
 
-class CalmRefresh;
+class RefreshThrottle;
 class LabModel;
 class RuleGlyph;
 
 /// Why the viewpoint did what it did last, about the selected node or about anybody: the newest
 /// step as a headline, those before it below, newest first. Stands still while the pointer is over
 /// it.
-class WhyList final : public QWidget {
+class DecisionList final : public QWidget {
     Q_OBJECT
 
 public:
     static constexpr int kRows = 12;
 
-    explicit WhyList(LabModel& model, QWidget* parent = nullptr);
+    explicit DecisionList(LabModel& model, QWidget* parent = nullptr);
     /// What is shown, a line each, for the clipboard.
     QString text() const;
 
@@ -38,25 +38,25 @@ private:
         QWidget* line;
         QLabel* time;
         RuleGlyph* glyph;
-        QLabel* sentence;
+        QLabel* description;
     };
 
-    QWidget* makeHead();
-    QWidget* makeSteps();
+    QWidget* makeHeader();
+    QWidget* makeStepList();
     Row makeRow(int row);
     /// Newest first, at most one more than there are rows.
-    std::vector<const sim::LabStep*> steps() const;
-    bool concerns(const sim::LabStep& step) const;
+    std::vector<const sim::LabDecision*> recentSteps() const;
+    bool matchesSelection(const sim::LabDecision& step) const;
     void refresh();
-    void showHead(const sim::LabStep* newest);
-    QString nothing() const;
-    void copy() const;
+    void showHeadline(const sim::LabDecision* newest);
+    QString placeholderText() const;
+    void copyToClipboard() const;
     void retranslate();
 
     LabModel& m_model;
-    CalmRefresh* m_calm;
+    RefreshThrottle* m_throttle;
     QLabel* m_title;
-    QLabel* m_when;
+    QLabel* m_timeLabel;
     QToolButton* m_copy;
     QWidget* m_scroll;
     QLabel* m_headline;

@@ -23,10 +23,10 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kFigureRows = 10;
-constexpr int kFigureColumns = 4;
+constexpr int kMetricRows = 10;
+constexpr int kMetricColumns = 4;
 constexpr int kChartCount = 6;
-constexpr int kTwoColumnsFrom = 560;
+constexpr int kMinWidthForTwoColumns = 560;
 
 }  // namespace
 
@@ -39,21 +39,21 @@ CompareView::CompareView(LabModel& model, QWidget* parent) : QWidget(parent), m_
     inBar->addWidget(m_options);
     m_stack = new QStackedWidget(this);
     m_stack->setObjectName(QStringLiteral("compareStack"));
-    m_stack->addWidget(makeEmpty());
+    m_stack->addWidget(makeEmptyState());
     m_stack->addWidget(makeContent());
     auto* column = makeColumn(this);
     column->addWidget(bar);
     column->addWidget(m_stack, 1);
     connect(&model, &LabModel::frameChanged, this, &CompareView::onFrame);
-    followLanguage(*this, [this] {
+    onLanguageChange(*this, [this] {
         retranslate();
-        if (m_shown != nullptr) {
-            showComparison(*m_shown);
+        if (m_comparison != nullptr) {
+            showComparison(*m_comparison);
         }
     });
 }
 
-QWidget* CompareView::makeEmpty() {
+QWidget* CompareView::makeEmptyState() {
     QFrame* empty = makePanel(m_stack, QStringLiteral("compareEmpty"), "surface");
     QLabel* title = makeLabel(empty, QStringLiteral("compareEmptyTitle"), TypeRole::Title);
     m_emptyText = makeLabel(empty, QStringLiteral("compareEmptyText"), TypeRole::Body, "secondary");
@@ -67,8 +67,8 @@ QWidget* CompareView::makeEmpty() {
     column->setContentsMargins(24, 24, 24, 24);
     column->setSpacing(10);
     column->addWidget(title);
-    followLanguage(*title,
-                   [title] { title->setText(tr("What would have happened with other options?")); });
+    onLanguageChange(
+        *title, [title] { title->setText(tr("What would have happened with other options?")); });
     column->addWidget(m_emptyText);
     column->addSpacing(4);
     column->addWidget(m_example, 0, Qt::AlignLeft);
@@ -77,25 +77,25 @@ QWidget* CompareView::makeEmpty() {
 }
 
 QWidget* CompareView::makeContent() {
-    m_scroll = makeScroll(m_stack, QStringLiteral("compareScroll"));
-    scrollByKeys(*m_scroll);
+    m_scroll = makeScrollArea(m_stack, QStringLiteral("compareScroll"));
+    enableKeyboardScrolling(*m_scroll);
     QFrame* content = makePanel(m_scroll, QStringLiteral("compareContent"), "surface");
     m_headline = makeLabel(content, QStringLiteral("compareHeadline"), TypeRole::Title);
-    m_what = makeLabel(content, QStringLiteral("compareWhat"), TypeRole::Small, "secondary");
+    m_differences = makeLabel(content, QStringLiteral("compareWhat"), TypeRole::Small, "secondary");
     m_caveat = makeLabel(content, QStringLiteral("compareCaveat"), TypeRole::Small, "warning");
     m_killsTitle = makeLabel(content, QStringLiteral("compareKillsTitle"), TypeRole::Heading);
-    m_kills = new DiscoveryTable(content);
-    for (QLabel* label : {m_headline, m_what, m_caveat}) {
+    m_kills = new DetectionTable(content);
+    for (QLabel* label : {m_headline, m_differences, m_caveat}) {
         label->setWordWrap(true);
     }
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins(16, 12, 16, 16);
     column->setSpacing(6);
     column->addWidget(m_headline);
-    column->addWidget(m_what);
+    column->addWidget(m_differences);
     column->addWidget(m_caveat);
     column->addSpacing(6);
-    column->addWidget(makeFigures(content));
+    column->addWidget(makeMetricsTable(content));
     column->addSpacing(8);
     column->addWidget(makeCharts(content));
     column->addSpacing(8);
@@ -106,29 +106,29 @@ QWidget* CompareView::makeContent() {
     return m_scroll;
 }
 
-QWidget* CompareView::makeFigures(QWidget* parent) {
-    auto* figures = new QWidget(parent);
-    figures->setObjectName(QStringLiteral("compareFigures"));
-    auto* grid = new QGridLayout(figures);
+QWidget* CompareView::makeMetricsTable(QWidget* parent) {
+    auto* metrics = new QWidget(parent);
+    metrics->setObjectName(QStringLiteral("compareFigures"));
+    auto* grid = new QGridLayout(metrics);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(20);
     grid->setVerticalSpacing(3);
-    for (int row = 0; row <= kFigureRows; ++row) {
+    for (int row = 0; row <= kMetricRows; ++row) {
         QList<QLabel*> labels;
-        for (int column = 0; column < kFigureColumns; ++column) {
+        for (int column = 0; column < kMetricColumns; ++column) {
             const bool head = row == 0;
             const bool number = column == 1 || column == 2;
             auto* label = makeLabel(
-                figures, QStringLiteral("compareFigure%1-%2").arg(row).arg(column),
+                metrics, QStringLiteral("compareFigure%1-%2").arg(row).arg(column),
                 head ? TypeRole::SmallStrong : (number ? TypeRole::BodyStrong : TypeRole::Body),
                 head || !number ? "secondary" : nullptr);
             grid->addWidget(label, row, column, number ? Qt::AlignRight : Qt::AlignLeft);
             labels << label;
         }
-        m_figures << labels;
+        m_metricLabels << labels;
     }
-    grid->setColumnStretch(kFigureColumns - 1, 1);
-    return figures;
+    grid->setColumnStretch(kMetricColumns - 1, 1);
+    return metrics;
 }
 
 QWidget* CompareView::makeCharts(QWidget* parent) {
@@ -141,10 +141,10 @@ QWidget* CompareView::makeCharts(QWidget* parent) {
     for (int i = 0; i < kChartCount; ++i) {
         auto* chart = new RunChart(charts);
         chart->setObjectName(QStringLiteral("compareChart%1").arg(i));
-        fixHeight(*chart, chart->sizeHint().height());
-        connect(chart, &RunChart::crossMoved, this, [this](std::optional<double> seconds) {
+        setScaledHeight(*chart, chart->sizeHint().height());
+        connect(chart, &RunChart::crosshairMoved, this, [this](std::optional<double> seconds) {
             for (RunChart* other : std::as_const(m_charts)) {
-                other->setCross(seconds);
+                other->setCrosshair(seconds);
             }
         });
         m_charts << chart;
@@ -153,7 +153,7 @@ QWidget* CompareView::makeCharts(QWidget* parent) {
 }
 
 void CompareView::arrangeCharts() {
-    const int columns = width() >= scaled(kTwoColumnsFrom) ? 2 : 1;
+    const int columns = width() >= scaled(kMinWidthForTwoColumns) ? 2 : 1;
     if (columns == m_columns) {
         return;
     }
@@ -167,24 +167,24 @@ void CompareView::arrangeCharts() {
 
 /// What the papers show best: members that stall now and then, with and without Lifeguard.
 void CompareView::startExample() {
-    constexpr int kStalling = 6;
-    constexpr std::size_t kMost = 4;
-    const RivalOptions options = CompareWords::presets().front().options;
+    constexpr int kStallSeconds = 6;
+    constexpr std::size_t kMaxStalledNodes = 4;
+    const OptionOverrides options = ComparisonFormatter::presets().front().options;
     sim::CompareWith compare;
     for (auto it = options.begin(); it != options.end(); ++it) {
         compare.options[it.key().toStdString()] = it.value().toStdString();
     }
     m_model.request(compare);
     const std::size_t nodes = m_model.frame().nodes.size();
-    const std::size_t stalled = std::clamp<std::size_t>(nodes / 8, 1, kMost);
+    const std::size_t stalled = std::clamp<std::size_t>(nodes / 8, 1, kMaxStalledNodes);
     for (std::size_t i = 0; i < stalled && nodes > 1; ++i) {
         sim::Stutter stutter;
         stutter.host = static_cast<sim::HostId>(nodes - i);
-        stutter.blocked = std::chrono::seconds(kStalling);
+        stutter.blocked = std::chrono::seconds(kStallSeconds);
         stutter.open = std::chrono::milliseconds(64);
-        m_model.requestIntervention(stutter);
+        m_model.requestFault(stutter);
     }
-    m_model.request(sim::GoOn{});
+    m_model.request(sim::ResumePlayback{});
 }
 
 void CompareView::onFrame() {
@@ -201,61 +201,64 @@ void CompareView::onFrame() {
         m_emptyText->setProperty("live", live);
         retranslate();
     }
-    if (frame.comparison == m_shown && m_shown != nullptr) {
+    if (frame.comparison == m_comparison && m_comparison != nullptr) {
         return;
     }
-    m_shown = frame.comparison;
-    m_stack->setCurrentIndex(m_shown ? 1 : 0);
-    if (m_shown != nullptr) {
-        showComparison(*m_shown);
+    m_comparison = frame.comparison;
+    m_stack->setCurrentIndex(m_comparison ? 1 : 0);
+    if (m_comparison != nullptr) {
+        showComparison(*m_comparison);
     }
 }
 
 void CompareView::showComparison(const sim::LabComparison& comparison) {
-    m_headline->setText(CompareWords::headline(comparison));
-    m_what->setText(CompareWords::differences(comparison));
-    const QString caveat = CompareWords::caveat(comparison);
+    m_headline->setText(ComparisonFormatter::headline(comparison));
+    m_differences->setText(ComparisonFormatter::formatDifferences(comparison));
+    const QString caveat = ComparisonFormatter::caveat(comparison);
     m_caveat->setText(caveat);
     m_caveat->setVisible(!caveat.isEmpty());
-    showFigures(comparison);
+    showMetrics(comparison);
     showCharts(comparison);
-    const bool kills = !comparison.here.discoveries.empty();
+    const bool kills = !comparison.baseline.detections.empty();
     m_killsTitle->setVisible(kills);
     m_kills->setVisible(kills);
     m_kills->showKills(m_model, comparison);
 }
 
-void CompareView::showFigures(const sim::LabComparison& comparison) {
-    const auto figures = CompareWords::figures(comparison);
-    const QString rival = CompareWords::rivalName(CompareWords::optionsOf(comparison));
-    const QStringList heads = {QString(), tr("this run"), tr("other run"), tr("this run has")};
-    for (int column = 0; column < kFigureColumns; ++column) {
-        m_figures[0][column]->setText(heads[column]);
+void CompareView::showMetrics(const sim::LabComparison& comparison) {
+    const auto metrics = ComparisonFormatter::metricRows(comparison);
+    const QString variantName =
+        ComparisonFormatter::formatOverrides(ComparisonFormatter::extractOverrides(comparison));
+    const QStringList headers = {QString(), tr("this run"), tr("other run"), tr("this run has")};
+    for (int column = 0; column < kMetricColumns; ++column) {
+        m_metricLabels[0][column]->setText(headers[column]);
     }
-    m_figures[0][2]->setToolTip(rival);
-    for (int row = 1; row <= kFigureRows; ++row) {
-        const auto& figure = figures[static_cast<std::size_t>(row - 1)];
-        const std::array texts = {figure.name, figure.here, figure.there, figure.difference};
-        for (int column = 0; column < kFigureColumns; ++column) {
-            QLabel* label = m_figures[row][column];
+    m_metricLabels[0][2]->setToolTip(variantName);
+    for (int row = 1; row <= kMetricRows; ++row) {
+        const auto& metric = metrics[static_cast<std::size_t>(row - 1)];
+        const std::array texts = {metric.name, metric.baseline, metric.variant, metric.difference};
+        for (int column = 0; column < kMetricColumns; ++column) {
+            QLabel* label = m_metricLabels[row][column];
             label->setText(texts[static_cast<std::size_t>(column)]);
-            label->setAccessibleName(column == 0 ? figure.name
-                                                 : figure.name + QLatin1Char(' ') +
-                                                       m_figures[0][column]->text());
+            label->setAccessibleName(column == 0 ? metric.name
+                                                 : metric.name + QLatin1Char(' ') +
+                                                       m_metricLabels[0][column]->text());
         }
     }
 }
 
 void CompareView::showCharts(const sim::LabComparison& comparison) {
-    const auto charts = CompareWords::charts();
-    const QString rival = CompareWords::rivalName(CompareWords::optionsOf(comparison));
-    const double end = std::max(1.0, base::toSeconds(comparison.here.now.at.time_since_epoch()));
+    const auto charts = ComparisonFormatter::charts();
+    const QString variantName =
+        ComparisonFormatter::formatOverrides(ComparisonFormatter::extractOverrides(comparison));
+    const double end =
+        std::max(1.0, base::toSeconds(comparison.baseline.now.at.time_since_epoch()));
     for (int i = 0; i < kChartCount; ++i) {
-        const CompareWords::Chart& what = charts[static_cast<std::size_t>(i)];
-        m_charts[i]->setTitle(what.title);
-        m_charts[i]->setScale(what.format, what.leastTop);
-        m_charts[i]->setLines({{tr("this run"), what.points(comparison.here), false},
-                               {rival, what.points(comparison.there), false}},
+        const ComparisonFormatter::ChartSpec& spec = charts[static_cast<std::size_t>(i)];
+        m_charts[i]->setTitle(spec.title);
+        m_charts[i]->setScale(spec.format, spec.minUpperBound);
+        m_charts[i]->setLines({{tr("this run"), spec.points(comparison.baseline), false},
+                               {variantName, spec.points(comparison.variant), false}},
                               0, end);
     }
 }

@@ -14,7 +14,7 @@ class QStackedWidget;
 
 namespace swimscope::gui {
 
-class DiscoveryTable;
+class DetectionTable;
 class LabModel;
 class OptionPanel;
 class RunChart;
@@ -34,34 +34,34 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QWidget* makeEmpty();
+    QWidget* makeEmptyState();
     QWidget* makeContent();
-    QWidget* makeFigures(QWidget* parent);
+    QWidget* makeMetricsTable(QWidget* parent);
     QWidget* makeCharts(QWidget* parent);
     void arrangeCharts();
     void startExample();
     void onFrame();
     void showComparison(const sim::LabComparison& comparison);
-    void showFigures(const sim::LabComparison& comparison);
+    void showMetrics(const sim::LabComparison& comparison);
     void showCharts(const sim::LabComparison& comparison);
     void retranslate();
 
     LabModel& m_model;
-    std::shared_ptr<const sim::LabComparison> m_shown;
+    std::shared_ptr<const sim::LabComparison> m_comparison;
     OptionPanel* m_options;
     QStackedWidget* m_stack;
     QLabel* m_emptyText;
     QPushButton* m_example;
     QScrollArea* m_scroll;
     QLabel* m_headline;
-    QLabel* m_what;
+    QLabel* m_differences;
     QLabel* m_caveat;
     /// By row: name, here, there, difference; the first row is the heads.
-    QList<QList<QLabel*>> m_figures;
+    QList<QList<QLabel*>> m_metricLabels;
     QGridLayout* m_chartGrid;
     QList<RunChart*> m_charts;
     QLabel* m_killsTitle;
-    DiscoveryTable* m_kills;
+    DetectionTable* m_kills;
     int m_columns = 0;
 };
 

@@ -13,15 +13,16 @@ namespace swimscope::gui {
 
 namespace {
 
+using sim::ComparisonSide;
 using sim::CurvePoint;
-using sim::LabSide;
 
 double secondsAt(base::Instant instant) {
     return base::toSeconds(instant.time_since_epoch());
 }
 
 /// A count since the start.
-std::vector<RunChart::Point> countPoints(const LabSide& side, std::uint64_t CurvePoint::*count) {
+std::vector<RunChart::Point> countPoints(const ComparisonSide& side,
+                                         std::uint64_t CurvePoint::*count) {
     std::vector<RunChart::Point> points;
     for (const CurvePoint& point : *side.curve) {
         const auto value = static_cast<double>(point.*count);
@@ -33,7 +34,8 @@ std::vector<RunChart::Point> countPoints(const LabSide& side, std::uint64_t Curv
 }
 
 /// A count per node and second, over the last second before each point.
-std::vector<RunChart::Point> ratePoints(const LabSide& side, std::uint64_t CurvePoint::*count) {
+std::vector<RunChart::Point> ratePoints(const ComparisonSide& side,
+                                        std::uint64_t CurvePoint::*count) {
     constexpr double kWindow = 1;
     std::vector<RunChart::Point> points;
     sim::Curve all = *side.curve;
@@ -52,7 +54,7 @@ std::vector<RunChart::Point> ratePoints(const LabSide& side, std::uint64_t Curve
     return points;
 }
 
-std::vector<RunChart::Point> healthPoints(const LabSide& side) {
+std::vector<RunChart::Point> healthPoints(const ComparisonSide& side) {
     std::vector<RunChart::Point> points;
     for (const CurvePoint& point : *side.curve) {
         points.push_back({secondsAt(point.at), point.healthLow, point.healthHigh});
@@ -61,86 +63,87 @@ std::vector<RunChart::Point> healthPoints(const LabSide& side) {
     return points;
 }
 
-double rateOf(const LabSide& side, std::uint64_t CurvePoint::*count) {
+double ratePerNodeSecond(const ComparisonSide& side, std::uint64_t CurvePoint::*count) {
     return side.now.nodeSeconds > 0 ? static_cast<double>(side.now.*count) / side.now.nodeSeconds
                                     : 0;
 }
 
-using Found = std::optional<base::Duration> sim::Discovery::*;
+using DetectionTimeField = std::optional<base::Duration> sim::KillDetection::*;
 
 /// The mean over all kills that have been found out so far; `all`: that everybody knows of.
-std::optional<double> meanTime(const LabSide& side, Found found, bool all = false) {
+std::optional<double> meanTime(const ComparisonSide& side, DetectionTimeField found,
+                               bool all = false) {
     double sum = 0;
     int count = 0;
-    for (const sim::Discovery& one : side.discoveries) {
-        if (one.*found && (!all || one.know >= one.others)) {
-            sum += base::toSeconds(*(one.*found));
+    for (const sim::KillDetection& item : side.detections) {
+        if (item.*found && (!all || item.detectedBy >= item.peerCount)) {
+            sum += base::toSeconds(*(item.*found));
             ++count;
         }
     }
     return count == 0 ? std::nullopt : std::optional(sum / count);
 }
 
-QString decimal(double value) {
+QString formatDecimal(double value) {
     return QLocale().toString(value, 'f', value < 10 ? 2 : 1);
 }
 
 }  // namespace
 
-std::vector<CompareWords::Preset> CompareWords::presets() {
-    const auto one = [](const char* name, const char* value) {
-        return RivalOptions{{QLatin1String(name), QLatin1String(value)}};
+std::vector<ComparisonFormatter::Preset> ComparisonFormatter::presets() {
+    const auto item = [](const char* name, const char* value) {
+        return OptionOverrides{{QLatin1String(name), QLatin1String(value)}};
     };
     return {
         {tr("No Lifeguard"),
          {{"awarenessMaxMultiplier", "1"},
           {"suspicionMaxTimeoutMult", "1"},
           {"buddySystem", "no"}}},
-        {tr("Lifeguard without the buddy system"), one("buddySystem", "no")},
-        {tr("Gossip to 1 node at a time"), one("gossipNodes", "1")},
-        {tr("Gossip to 3 nodes at a time"), one("gossipNodes", "3")},
-        {tr("Gossip to 5 nodes at a time"), one("gossipNodes", "5")},
-        {tr("Suspicion multiplier 2"), one("suspicionMult", "2")},
-        {tr("Suspicion multiplier 4"), one("suspicionMult", "4")},
-        {tr("Suspicion multiplier 6"), one("suspicionMult", "6")},
-        {tr("WAN timing"), one("timing", "wan")},
-        {tr("Timing of a local machine"), one("timing", "local")},
+        {tr("Lifeguard without the buddy system"), item("buddySystem", "no")},
+        {tr("Gossip to 1 node at a time"), item("gossipNodes", "1")},
+        {tr("Gossip to 3 nodes at a time"), item("gossipNodes", "3")},
+        {tr("Gossip to 5 nodes at a time"), item("gossipNodes", "5")},
+        {tr("Suspicion multiplier 2"), item("suspicionMult", "2")},
+        {tr("Suspicion multiplier 4"), item("suspicionMult", "4")},
+        {tr("Suspicion multiplier 6"), item("suspicionMult", "6")},
+        {tr("WAN timing"), item("timing", "wan")},
+        {tr("Timing of a local machine"), item("timing", "local")},
     };
 }
 
-QString CompareWords::rivalName(const RivalOptions& options) {
+QString ComparisonFormatter::formatOverrides(const OptionOverrides& options) {
     for (const Preset& preset : presets()) {
         if (preset.options == options) {
             return preset.name;
         }
     }
-    QStringList words;
+    QStringList parts;
     for (auto it = options.begin(); it != options.end(); ++it) {
-        words << it.key() + QLatin1Char(' ') + it.value();
+        parts << it.key() + QLatin1Char(' ') + it.value();
     }
-    return TextFormat::list(words);
+    return TextFormat::list(parts);
 }
 
-RivalOptions CompareWords::optionsOf(const sim::LabComparison& comparison) {
-    RivalOptions options;
+OptionOverrides ComparisonFormatter::extractOverrides(const sim::LabComparison& comparison) {
+    OptionOverrides options;
     for (const auto& [name, value] : comparison.options) {
         options.insert(QString::fromStdString(name), QString::fromStdString(value));
     }
     return options;
 }
 
-QString CompareWords::wrongValue(const QString& name, const QString& value,
-                                 const QString& present) {
+QString ComparisonFormatter::validateValue(const QString& name, const QString& value,
+                                           const QString& currentValue) {
     static const QRegularExpression kTime(QStringLiteral("^\\d+(\\.\\d+)?(ms|s|m|h)$"));
     static const QRegularExpression kNumber(QStringLiteral("^\\d{1,9}$"));
     if (value.isEmpty()) {
-        return tr("%1 needs a value; here it is %2.").arg(name, present);
+        return tr("%1 needs a value; here it is %2.").arg(name, currentValue);
     }
-    if (present == QLatin1String("yes") || present == QLatin1String("no")) {
+    if (currentValue == QLatin1String("yes") || currentValue == QLatin1String("no")) {
         const bool fits = value == QLatin1String("yes") || value == QLatin1String("no");
         return fits ? QString() : tr("%1 is yes or no.").arg(name);
     }
-    if (kNumber.match(present).hasMatch() && present != QLatin1String("0")) {
+    if (kNumber.match(currentValue).hasMatch() && currentValue != QLatin1String("0")) {
         return kNumber.match(value).hasMatch() ? QString() : tr("%1 is a number.").arg(name);
     }
     return kTime.match(value).hasMatch() || value == QLatin1String("0")
@@ -148,176 +151,181 @@ QString CompareWords::wrongValue(const QString& name, const QString& value,
                : tr("%1 is a time, such as 500ms or 2s.").arg(name);
 }
 
-RivalOptions CompareWords::read(const QString& text, const sim::LabOptions& known, QString& wrong) {
+OptionOverrides ComparisonFormatter::parseOverrides(const QString& text,
+                                                    const sim::LabOptions& known, QString& error) {
     static const QRegularExpression kBlank(QStringLiteral("\\s+"));
-    RivalOptions options;
+    OptionOverrides options;
     for (const QString& part : text.split(QLatin1Char(','), Qt::SkipEmptyParts)) {
-        const QStringList words = part.trimmed().split(kBlank, Qt::SkipEmptyParts);
-        if (words.isEmpty()) {
+        const QStringList parts = part.trimmed().split(kBlank, Qt::SkipEmptyParts);
+        if (parts.isEmpty()) {
             continue;
         }
-        const QString& name = words.first();
-        const QString value = words.mid(1).join(QLatin1Char(' '));
+        const QString& name = parts.first();
+        const QString value = parts.mid(1).join(QLatin1Char(' '));
         if (name == QLatin1String("timing")) {
-            wrong = QStringList{"lan", "wan", "local"}.contains(value)
+            error = QStringList{"lan", "wan", "local"}.contains(value)
                         ? QString()
                         : tr("The timing is lan, wan or local.");
         } else {
-            const auto found = std::find_if(known.begin(), known.end(), [&name](const auto& one) {
-                return one.first == name.toStdString();
+            const auto found = std::find_if(known.begin(), known.end(), [&name](const auto& item) {
+                return item.first == name.toStdString();
             });
-            wrong = found == known.end()
+            error = found == known.end()
                         ? tr("There is no option \"%1\".").arg(name)
-                        : wrongValue(name, value, QString::fromStdString(found->second));
+                        : validateValue(name, value, QString::fromStdString(found->second));
         }
-        if (!wrong.isEmpty()) {
+        if (!error.isEmpty()) {
             return {};
         }
         options.insert(name, value);
     }
-    wrong = options.isEmpty() ? tr("Say which option shall be different.") : QString();
+    error = options.isEmpty() ? tr("Say which option shall be different.") : QString();
     return options;
 }
 
-QString CompareWords::differences(const sim::LabComparison& comparison) {
-    QStringList words;
-    for (const sim::LabDifference& one : comparison.differences) {
-        words << tr("%1 %2 instead of %3")
-                     .arg(QString::fromStdString(one.option), QString::fromStdString(one.there),
-                          QString::fromStdString(one.here));
+QString ComparisonFormatter::formatDifferences(const sim::LabComparison& comparison) {
+    QStringList parts;
+    for (const sim::OptionDifference& item : comparison.differences) {
+        parts << tr("%1 %2 instead of %3")
+                     .arg(QString::fromStdString(item.option), QString::fromStdString(item.variant),
+                          QString::fromStdString(item.baseline));
     }
-    return TextFormat::list(words);
+    return TextFormat::list(parts);
 }
 
-QString CompareWords::count(std::uint64_t value) {
+QString ComparisonFormatter::formatCount(std::uint64_t value) {
     return TextFormat::number(static_cast<qint64>(value));
 }
 
-QString CompareWords::countDifference(std::uint64_t here, std::uint64_t there) {
-    if (here == there) {
+QString ComparisonFormatter::formatCountDifference(std::uint64_t baseline, std::uint64_t variant) {
+    if (baseline == variant) {
         return tr("the same");
     }
-    return here > there ? tr("%1 more").arg(count(here - there))
-                        : tr("%1 fewer").arg(count(there - here));
+    return baseline > variant ? tr("%1 more").arg(formatCount(baseline - variant))
+                              : tr("%1 fewer").arg(formatCount(variant - baseline));
 }
 
-QString CompareWords::rateDifference(double here, double there) {
+QString ComparisonFormatter::formatRateDifference(double baseline, double variant) {
     constexpr double kSame = 0.5;
     constexpr double kManyTimes = 100;
-    if (there <= 0) {
-        return here <= 0 ? tr("the same") : QString();
+    if (variant <= 0) {
+        return baseline <= 0 ? tr("the same") : QString();
     }
-    const double percent = 100 * (here / there - 1);
+    const double percent = 100 * (baseline / variant - 1);
     if (std::abs(percent) < kSame) {
         return tr("the same");
     }
     if (percent > kManyTimes) {
-        return tr("%1 times as much").arg(decimal(here / there));
+        return tr("%1 times as much").arg(formatDecimal(baseline / variant));
     }
     const QString text = QLocale().toString(std::abs(percent), 'f', 0);
     return percent > 0 ? tr("%1 % more").arg(text) : tr("%1 % less").arg(text);
 }
 
-QString CompareWords::timeDifference(std::optional<double> here, std::optional<double> there) {
+QString ComparisonFormatter::formatTimeDifference(std::optional<double> baseline,
+                                                  std::optional<double> variant) {
     constexpr double kSameTime = 0.005;
-    if (!here || !there) {
+    if (!baseline || !variant) {
         return {};
     }
-    if (std::abs(*here - *there) < kSameTime) {
+    if (std::abs(*baseline - *variant) < kSameTime) {
         return tr("the same");
     }
-    const QString text = decimal(std::abs(*here - *there));
-    return *here > *there ? tr("%1 s later").arg(text) : tr("%1 s sooner").arg(text);
+    const QString text = formatDecimal(std::abs(*baseline - *variant));
+    return *baseline > *variant ? tr("%1 s later").arg(text) : tr("%1 s sooner").arg(text);
 }
 
-std::vector<CompareWords::Figure> CompareWords::figures(const sim::LabComparison& comparison) {
-    const LabSide& here = comparison.here;
-    const LabSide& there = comparison.there;
-    std::vector<Figure> all;
+std::vector<ComparisonFormatter::MetricRow> ComparisonFormatter::metricRows(
+    const sim::LabComparison& comparison) {
+    const ComparisonSide& baseline = comparison.baseline;
+    const ComparisonSide& variant = comparison.variant;
+    std::vector<MetricRow> all;
     const auto counted = [&](const QString& name, std::uint64_t CurvePoint::*member) {
-        all.push_back({name, count(here.now.*member), count(there.now.*member),
-                       countDifference(here.now.*member, there.now.*member)});
+        all.push_back({name, formatCount(baseline.now.*member), formatCount(variant.now.*member),
+                       formatCountDifference(baseline.now.*member, variant.now.*member)});
     };
     const auto rate = [&](const QString& name, std::uint64_t CurvePoint::*member, bool bytes) {
-        const double ours = rateOf(here, member);
-        const double theirs = rateOf(there, member);
+        const double baselineValue = ratePerNodeSecond(baseline, member);
+        const double variantValue = ratePerNodeSecond(variant, member);
         const auto text = [bytes](double value) {
-            return bytes ? TextFormat::size(std::llround(value)) : decimal(value);
+            return bytes ? TextFormat::size(std::llround(value)) : formatDecimal(value);
         };
-        all.push_back({name, text(ours), text(theirs), rateDifference(ours, theirs)});
+        all.push_back({name, text(baselineValue), text(variantValue),
+                       formatRateDifference(baselineValue, variantValue)});
     };
-    const auto time = [&](const QString& name, Found found, bool everybody) {
-        const auto ours = meanTime(here, found, everybody);
-        const auto theirs = meanTime(there, found, everybody);
+    const auto time = [&](const QString& name, DetectionTimeField found, bool requireAll) {
+        const auto baselineValue = meanTime(baseline, found, requireAll);
+        const auto variantValue = meanTime(variant, found, requireAll);
         const auto text = [](const std::optional<double>& seconds) {
-            return seconds ? tr("%1 s").arg(decimal(*seconds)) : TextFormat::none();
+            return seconds ? tr("%1 s").arg(formatDecimal(*seconds)) : TextFormat::placeholder();
         };
-        all.push_back({name, text(ours), text(theirs), timeDifference(ours, theirs)});
+        all.push_back({name, text(baselineValue), text(variantValue),
+                       formatTimeDifference(baselineValue, variantValue)});
     };
     counted(tr("False deaths"), &CurvePoint::falseDeaths);
     counted(tr("False deaths of healthy nodes"), &CurvePoint::falseDeathsOfHealthy);
     counted(tr("Suspicions"), &CurvePoint::suspicions);
     counted(tr("Refutations"), &CurvePoint::refutations);
-    time(tr("Killed nodes: first suspected after"), &sim::Discovery::suspected, false);
-    time(tr("Killed nodes: first declared dead after"), &sim::Discovery::firstDead, false);
-    time(tr("Killed nodes: known to all after"), &sim::Discovery::lastDead, true);
+    time(tr("Killed nodes: first suspected after"), &sim::KillDetection::suspected, false);
+    time(tr("Killed nodes: first declared dead after"), &sim::KillDetection::firstDead, false);
+    time(tr("Killed nodes: known to all after"), &sim::KillDetection::lastDead, true);
     rate(tr("Datagrams per node and second"), &CurvePoint::datagrams, false);
     rate(tr("Bytes per node and second"), &CurvePoint::bytes, true);
-    all.push_back({tr("Mean health score (0 is healthy)"), decimal(here.now.healthHigh),
-                   decimal(there.now.healthHigh), QString()});
+    all.push_back({tr("Mean health score (0 is healthy)"), formatDecimal(baseline.now.healthHigh),
+                   formatDecimal(variant.now.healthHigh), QString()});
     return all;
 }
 
-QString CompareWords::headline(const sim::LabComparison& comparison) {
-    const std::uint64_t here = comparison.here.now.falseDeaths;
-    const std::uint64_t there = comparison.there.now.falseDeaths;
-    if (here != there) {
-        return tr("%n false death(s) against %1", nullptr, static_cast<int>(here))
-            .arg(count(there));
+QString ComparisonFormatter::headline(const sim::LabComparison& comparison) {
+    const std::uint64_t baseline = comparison.baseline.now.falseDeaths;
+    const std::uint64_t variant = comparison.variant.now.falseDeaths;
+    if (baseline != variant) {
+        return tr("%n false death(s) against %1", nullptr, static_cast<int>(baseline))
+            .arg(formatCount(variant));
     }
-    const auto ours = meanTime(comparison.here, &sim::Discovery::firstDead);
-    const auto theirs = meanTime(comparison.there, &sim::Discovery::firstDead);
-    if (ours && theirs && std::abs(*ours - *theirs) >= 0.05) {
+    const auto baselineValue = meanTime(comparison.baseline, &sim::KillDetection::firstDead);
+    const auto variantValue = meanTime(comparison.variant, &sim::KillDetection::firstDead);
+    if (baselineValue && variantValue && std::abs(*baselineValue - *variantValue) >= 0.05) {
         return tr("Killed nodes are declared dead after %1 s against %2 s")
-            .arg(decimal(*ours), decimal(*theirs));
+            .arg(formatDecimal(*baselineValue), formatDecimal(*variantValue));
     }
-    if (comparison.here.now.suspicions != comparison.there.now.suspicions) {
+    if (comparison.baseline.now.suspicions != comparison.variant.now.suspicions) {
         return tr("%n suspicion(s) against %1", nullptr,
-                  static_cast<int>(comparison.here.now.suspicions))
-            .arg(count(comparison.there.now.suspicions));
+                  static_cast<int>(comparison.baseline.now.suspicions))
+            .arg(formatCount(comparison.variant.now.suspicions));
     }
     return tr("No difference in what the nodes believe so far");
 }
 
-QString CompareWords::caveat(const sim::LabComparison& comparison) {
-    QStringList words;
-    constexpr double kWorthSaying = 0.5;
-    const double behind = base::toSeconds(comparison.behind);
-    if (behind >= kWorthSaying) {
-        words << tr("The other run is %1 s behind and catches up.").arg(decimal(behind));
+QString ComparisonFormatter::caveat(const sim::LabComparison& comparison) {
+    QStringList parts;
+    constexpr double kMinReportedLag = 0.5;
+    const double behind = base::toSeconds(comparison.lag);
+    if (behind >= kMinReportedLag) {
+        parts << tr("The other run is %1 s behind and catches up.").arg(formatDecimal(behind));
     }
-    if (comparison.messagesLeftAlone > 0) {
-        words << tr("%n message(s) that you dropped or delayed here went as usual there.", nullptr,
-                    static_cast<int>(comparison.messagesLeftAlone));
+    if (comparison.skippedPacketActions > 0) {
+        parts << tr("%n message(s) that you dropped or delayed here went as usual there.", nullptr,
+                    static_cast<int>(comparison.skippedPacketActions));
     }
-    for (const base::Sentence& problem : comparison.problems) {
-        words << tr("Not done there: %1.").arg(engineText(problem));
+    for (const base::Phrase& problem : comparison.problems) {
+        parts << tr("Not done there: %1.").arg(engineText(problem));
     }
-    return words.join(QLatin1Char(' '));
+    return parts.join(QLatin1Char(' '));
 }
 
-std::vector<CompareWords::Chart> CompareWords::charts() {
+std::vector<ComparisonFormatter::ChartSpec> ComparisonFormatter::charts() {
     const auto whole = [](double value) {
-        return value == std::floor(value) ? count(static_cast<std::uint64_t>(value))
+        return value == std::floor(value) ? formatCount(static_cast<std::uint64_t>(value))
                                           : QLocale().toString(value, 'g', 3);
     };
     const auto fine = [](double value) { return QLocale().toString(value, 'g', 3); };
     const auto bytes = [](double value) { return TextFormat::size(std::llround(value)); };
     const auto counts = [](std::uint64_t CurvePoint::*member) {
-        return [member](const LabSide& side) { return countPoints(side, member); };
+        return [member](const ComparisonSide& side) { return countPoints(side, member); };
     };
     const auto rates = [](std::uint64_t CurvePoint::*member) {
-        return [member](const LabSide& side) { return ratePoints(side, member); };
+        return [member](const ComparisonSide& side) { return ratePoints(side, member); };
     };
     return {
         {tr("False deaths"), whole, 3, counts(&CurvePoint::falseDeaths)},

@@ -16,11 +16,11 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kDiscoveryColumns = 5;
-constexpr int kDiscoveryRow = 26;
+constexpr int kDetectionColumns = 5;
+constexpr int kDetectionRowHeight = 26;
 
 /// Stands below its head, which the style sheet moves in.
-class Inset final : public QStyledItemDelegate {
+class IndentDelegate final : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
@@ -33,21 +33,21 @@ public:
     }
 };
 
-QString oneTime(std::optional<base::Duration> time) {
-    return time ? TimeText::fine(*time) : TextFormat::none();
+QString formatTime(std::optional<base::Duration> time) {
+    return time ? TimeText::formatPreciseDuration(*time) : TextFormat::placeholder();
 }
 
-const sim::Discovery* sameKill(const std::vector<sim::Discovery>& all,
-                               const sim::Discovery& wanted) {
-    const auto found = std::find_if(all.begin(), all.end(), [&wanted](const auto& one) {
-        return one.host == wanted.host && one.killed == wanted.killed;
+const sim::KillDetection* findSameKill(const std::vector<sim::KillDetection>& all,
+                                       const sim::KillDetection& target) {
+    const auto found = std::find_if(all.begin(), all.end(), [&target](const auto& detection) {
+        return detection.host == target.host && detection.killed == target.killed;
     });
     return found == all.end() ? nullptr : &*found;
 }
 
 }  // namespace
 
-DiscoveryTable::DiscoveryTable(QWidget* parent) : QTableWidget(0, kDiscoveryColumns, parent) {
+DetectionTable::DetectionTable(QWidget* parent) : QTableWidget(0, kDetectionColumns, parent) {
     setObjectName(QStringLiteral("discoveryTable"));
     setEditTriggers(QAbstractItemView::NoEditTriggers);
     setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -58,55 +58,58 @@ DiscoveryTable::DiscoveryTable(QWidget* parent) : QTableWidget(0, kDiscoveryColu
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setTabKeyNavigation(false);
     verticalHeader()->hide();
-    verticalHeader()->setDefaultSectionSize(scaled(kDiscoveryRow));
+    verticalHeader()->setDefaultSectionSize(scaled(kDetectionRowHeight));
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     for (const int narrow : {0, 1}) {
         horizontalHeader()->setSectionResizeMode(narrow, QHeaderView::ResizeToContents);
     }
-    setItemDelegate(new Inset(this));
-    followLanguage(*this, [this] {
-        m_here.clear();
-        m_there.clear();
+    setItemDelegate(new IndentDelegate(this));
+    onLanguageChange(*this, [this] {
+        m_baseline.clear();
+        m_variant.clear();
         retranslate();
     });
 }
 
-QString DiscoveryTable::knownToAll(const sim::Discovery& one) const {
-    if (one.over && one.know < one.others) {
+QString DetectionTable::formatKnownToAll(const sim::KillDetection& detection) const {
+    if (detection.restarted && detection.detectedBy < detection.peerCount) {
         return tr("never: it runs again");
     }
-    return one.know >= one.others ? oneTime(one.lastDead)
-                                  : tr("%1 of %2").arg(one.know).arg(one.others);
+    return detection.detectedBy >= detection.peerCount
+               ? formatTime(detection.lastDead)
+               : tr("%1 of %2").arg(detection.detectedBy).arg(detection.peerCount);
 }
 
-QString DiscoveryTable::both(std::optional<base::Duration> here,
-                             std::optional<base::Duration> there) const {
-    return tr("%1 against %2").arg(oneTime(here), oneTime(there));
+QString DetectionTable::formatPair(std::optional<base::Duration> baseline,
+                                   std::optional<base::Duration> variant) const {
+    return tr("%1 against %2").arg(formatTime(baseline), formatTime(variant));
 }
 
-void DiscoveryTable::showKills(const LabModel& model, const sim::LabComparison& comparison) {
-    if (comparison.here.discoveries == m_here && comparison.there.discoveries == m_there) {
+void DetectionTable::showKills(const LabModel& model, const sim::LabComparison& comparison) {
+    if (comparison.baseline.detections == m_baseline &&
+        comparison.variant.detections == m_variant) {
         return;
     }
-    m_here = comparison.here.discoveries;
-    m_there = comparison.there.discoveries;
-    setRowCount(static_cast<int>(m_here.size()));
-    const sim::Discovery nothing;
+    m_baseline = comparison.baseline.detections;
+    m_variant = comparison.variant.detections;
+    setRowCount(static_cast<int>(m_baseline.size()));
+    const sim::KillDetection empty;
     for (int row = 0; row < rowCount(); ++row) {
-        const sim::Discovery& here = m_here[static_cast<std::size_t>(row)];
-        const sim::Discovery* other = sameKill(m_there, here);
-        const sim::Discovery& there = other ? *other : nothing;
+        const sim::KillDetection& baseline = m_baseline[static_cast<std::size_t>(row)];
+        const sim::KillDetection* other = findSameKill(m_variant, baseline);
+        const sim::KillDetection& variant = other ? *other : empty;
         const QStringList texts = {
-            model.nodeName(here.host),
-            TimeText::fine(here.killed.time_since_epoch()),
-            both(here.suspected, there.suspected),
-            both(here.firstDead, there.firstDead),
+            model.nodeName(baseline.host),
+            TimeText::formatPreciseDuration(baseline.killed.time_since_epoch()),
+            formatPair(baseline.suspected, variant.suspected),
+            formatPair(baseline.firstDead, variant.firstDead),
             tr("%1 against %2")
-                .arg(knownToAll(here), other ? knownToAll(there) : TextFormat::none()),
+                .arg(formatKnownToAll(baseline),
+                     other ? formatKnownToAll(variant) : TextFormat::placeholder()),
         };
-        for (int column = 0; column < kDiscoveryColumns; ++column) {
+        for (int column = 0; column < kDetectionColumns; ++column) {
             setItem(row, column, new QTableWidgetItem(texts[column]));
         }
     }
@@ -114,7 +117,7 @@ void DiscoveryTable::showKills(const LabModel& model, const sim::LabComparison& 
                    rowCount() * verticalHeader()->defaultSectionSize() + 2);
 }
 
-void DiscoveryTable::retranslate() {
+void DetectionTable::retranslate() {
     setAccessibleName(tr("How killed nodes were found out, in this run and in the other"));
     setHorizontalHeaderLabels({tr("Node"), tr("Killed at"), tr("First suspected after"),
                                tr("First dead after"), tr("Known to all after")});

@@ -11,20 +11,21 @@ class LabModel;
 
 /// Each killed node with when it was first suspected, first declared dead and known to all, in this
 /// run and in the other.
-class DiscoveryTable final : public QTableWidget {
+class DetectionTable final : public QTableWidget {
     Q_OBJECT
 
 public:
-    explicit DiscoveryTable(QWidget* parent = nullptr);
+    explicit DetectionTable(QWidget* parent = nullptr);
     void showKills(const LabModel& model, const sim::LabComparison& comparison);
 
 private:
     void retranslate();
-    QString both(std::optional<base::Duration> here, std::optional<base::Duration> there) const;
-    QString knownToAll(const sim::Discovery& one) const;
+    QString formatPair(std::optional<base::Duration> baseline,
+                       std::optional<base::Duration> variant) const;
+    QString formatKnownToAll(const sim::KillDetection& detection) const;
 
-    std::vector<sim::Discovery> m_here;
-    std::vector<sim::Discovery> m_there;
+    std::vector<sim::KillDetection> m_baseline;
+    std::vector<sim::KillDetection> m_variant;
 };
 
 }  // namespace swimscope::gui

@@ -15,7 +15,7 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kToldLength = 60;
+constexpr int kPreviewLength = 60;
 constexpr int kUpdateGlyph = 13;
 
 QPixmap updateGlyph(sim::MarkKind kind) {
@@ -26,7 +26,7 @@ QPixmap updateGlyph(sim::MarkKind kind) {
     QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     paintGlyph(painter, QRectF(0, 0, scaled(kUpdateGlyph), scaled(kUpdateGlyph)),
-               UpdateWords::glyph(kind));
+               DisseminationFormatter::glyph(kind));
     return pixmap;
 }
 
@@ -36,28 +36,28 @@ DisseminationListModel::DisseminationListModel(LabModel& model, QObject* parent)
     : QAbstractListModel(parent), m_model(model) {}
 
 int DisseminationListModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_shown.size());
+    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
 }
 
 QVariant DisseminationListModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) {
         return {};
     }
-    const sim::Mark& one = mark(index.row());
+    const sim::Mark& entry = mark(index.row());
     if (role == Qt::DisplayRole) {
-        return UpdateWords::time(one.at) + QStringLiteral("  ") +
-               UpdateWords::beginning(m_model, one, told(one));
+        return DisseminationFormatter::formatTime(entry.at) + QStringLiteral("  ") +
+               DisseminationFormatter::describeStart(m_model, entry, payloadText(entry));
     }
-    return role == Qt::DecorationRole ? QVariant(updateGlyph(one.kind)) : QVariant();
+    return role == Qt::DecorationRole ? QVariant(updateGlyph(entry.kind)) : QVariant();
 }
 
 /// A fault of a script or of a person that is a text or metadata for all.
-void DisseminationListModel::learnTold() {
-    m_told.clear();
+void DisseminationListModel::collectPayloads() {
+    m_payloads.clear();
     if (m_script != nullptr) {
         for (const sim::ScriptEntry& entry : m_script->entries) {
-            if (const auto* fault = std::get_if<sim::Fault>(&entry.what)) {
-                learn(entry.at, *fault);
+            if (const auto* fault = std::get_if<sim::Fault>(&entry.content)) {
+                addPayload(entry.at, *fault);
             }
         }
     }
@@ -65,28 +65,29 @@ void DisseminationListModel::learnTold() {
         if (branch.id != m_model.frame().branch) {
             continue;
         }
-        for (const sim::PlacedIntervention& placed : branch.interventions) {
-            if (const auto* fault = std::get_if<sim::Fault>(&placed.intervention)) {
-                learn(placed.place.at, *fault);
+        for (const sim::RecordedAction& placed : branch.actions) {
+            if (const auto* fault = std::get_if<sim::Fault>(&placed.action)) {
+                addPayload(placed.position.at, *fault);
             }
         }
     }
 }
 
-void DisseminationListModel::learn(base::Instant at, const sim::Fault& fault) {
+void DisseminationListModel::addPayload(base::Instant at, const sim::Fault& fault) {
     if (const auto* text = std::get_if<sim::BroadcastText>(&fault)) {
-        m_told[{at, text->host}] = TextFormat::preview(text->bytes, kToldLength);
+        m_payloads[{at, text->host}] = TextFormat::preview(text->bytes, kPreviewLength);
     } else if (const auto* meta = std::get_if<sim::SetMeta>(&fault)) {
-        m_told[{at, meta->host}] = TextFormat::preview(meta->meta, kToldLength);
+        m_payloads[{at, meta->host}] = TextFormat::preview(meta->meta, kPreviewLength);
     }
 }
 
-QString DisseminationListModel::told(const sim::Mark& mark) const {
-    const auto found = m_told.find({mark.at, mark.host});
-    return mark.kind == sim::MarkKind::Touched && found != m_told.end() ? found->second : QString();
+QString DisseminationListModel::payloadText(const sim::Mark& mark) const {
+    const auto found = m_payloads.find({mark.at, mark.host});
+    return mark.kind == sim::MarkKind::OtherFault && found != m_payloads.end() ? found->second
+                                                                               : QString();
 }
 
-bool DisseminationListModel::begins(const sim::Mark& mark) const {
+bool DisseminationListModel::startsUpdate(const sim::Mark& mark) const {
     switch (mark.kind) {
         case sim::MarkKind::Started:
         case sim::MarkKind::Suspected:
@@ -94,8 +95,8 @@ bool DisseminationListModel::begins(const sim::Mark& mark) const {
         case sim::MarkKind::Died:
         case sim::MarkKind::Left:
             return true;
-        case sim::MarkKind::Touched:
-            return !told(mark).isEmpty();
+        case sim::MarkKind::OtherFault:
+            return !payloadText(mark).isEmpty();
         case sim::MarkKind::Killed:
         case sim::MarkKind::Leaving:
         case sim::MarkKind::Message:
@@ -104,52 +105,51 @@ bool DisseminationListModel::begins(const sim::Mark& mark) const {
     return false;
 }
 
-void DisseminationListModel::look() {
+void DisseminationListModel::refresh() {
     const sim::LabFrame& frame = m_model.frame();
-    const bool told = frame.branches != m_branches || frame.script != m_script;
-    if (frame.marks == m_marks && !told) {
+    const bool actionsChanged = frame.branches != m_branches || frame.script != m_script;
+    if (frame.marks == m_marks && !actionsChanged) {
         return;
     }
     m_marks = frame.marks;
     m_branches = frame.branches;
     m_script = frame.script;
-    if (told) {
-        learnTold();
+    if (actionsChanged) {
+        collectPayloads();
     }
-    std::vector<sim::Mark> wanted;
+    std::vector<sim::Mark> rows;
     for (auto it = m_marks ? m_marks->rbegin() : decltype(m_marks->rbegin()){};
-         m_marks && it != m_marks->rend() && wanted.size() < kMost; ++it) {
-        if (begins(*it)) {
-            wanted.push_back(*it);
+         m_marks && it != m_marks->rend() && rows.size() < kMaxRows; ++it) {
+        if (startsUpdate(*it)) {
+            rows.push_back(*it);
         }
     }
-    if (wanted == m_shown) {
+    if (rows == m_rows) {
         return;
     }
     // Nearly always something new on top of what was there.
-    const std::size_t fresh = wanted.size() - std::min(m_shown.size(), wanted.size());
-    const bool grown =
-        wanted.size() >= m_shown.size() &&
-        std::equal(m_shown.begin(), m_shown.end(),
-                   wanted.begin() + static_cast<std::ptrdiff_t>(fresh), wanted.end());
+    const std::size_t fresh = rows.size() - std::min(m_rows.size(), rows.size());
+    const bool grown = rows.size() >= m_rows.size() &&
+                       std::equal(m_rows.begin(), m_rows.end(),
+                                  rows.begin() + static_cast<std::ptrdiff_t>(fresh), rows.end());
     if (grown) {
         beginInsertRows({}, 0, static_cast<int>(fresh) - 1);
-        m_shown = std::move(wanted);
+        m_rows = std::move(rows);
         endInsertRows();
     } else {
         beginResetModel();
-        m_shown = std::move(wanted);
+        m_rows = std::move(rows);
         endResetModel();
     }
 }
 
 int DisseminationListModel::rowOf(const sim::Mark& mark) const {
-    const auto found = std::find(m_shown.begin(), m_shown.end(), mark);
-    return found == m_shown.end() ? -1 : static_cast<int>(found - m_shown.begin());
+    const auto found = std::find(m_rows.begin(), m_rows.end(), mark);
+    return found == m_rows.end() ? -1 : static_cast<int>(found - m_rows.begin());
 }
 
 void DisseminationListModel::retranslate() {
-    if (!m_shown.empty()) {
+    if (!m_rows.empty()) {
         Q_EMIT dataChanged(index(0), index(rowCount() - 1));
     }
 }
@@ -163,17 +163,17 @@ DisseminationList::DisseminationList(LabModel& model, QWidget* parent)
     setSpacing(1);
     setTextElideMode(Qt::ElideRight);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    followLanguage(*this, [this] { m_updates->retranslate(); });
+    onLanguageChange(*this, [this] { m_updates->retranslate(); });
 }
 
-void DisseminationList::look() {
-    m_quiet = true;
-    m_updates->look();
-    showFollowed();
-    m_quiet = false;
+void DisseminationList::refresh() {
+    m_refreshing = true;
+    m_updates->refresh();
+    selectTrackedUpdate();
+    m_refreshing = false;
 }
 
-void DisseminationList::showFollowed() {
+void DisseminationList::selectTrackedUpdate() {
     const auto& dissemination = m_model.frame().dissemination;
     const int row = dissemination ? m_updates->rowOf(dissemination->mark) : -1;
     if (row != currentIndex().row()) {
@@ -183,8 +183,8 @@ void DisseminationList::showFollowed() {
 
 void DisseminationList::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
     QListView::currentChanged(current, previous);
-    if (!m_quiet && current.isValid()) {
-        Q_EMIT chosen(sim::Mark(m_updates->mark(current.row())));
+    if (!m_refreshing && current.isValid()) {
+        Q_EMIT markSelected(sim::Mark(m_updates->mark(current.row())));
     }
 }
 

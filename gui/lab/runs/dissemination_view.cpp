@@ -35,26 +35,26 @@ DisseminationView::DisseminationView(LabModel& model, QWidget* parent)
     setObjectName(QStringLiteral("disseminationView"));
     m_stack = new QStackedWidget(this);
     m_stack->setObjectName(QStringLiteral("disseminationStack"));
-    m_stack->addWidget(makeEmpty());
+    m_stack->addWidget(makeEmptyState());
     m_stack->addWidget(makeContent());
     auto* row = new QHBoxLayout;
     row->setSpacing(0);
-    row->addWidget(makeChooser());
+    row->addWidget(makeUpdateList());
     row->addWidget(m_stack, 1);
     auto* column = makeColumn(this);
-    column->addWidget(makeBar());
+    column->addWidget(makeToolBar());
     column->addLayout(row, 1);
     connect(&model, &LabModel::frameChanged, this, &DisseminationView::onFrame);
-    connect(&model, &LabModel::selectionChanged, this, &DisseminationView::showTeller);
-    followLanguage(*this, [this] {
+    connect(&model, &LabModel::selectionChanged, this, &DisseminationView::updateBroadcastButton);
+    onLanguageChange(*this, [this] {
         retranslate();
-        if (m_shown != nullptr) {
-            showDissemination(*m_shown);
+        if (m_dissemination != nullptr) {
+            showDissemination(*m_dissemination);
         }
     });
 }
 
-QWidget* DisseminationView::makeBar() {
+QWidget* DisseminationView::makeToolBar() {
     QFrame* bar = makePanel(this, QStringLiteral("disseminationBar"), "bar");
     m_start = makeButton(bar, QStringLiteral("broadcastStart"), "primary");
     m_note = makeLabel(bar, QStringLiteral("broadcastNote"), TypeRole::Small, "secondary");
@@ -64,11 +64,11 @@ QWidget* DisseminationView::makeBar() {
     row->setSpacing(12);
     row->addWidget(m_start);
     row->addWidget(m_note, 1);
-    connect(m_start, &QPushButton::clicked, this, &DisseminationView::start);
+    connect(m_start, &QPushButton::clicked, this, &DisseminationView::startBroadcast);
     return bar;
 }
 
-QWidget* DisseminationView::makeChooser() {
+QWidget* DisseminationView::makeUpdateList() {
     QFrame* chooser = makePanel(this, QStringLiteral("updateChooser"), "profiles");
     chooser->setFixedWidth(scaled(kChooserWidth));
     m_listTitle = makeLabel(chooser, QStringLiteral("disseminationListTitle"), TypeRole::Heading);
@@ -80,12 +80,12 @@ QWidget* DisseminationView::makeChooser() {
     column->setSpacing(0);
     column->addWidget(m_listTitle);
     column->addWidget(m_list, 1);
-    connect(m_list, &DisseminationList::chosen, this,
-            [this](const sim::Mark& mark) { m_model.request(sim::FollowDissemination{mark}); });
+    connect(m_list, &DisseminationList::markSelected, this,
+            [this](const sim::Mark& mark) { m_model.request(sim::TrackDissemination{mark}); });
     return chooser;
 }
 
-QWidget* DisseminationView::makeEmpty() {
+QWidget* DisseminationView::makeEmptyState() {
     QFrame* empty = makePanel(m_stack, QStringLiteral("disseminationEmpty"), "surface");
     m_emptyTitle = makeLabel(empty, QStringLiteral("disseminationEmptyTitle"), TypeRole::Title);
     m_emptyText =
@@ -104,7 +104,7 @@ QWidget* DisseminationView::makeEmpty() {
 }
 
 QWidget* DisseminationView::makeContent() {
-    QScrollArea* scroll = makeScroll(m_stack, QStringLiteral("disseminationScroll"));
+    QScrollArea* scroll = makeScrollArea(m_stack, QStringLiteral("disseminationScroll"));
     QFrame* content = makePanel(scroll, QStringLiteral("disseminationContent"), "surface");
     m_title = makeLabel(content, QStringLiteral("disseminationTitle"), TypeRole::Title);
     m_progress =
@@ -115,7 +115,7 @@ QWidget* DisseminationView::makeContent() {
     }
     m_chart = new RunChart(content);
     m_chart->setObjectName(QStringLiteral("disseminationChart"));
-    fixHeight(*m_chart, kSpreadChartHeight);
+    setScaledHeight(*m_chart, kSpreadChartHeight);
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins(16, 12, 16, 16);
     column->setSpacing(6);
@@ -124,7 +124,7 @@ QWidget* DisseminationView::makeContent() {
     column->addSpacing(4);
     column->addWidget(m_chart);
     column->addSpacing(6);
-    column->addWidget(makeFigures(content));
+    column->addWidget(makeMetricsTable(content));
     column->addSpacing(4);
     column->addWidget(m_formula);
     column->addStretch(1);
@@ -132,10 +132,10 @@ QWidget* DisseminationView::makeContent() {
     return scroll;
 }
 
-QWidget* DisseminationView::makeFigures(QWidget* parent) {
-    auto* figures = new QWidget(parent);
-    figures->setObjectName(QStringLiteral("disseminationFigures"));
-    auto* grid = new QGridLayout(figures);
+QWidget* DisseminationView::makeMetricsTable(QWidget* parent) {
+    auto* metrics = new QWidget(parent);
+    metrics->setObjectName(QStringLiteral("disseminationFigures"));
+    auto* grid = new QGridLayout(metrics);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(20);
     grid->setVerticalSpacing(3);
@@ -144,7 +144,7 @@ QWidget* DisseminationView::makeFigures(QWidget* parent) {
         for (int column = 0; column < kSpreadColumns; ++column) {
             const bool strong = column == 1 && row > 0;
             auto* label = makeLabel(
-                figures, QStringLiteral("disseminationFigure%1-%2").arg(row).arg(column),
+                metrics, QStringLiteral("disseminationFigure%1-%2").arg(row).arg(column),
                 row == 0 ? TypeRole::SmallStrong : (strong ? TypeRole::BodyStrong : TypeRole::Body),
                 strong ? nullptr : "secondary");
             // The words give way, the numbers do not.
@@ -152,21 +152,21 @@ QWidget* DisseminationView::makeFigures(QWidget* parent) {
             grid->addWidget(label, row, column, column == 0 ? Qt::AlignLeft : Qt::AlignRight);
             labels << label;
         }
-        m_figures << labels;
+        m_metricLabels << labels;
     }
     grid->setColumnStretch(kSpreadColumns, 1);
-    return figures;
+    return metrics;
 }
 
-sim::HostId DisseminationView::teller() const {
+sim::HostId DisseminationView::broadcastOrigin() const {
     const sim::LabFrame& frame = m_model.frame();
     const sim::HostId chosen =
         m_model.current() != sim::kNoHost ? m_model.current() : frame.viewpoint;
     return chosen != sim::kNoHost || frame.nodes.empty() ? chosen : frame.nodes.front().id;
 }
 
-void DisseminationView::start() {
-    m_model.request(sim::StartBroadcast{teller()});
+void DisseminationView::startBroadcast() {
+    m_model.request(sim::StartBroadcast{broadcastOrigin()});
 }
 
 void DisseminationView::onFrame() {
@@ -174,58 +174,62 @@ void DisseminationView::onFrame() {
         return;
     }
     const sim::LabFrame& frame = m_model.frame();
-    m_list->look();
-    if (frame.dissemination != m_shown) {
-        m_shown = frame.dissemination;
-        m_stack->setCurrentIndex(m_shown ? 1 : 0);
-        if (m_shown != nullptr) {
-            showDissemination(*m_shown);
+    m_list->refresh();
+    if (frame.dissemination != m_dissemination) {
+        m_dissemination = frame.dissemination;
+        m_stack->setCurrentIndex(m_dissemination ? 1 : 0);
+        if (m_dissemination != nullptr) {
+            showDissemination(*m_dissemination);
         }
     }
-    if (m_shown != nullptr && !m_shown->looking) {
-        m_chart->setPlayhead(base::toSeconds(frame.now - m_shown->began));
+    if (m_dissemination != nullptr && !m_dissemination->searchProgress) {
+        m_chart->setPlayhead(base::toSeconds(frame.now - m_dissemination->startedAt));
     }
-    showTeller();
+    updateBroadcastButton();
 }
 
-void DisseminationView::showTeller() {
+void DisseminationView::updateBroadcastButton() {
     const sim::LabFrame& frame = m_model.frame();
-    m_start->setText(tr("Start a broadcast at %1").arg(m_model.nodeName(teller())));
+    m_start->setText(tr("Start a broadcast at %1").arg(m_model.nodeName(broadcastOrigin())));
     m_start->setAccessibleName(m_start->text());
     // Whoever does not run tells nobody; that it may not start just now is the engine's to say.
-    const QString whyNot = ProcessFault::whyNot(ProcessFault::Leave, m_model, teller());
-    m_start->setEnabled(!frame.live && teller() != sim::kNoHost && whyNot.isEmpty());
-    m_start->setToolTip(whyNot);
-    const bool waits = m_shown != nullptr && !m_shown->looking && !m_shown->over &&
-                       !m_shown->missing && m_shown->know < m_shown->members && !frame.running;
+    const QString disabledReason =
+        ProcessFault::unavailableReason(ProcessFault::Leave, m_model, broadcastOrigin());
+    m_start->setEnabled(!frame.live && broadcastOrigin() != sim::kNoHost &&
+                        disabledReason.isEmpty());
+    m_start->setToolTip(disabledReason);
+    const bool isPaused = m_dissemination != nullptr && !m_dissemination->searchProgress &&
+                          !m_dissemination->finished && !m_dissemination->notFound &&
+                          m_dissemination->informed < m_dissemination->members && !frame.running;
     m_note->setText(frame.live ? tr("Following an update needs a simulation: on real sockets "
                                     "nobody can look into every node.")
-                    : waits    ? tr("The lab stands still: run it to see the update spread.")
+                    : isPaused ? tr("The lab stands still: run it to see the update spread.")
                                : QString());
 }
 
 void DisseminationView::showDissemination(const sim::LabDissemination& dissemination) {
-    const bool found = !dissemination.looking && !dissemination.missing;
-    m_title->setText(found ? UpdateWords::title(m_model, dissemination)
-                           : UpdateWords::beginning(m_model, dissemination.mark, tr("an update")));
-    m_progress->setText(UpdateWords::progress(dissemination));
-    m_formula->setText(found ? UpdateWords::formula(dissemination) : QString());
+    const bool found = !dissemination.searchProgress && !dissemination.notFound;
+    m_title->setText(found ? DisseminationFormatter::title(m_model, dissemination)
+                           : DisseminationFormatter::describeStart(m_model, dissemination.mark,
+                                                                   tr("an update")));
+    m_progress->setText(DisseminationFormatter::progress(dissemination));
+    m_formula->setText(found ? DisseminationFormatter::formula(dissemination) : QString());
     double end = 1;
-    auto lines = UpdateWords::lines(dissemination, end);
+    auto lines = DisseminationFormatter::chartLines(dissemination, end);
     m_chart->setLines(std::move(lines), 0, end);
-    const auto figures = UpdateWords::figures(dissemination);
-    const QStringList heads = {QString(), tr("measured"), tr("formula")};
+    const auto metrics = DisseminationFormatter::metricRows(dissemination);
+    const QStringList headers = {QString(), tr("measured"), tr("formula")};
     for (int column = 0; column < kSpreadColumns; ++column) {
-        m_figures[0][column]->setText(heads[column]);
+        m_metricLabels[0][column]->setText(headers[column]);
     }
     for (int row = 1; row <= kSpreadRows; ++row) {
-        const UpdateWords::Figure& figure = figures[row - 1];
-        const std::array texts = {figure.name, figure.measured, figure.expected};
+        const DisseminationFormatter::MetricRow& metric = metrics[row - 1];
+        const std::array texts = {metric.name, metric.measured, metric.expected};
         for (int column = 0; column < kSpreadColumns; ++column) {
-            QLabel* label = m_figures[row][column];
+            QLabel* label = m_metricLabels[row][column];
             label->setText(texts[static_cast<std::size_t>(column)]);
-            label->setAccessibleName(column == 0 ? figure.name
-                                                 : figure.name + QLatin1Char(' ') + heads[column]);
+            label->setAccessibleName(
+                column == 0 ? metric.name : metric.name + QLatin1Char(' ') + headers[column]);
         }
     }
 }
@@ -249,7 +253,7 @@ void DisseminationView::retranslate() {
     m_chart->setScale(
         [](double value) { return tr("%1 %").arg(QLocale().toString(value, 'f', 0)); }, 100,
         /*fixedTop=*/true);
-    showTeller();
+    updateBroadcastButton();
 }
 
 }  // namespace swimscope::gui

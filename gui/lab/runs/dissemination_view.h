@@ -28,21 +28,21 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    QWidget* makeBar();
-    QWidget* makeChooser();
-    QWidget* makeEmpty();
+    QWidget* makeToolBar();
+    QWidget* makeUpdateList();
+    QWidget* makeEmptyState();
     QWidget* makeContent();
-    QWidget* makeFigures(QWidget* parent);
+    QWidget* makeMetricsTable(QWidget* parent);
     /// Who starts a broadcast: the selected node, else the viewpoint, else the first.
-    sim::HostId teller() const;
-    void start();
+    sim::HostId broadcastOrigin() const;
+    void startBroadcast();
     void onFrame();
-    void showTeller();
+    void updateBroadcastButton();
     void showDissemination(const sim::LabDissemination& dissemination);
     void retranslate();
 
     LabModel& m_model;
-    std::shared_ptr<const sim::LabDissemination> m_shown;
+    std::shared_ptr<const sim::LabDissemination> m_dissemination;
     QPushButton* m_start;
     QLabel* m_note;
     QLabel* m_listTitle;
@@ -54,7 +54,7 @@ private:
     QLabel* m_progress;
     RunChart* m_chart;
     QLabel* m_formula;
-    QList<QList<QLabel*>> m_figures;
+    QList<QList<QLabel*>> m_metricLabels;
 };
 
 }  // namespace swimscope::gui

@@ -21,10 +21,10 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kDialogWidth = 460;
-constexpr int kMostLatency = 5000;
-constexpr double kMostShare = 90;
+constexpr int kMaxLatencyMs = 5000;
+constexpr double kMaxPercent = 90;
 /// Of letters that take three bytes, what fits.
-constexpr int kMostLabel = 85;
+constexpr int kMaxLabelLength = 85;
 
 using Options = QMap<QString, QString>;
 
@@ -45,14 +45,14 @@ NewLabDialog::NewLabDialog(const QList<LabNetwork>& networks, QWidget* parent) :
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(20, 16, 20, 16);
     column->setSpacing(12);
-    column->addWidget(makeKinds());
+    column->addWidget(makeKindSelector());
     column->addWidget(makeForm(networks));
-    column->addWidget(makeFoot());
+    column->addWidget(makeButtonRow());
     setMinimumWidth(scaled(kDialogWidth));
-    edit({});
+    setRequest({});
 }
 
-QWidget* NewLabDialog::makeKinds() {
+QWidget* NewLabDialog::makeKindSelector() {
     auto* box = new QWidget(this);
     auto* row = new QHBoxLayout;
     row->setSpacing(0);
@@ -63,42 +63,43 @@ QWidget* NewLabDialog::makeKinds() {
         kind->setAccessibleName(kind->text());
         kind->setMinimumHeight(30);
         row->addWidget(kind);
-        connect(kind, &QToolButton::clicked, this, &NewLabDialog::onKind);
+        connect(kind, &QToolButton::clicked, this, &NewLabDialog::updateControls);
     }
     row->addStretch(1);
-    m_says = makeLabel(box, QStringLiteral("labKindSays"), TypeRole::Small, "secondary");
-    m_says->setWordWrap(true);
+    m_description = makeLabel(box, QStringLiteral("labKindSays"), TypeRole::Small, "secondary");
+    m_description->setWordWrap(true);
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
     column->addLayout(row);
-    column->addWidget(m_says);
+    column->addWidget(m_description);
     return box;
 }
 
-QSpinBox* NewLabDialog::addNumber(QFormLayout& form, const char* name, const QString& word,
-                                  int least, int most) {
+QSpinBox* NewLabDialog::addSpinBox(QFormLayout& form, const char* name, const QString& label,
+                                   int minimum, int maximum) {
     auto* box = new QSpinBox(this);
     box->setObjectName(QLatin1String(name));
-    box->setRange(least, most);
-    box->setAccessibleName(word);
-    form.addRow(word, box);
+    box->setRange(minimum, maximum);
+    box->setAccessibleName(label);
+    form.addRow(label, box);
     return box;
 }
 
-QDoubleSpinBox* NewLabDialog::addShare(QFormLayout& form, const char* name, const QString& word) {
+QDoubleSpinBox* NewLabDialog::addPercentBox(QFormLayout& form, const char* name,
+                                            const QString& label) {
     auto* box = new QDoubleSpinBox(this);
     box->setObjectName(QLatin1String(name));
-    box->setRange(0, kMostShare);
+    box->setRange(0, kMaxPercent);
     box->setDecimals(1);
     box->setSuffix(QStringLiteral(" %"));
-    box->setAccessibleName(word);
-    form.addRow(word, box);
+    box->setAccessibleName(label);
+    form.addRow(label, box);
     return box;
 }
 
 /// What only matters to programs from outside.
-void NewLabDialog::addGuests(QFormLayout& form, const QList<LabNetwork>& networks) {
+void NewLabDialog::addExternalNodeRows(QFormLayout& form, const QList<LabNetwork>& networks) {
     m_bind = new QComboBox(this);
     m_bind->setObjectName(QStringLiteral("newLabBind"));
     m_bind->addItem(tr("Programs on this computer"), LabRequest().bind);
@@ -108,18 +109,18 @@ void NewLabDialog::addGuests(QFormLayout& form, const QList<LabNetwork>& network
     }
     m_bind->setAccessibleName(tr("Who can join"));
     form.addRow(tr("Who can join"), m_bind);
-    connect(m_bind, &QComboBox::currentIndexChanged, this, &NewLabDialog::onKind);
-    m_guests = new QComboBox(this);
-    m_guests->setObjectName(QStringLiteral("newLabGuests"));
-    m_guests->addItem(tr("memberlist, such as a Go program"), QStringLiteral("plain"));
-    m_guests->addItem(QStringLiteral("Serf"), QStringLiteral("serf"));
-    m_guests->setAccessibleName(tr("Programs from outside speak"));
-    m_guests->setToolTip(tr("What other programs must speak to join the lab"));
-    form.addRow(tr("Guests speak"), m_guests);
-    connect(m_guests, &QComboBox::currentIndexChanged, this, &NewLabDialog::onKind);
+    connect(m_bind, &QComboBox::currentIndexChanged, this, &NewLabDialog::updateControls);
+    m_appProtocol = new QComboBox(this);
+    m_appProtocol->setObjectName(QStringLiteral("newLabGuests"));
+    m_appProtocol->addItem(tr("memberlist, such as a Go program"), QStringLiteral("plain"));
+    m_appProtocol->addItem(QStringLiteral("Serf"), QStringLiteral("serf"));
+    m_appProtocol->setAccessibleName(tr("Programs from outside speak"));
+    m_appProtocol->setToolTip(tr("What other programs must speak to join the lab"));
+    form.addRow(tr("Guests speak"), m_appProtocol);
+    connect(m_appProtocol, &QComboBox::currentIndexChanged, this, &NewLabDialog::updateControls);
     m_label = new QLineEdit(this);
     m_label->setObjectName(QStringLiteral("newLabLabel"));
-    m_label->setMaxLength(kMostLabel);
+    m_label->setMaxLength(kMaxLabelLength);
     m_label->setPlaceholderText(tr("None"));
     m_label->setAccessibleName(tr("Label"));
     m_label->setToolTip(tr("Keeps two labs in one network apart. Serf agents have none."));
@@ -132,8 +133,8 @@ QWidget* NewLabDialog::makeForm(const QList<LabNetwork>& networks) {
     form->setContentsMargins(0, 0, 0, 0);
     form->setHorizontalSpacing(12);
     form->setVerticalSpacing(8);
-    m_nodes = addNumber(*form, "newLabNodes", tr("Nodes"), 1, kMostNodes);
-    m_seed = addNumber(*form, "newLabSeed", tr("Seed"), 1, 999999999);
+    m_nodes = addSpinBox(*form, "newLabNodes", tr("Nodes"), 1, kMaxNodes);
+    m_seed = addSpinBox(*form, "newLabSeed", tr("Seed"), 1, 999999999);
     m_seed->setToolTip(tr("The same seed gives the same run"));
     m_timing = new QComboBox(box);
     m_timing->setObjectName(QStringLiteral("newLabTiming"));
@@ -148,17 +149,17 @@ QWidget* NewLabDialog::makeForm(const QList<LabNetwork>& networks) {
     m_variant->addItem(tr("SWIM with suspicion, without Lifeguard"));
     m_variant->setAccessibleName(tr("Protocol"));
     form->addRow(tr("Protocol"), m_variant);
-    addGuests(*form, networks);
-    m_latency = addNumber(*form, "newLabLatency", tr("Latency"), 0, kMostLatency);
+    addExternalNodeRows(*form, networks);
+    m_latency = addSpinBox(*form, "newLabLatency", tr("Latency"), 0, kMaxLatencyMs);
     m_latency->setSuffix(tr(" ms"));
     m_latency->setToolTip(tr("One way, give or take a third"));
-    m_loss = addShare(*form, "newLabLoss", tr("Loss"));
-    m_duplicate = addShare(*form, "newLabDuplicate", tr("Duplicated"));
-    m_reorder = addShare(*form, "newLabReorder", tr("Reordered"));
+    m_loss = addPercentBox(*form, "newLabLoss", tr("Loss"));
+    m_duplicate = addPercentBox(*form, "newLabDuplicate", tr("Duplicated"));
+    m_reorder = addPercentBox(*form, "newLabReorder", tr("Reordered"));
     return box;
 }
 
-QWidget* NewLabDialog::makeFoot() {
+QWidget* NewLabDialog::makeButtonRow() {
     auto* box = new QWidget(this);
     auto* cancel = makeButton(box, QStringLiteral("newLabCancel"));
     cancel->setText(tr("Cancel"));
@@ -178,40 +179,40 @@ QWidget* NewLabDialog::makeFoot() {
     return box;
 }
 
-bool NewLabDialog::live() const {
+bool NewLabDialog::isLive() const {
     return m_kinds[1]->isChecked();
 }
 
-bool NewLabDialog::isOpen() const {
-    return live() && m_bind->currentIndex() > 0;
+bool NewLabDialog::isOpenToNetwork() const {
+    return isLive() && m_bind->currentIndex() > 0;
 }
 
-void NewLabDialog::onKind() {
-    m_says->setText(
-        isOpen()
+void NewLabDialog::updateControls() {
+    m_description->setText(
+        isOpenToNetwork()
             ? tr("Real nodes, in real time. Whoever is in this network can join, send messages, "
                  "and is seen by all others. There is no password.")
-        : live() ? tr("Real nodes on loopback, in real time. Other programs join them by "
-                      "address; nothing can be taken back.")
-                 : tr("Virtual time: pause, step, go back, undo. Nothing here touches a "
-                      "network."));
-    m_says->setAccessibleName(m_says->text());
-    m_nodes->setMaximum(live() ? kMostLiveNodes : kMostNodes);
-    m_seed->setEnabled(!live());
-    m_bind->setEnabled(live());
-    m_guests->setEnabled(live());
-    m_label->setEnabled(live() && m_guests->currentData() == QStringLiteral("plain"));
+        : isLive() ? tr("Real nodes on loopback, in real time. Other programs join them by "
+                        "address; nothing can be taken back.")
+                   : tr("Virtual time: pause, step, go back, undo. Nothing here touches a "
+                        "network."));
+    m_description->setAccessibleName(m_description->text());
+    m_nodes->setMaximum(isLive() ? kMaxLiveNodes : kMaxNodes);
+    m_seed->setEnabled(!isLive());
+    m_bind->setEnabled(isLive());
+    m_appProtocol->setEnabled(isLive());
+    m_label->setEnabled(isLive() && m_appProtocol->currentData() == QStringLiteral("plain"));
 }
 
-void NewLabDialog::edit(const LabRequest& request) {
+void NewLabDialog::setRequest(const LabRequest& request) {
     m_kinds[request.live ? 1 : 0]->setChecked(true);
-    onKind();
+    updateControls();
     m_nodes->setValue(request.nodes > 0 ? request.nodes : 20);
     m_seed->setValue(static_cast<int>(std::clamp<quint64>(request.seed, 1, 999999999)));
     m_timing->setCurrentIndex(std::max(0, m_timing->findData(request.timing)));
     m_variant->setCurrentIndex(request.options == withoutLifeguard() ? 1 : 0);
     m_bind->setCurrentIndex(std::max(0, m_bind->findData(request.bind)));
-    m_guests->setCurrentIndex(std::max(0, m_guests->findData(request.dialect)));
+    m_appProtocol->setCurrentIndex(std::max(0, m_appProtocol->findData(request.app)));
     m_label->setText(request.label);
     m_latency->setValue(request.latencyMs);
     m_loss->setValue(request.lossPercent);
@@ -221,7 +222,7 @@ void NewLabDialog::edit(const LabRequest& request) {
 
 LabRequest NewLabDialog::request() const {
     LabRequest request;
-    request.live = live();
+    request.live = isLive();
     request.nodes = m_nodes->value();
     request.seed = static_cast<quint64>(m_seed->value());
     request.timing = m_timing->currentData().toString();
@@ -229,7 +230,7 @@ LabRequest NewLabDialog::request() const {
         request.options = withoutLifeguard();
     }
     request.bind = m_bind->currentData().toString();
-    request.dialect = m_guests->currentData().toString();
+    request.app = m_appProtocol->currentData().toString();
     request.label = m_label->isEnabled() ? m_label->text() : QString();
     request.latencyMs = m_latency->value();
     request.lossPercent = m_loss->value();

@@ -24,36 +24,36 @@ class NewLabDialog final : public QDialog {
 
 public:
     /// More would not fit on one thread beside the window.
-    static constexpr int kMostLiveNodes = 60;
-    static constexpr int kMostNodes = 10000;
+    static constexpr int kMaxLiveNodes = 60;
+    static constexpr int kMaxNodes = 10000;
 
     /// `networks`: whose members can be let into a live lab.
     explicit NewLabDialog(const QList<LabNetwork>& networks = {}, QWidget* parent = nullptr);
-    void edit(const LabRequest& request);
+    void setRequest(const LabRequest& request);
     LabRequest request() const;
 
 private:
-    QWidget* makeKinds();
+    QWidget* makeKindSelector();
     QWidget* makeForm(const QList<LabNetwork>& networks);
-    void addGuests(QFormLayout& form, const QList<LabNetwork>& networks);
-    QWidget* makeFoot();
-    QSpinBox* addNumber(QFormLayout& form, const char* name, const QString& word, int least,
-                        int most);
-    QDoubleSpinBox* addShare(QFormLayout& form, const char* name, const QString& word);
-    void onKind();
-    bool live() const;
+    void addExternalNodeRows(QFormLayout& form, const QList<LabNetwork>& networks);
+    QWidget* makeButtonRow();
+    QSpinBox* addSpinBox(QFormLayout& form, const char* name, const QString& label, int minimum,
+                         int maximum);
+    QDoubleSpinBox* addPercentBox(QFormLayout& form, const char* name, const QString& label);
+    void updateControls();
+    bool isLive() const;
     /// More than this computer can join.
-    bool isOpen() const;
+    bool isOpenToNetwork() const;
 
     QList<QToolButton*> m_kinds;
-    QLabel* m_says;
+    QLabel* m_description;
     QSpinBox* m_nodes;
     QSpinBox* m_seed;
     QComboBox* m_timing;
     QComboBox* m_variant;
     QComboBox* m_bind;
     QLineEdit* m_label;
-    QComboBox* m_guests;
+    QComboBox* m_appProtocol;
     QSpinBox* m_latency;
     QDoubleSpinBox* m_loss;
     QDoubleSpinBox* m_duplicate;

@@ -37,7 +37,7 @@ private:
     int m_index;
 };
 
-QStringList namesOf(const sim::LabFrame& frame) {
+QStringList optionNames(const sim::LabFrame& frame) {
     QStringList names{QStringLiteral("timing")};
     if (frame.options != nullptr) {
         for (const auto& [name, value] : *frame.options) {
@@ -51,11 +51,11 @@ QStringList namesOf(const sim::LabFrame& frame) {
 
 OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("optionPanel"));
-    m_here = makeLabel(this, QStringLiteral("compareHere"), TypeRole::BodyStrong);
-    m_there = makeLabel(this, QStringLiteral("compareThere"), TypeRole::BodyStrong);
+    m_baselineLabel = makeLabel(this, QStringLiteral("compareHere"), TypeRole::BodyStrong);
+    m_variantLabel = makeLabel(this, QStringLiteral("compareThere"), TypeRole::BodyStrong);
     m_presets = new QComboBox(this);
     m_presets->setObjectName(QStringLiteral("comparePreset"));
-    m_there->setBuddy(m_presets);
+    m_variantLabel->setBuddy(m_presets);
     m_options = new QLineEdit(this);
     m_options->setObjectName(QStringLiteral("compareOptions"));
     m_completer = new QCompleter(this);
@@ -64,17 +64,17 @@ OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_
     m_options->setCompleter(m_completer);
     m_compare = makeButton(this, QStringLiteral("compareStart"), "primary");
     m_stop = makeButton(this, QStringLiteral("compareStop"), "flat");
-    m_wrong = makeLabel(this, QStringLiteral("compareWrong"), TypeRole::Small, "error");
-    m_wrong->setWordWrap(true);
-    m_wrong->hide();
+    m_errorLabel = makeLabel(this, QStringLiteral("compareWrong"), TypeRole::Small, "error");
+    m_errorLabel->setWordWrap(true);
+    m_errorLabel->hide();
 
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(new LineSample(0, this));
-    row->addWidget(m_here);
+    row->addWidget(m_baselineLabel);
     row->addSpacing(12);
     row->addWidget(new LineSample(1, this));
-    row->addWidget(m_there);
+    row->addWidget(m_variantLabel);
     row->addWidget(m_presets);
     row->addWidget(m_options, 1);
     row->addWidget(m_compare);
@@ -84,32 +84,32 @@ OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_
     column->setContentsMargins(12, 8, 12, 8);
     column->setSpacing(4);
     column->addLayout(row);
-    column->addWidget(m_wrong);
-    connect(m_presets, &QComboBox::activated, this, &OptionPanel::choose);
-    connect(m_options, &QLineEdit::textEdited, this, &OptionPanel::typed);
-    connect(m_options, &QLineEdit::returnPressed, this, &OptionPanel::compareTyped);
-    connect(m_compare, &QPushButton::clicked, this, &OptionPanel::compareTyped);
+    column->addWidget(m_errorLabel);
+    connect(m_presets, &QComboBox::activated, this, &OptionPanel::onPresetSelected);
+    connect(m_options, &QLineEdit::textEdited, this, &OptionPanel::onTextEdited);
+    connect(m_options, &QLineEdit::returnPressed, this, &OptionPanel::compareCustomOptions);
+    connect(m_compare, &QPushButton::clicked, this, &OptionPanel::compareCustomOptions);
     connect(m_stop, &QPushButton::clicked, this, [this] { m_model.request(sim::StopComparing{}); });
     connect(&model, &LabModel::frameChanged, this, &OptionPanel::onFrame);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
     showOptions({});
     onFrame();
 }
 
 /// The last one leaves the choice to the person; the first is none.
-void OptionPanel::choose(int row) {
-    const auto presets = CompareWords::presets();
-    const bool own = row == m_presets->count() - 1;
-    m_options->setVisible(own);
-    m_compare->setVisible(own);
-    say({});
-    if (own) {
+void OptionPanel::onPresetSelected(int row) {
+    const auto presets = ComparisonFormatter::presets();
+    const bool isCustom = row == m_presets->count() - 1;
+    m_options->setVisible(isCustom);
+    m_compare->setVisible(isCustom);
+    showError({});
+    if (isCustom) {
         m_options->setFocus();
     } else if (row == 0) {
         m_model.request(sim::StopComparing{});
     } else {
         sim::CompareWith compare;
-        const RivalOptions& options = presets[static_cast<std::size_t>(row - 1)].options;
+        const OptionOverrides& options = presets[static_cast<std::size_t>(row - 1)].options;
         for (auto it = options.begin(); it != options.end(); ++it) {
             compare.options[it.key().toStdString()] = it.value().toStdString();
         }
@@ -117,22 +117,23 @@ void OptionPanel::choose(int row) {
     }
 }
 
-void OptionPanel::typed() {
-    QString wrong;
+void OptionPanel::onTextEdited() {
+    QString error;
     const auto& known = m_model.frame().options;
-    CompareWords::read(m_options->text(), known ? *known : sim::LabOptions{}, wrong);
-    setLook(*m_options, "validity", wrong.isEmpty() ? "valid" : "incomplete");
-    say({});
+    ComparisonFormatter::parseOverrides(m_options->text(), known ? *known : sim::LabOptions{},
+                                        error);
+    setStyleProperty(*m_options, "validity", error.isEmpty() ? "valid" : "incomplete");
+    showError({});
 }
 
-void OptionPanel::compareTyped() {
-    QString wrong;
+void OptionPanel::compareCustomOptions() {
+    QString error;
     const auto& known = m_model.frame().options;
-    const RivalOptions options =
-        CompareWords::read(m_options->text(), known ? *known : sim::LabOptions{}, wrong);
-    setLook(*m_options, "validity", wrong.isEmpty() ? "valid" : "wrong");
-    say(wrong);
-    if (!wrong.isEmpty()) {
+    const OptionOverrides options = ComparisonFormatter::parseOverrides(
+        m_options->text(), known ? *known : sim::LabOptions{}, error);
+    setStyleProperty(*m_options, "validity", error.isEmpty() ? "valid" : "wrong");
+    showError(error);
+    if (!error.isEmpty()) {
         return;
     }
     sim::CompareWith compare;
@@ -142,49 +143,50 @@ void OptionPanel::compareTyped() {
     m_model.request(compare);
 }
 
-void OptionPanel::say(const QString& wrong) {
-    m_wrong->setText(wrong);
-    m_wrong->setVisible(!wrong.isEmpty());
-    m_options->setAccessibleDescription(wrong);
+void OptionPanel::showError(const QString& error) {
+    m_errorLabel->setText(error);
+    m_errorLabel->setVisible(!error.isEmpty());
+    m_options->setAccessibleDescription(error);
 }
 
 void OptionPanel::onFrame() {
     const sim::LabFrame& frame = m_model.frame();
     const auto& comparison = frame.comparison;
     m_stop->setVisible(comparison != nullptr);
-    const RivalOptions options = comparison ? CompareWords::optionsOf(*comparison) : RivalOptions{};
-    if (options != m_shown) {
+    const OptionOverrides options =
+        comparison ? ComparisonFormatter::extractOverrides(*comparison) : OptionOverrides{};
+    if (options != m_overrides) {
         showOptions(options);
     }
     auto* names = qobject_cast<QStringListModel*>(m_completer->model());
     if (frame.options != nullptr && names->rowCount() <= 1) {
-        names->setStringList(namesOf(frame));
+        names->setStringList(optionNames(frame));
     }
 }
 
-void OptionPanel::showOptions(const RivalOptions& options) {
-    m_shown = options;
-    const auto presets = CompareWords::presets();
+void OptionPanel::showOptions(const OptionOverrides& options) {
+    m_overrides = options;
+    const auto presets = ComparisonFormatter::presets();
     int row = options.isEmpty() ? 0 : m_presets->count() - 1;
     for (std::size_t i = 0; i < presets.size(); ++i) {
         row = presets[i].options == options ? static_cast<int>(i) + 1 : row;
     }
-    const QSignalBlocker quiet(m_presets);
+    const QSignalBlocker blocker(m_presets);
     m_presets->setCurrentIndex(row);
-    const bool own = row == m_presets->count() - 1;
-    m_options->setVisible(own);
-    m_compare->setVisible(own);
-    if (own) {
-        m_options->setText(CompareWords::rivalName(options));
+    const bool isCustom = row == m_presets->count() - 1;
+    m_options->setVisible(isCustom);
+    m_compare->setVisible(isCustom);
+    if (isCustom) {
+        m_options->setText(ComparisonFormatter::formatOverrides(options));
     }
 }
 
-void OptionPanel::fill() {
-    const QSignalBlocker quiet(m_presets);
+void OptionPanel::populatePresets() {
+    const QSignalBlocker blocker(m_presets);
     const int row = std::max(m_presets->currentIndex(), 0);
     m_presets->clear();
     m_presets->addItem(tr("nothing"));
-    for (const CompareWords::Preset& preset : CompareWords::presets()) {
+    for (const ComparisonFormatter::Preset& preset : ComparisonFormatter::presets()) {
         m_presets->addItem(preset.name);
     }
     m_presets->addItem(tr("Other options..."));
@@ -192,11 +194,11 @@ void OptionPanel::fill() {
 }
 
 void OptionPanel::retranslate() {
-    fill();
-    m_here->setText(tr("This run"));
-    m_there->setText(tr("against"));
+    populatePresets();
+    m_baselineLabel->setText(tr("This run"));
+    m_variantLabel->setText(tr("against"));
     m_presets->setAccessibleName(tr("What this run is compared with"));
-    nameWidget(*m_options, m_options->objectName(), tr("Options of the other run"));
+    setWidgetNames(*m_options, m_options->objectName(), tr("Options of the other run"));
     m_options->setPlaceholderText(tr("suspicionMult 6, gossipNodes 2"));
     m_compare->setText(tr("Compare"));
     m_compare->setAccessibleName(tr("Compare with these options"));

@@ -22,25 +22,25 @@ public:
     explicit OptionPanel(LabModel& model, QWidget* parent = nullptr);
 
 private:
-    void choose(int row);
-    void typed();
-    void compareTyped();
+    void onPresetSelected(int row);
+    void onTextEdited();
+    void compareCustomOptions();
     void onFrame();
-    void fill();
-    void showOptions(const RivalOptions& options);
-    void say(const QString& wrong);
+    void populatePresets();
+    void showOptions(const OptionOverrides& options);
+    void showError(const QString& error);
     void retranslate();
 
     LabModel& m_model;
-    QLabel* m_here;
-    QLabel* m_there;
+    QLabel* m_baselineLabel;
+    QLabel* m_variantLabel;
     QComboBox* m_presets;
     QLineEdit* m_options;
     QCompleter* m_completer;
     QPushButton* m_compare;
     QPushButton* m_stop;
-    QLabel* m_wrong;
-    RivalOptions m_shown;
+    QLabel* m_errorLabel;
+    OptionOverrides m_overrides;
 };
 
 }  // namespace swimscope::gui

@@ -39,20 +39,20 @@ public:
     void setPlayhead(std::optional<double> seconds);
 
     /// Where the cross-hair is.
-    std::optional<double> cross() const { return m_cross; }
+    std::optional<double> crosshair() const { return m_crosshair; }
     /// Elsewhere: another chart of the same time.
-    void setCross(std::optional<double> seconds);
+    void setCrosshair(std::optional<double> seconds);
     /// The value of a line then; nothing before its first point.
     static std::optional<double> valueAt(const Line& line, double seconds);
     /// The chart in words: its name and the values that are named above it.
-    QString spokenValue() const;
+    QString accessibleValue() const;
     const QString& title() const { return m_title; }
 
     QSize sizeHint() const override { return {320, 150}; }
     QSize minimumSizeHint() const override { return {220, 120}; }
 
 Q_SIGNALS:
-    void crossMoved(std::optional<double> seconds);
+    void crosshairMoved(std::optional<double> seconds);
 
 protected:
     bool event(QEvent* event) override;
@@ -64,26 +64,26 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    QRectF plot() const;
-    double xOf(double seconds) const;
-    double yAt(double value, double most) const;
-    double top() const;
+    QRectF plotRect() const;
+    double timeToX(double seconds) const;
+    double valueToY(double value, double maximum) const;
+    double axisMaximum() const;
     QString valueText(const Line& line) const;
-    void moveCross(std::optional<double> seconds);
-    void paintHead(QPainter& painter) const;
+    void moveCrosshair(std::optional<double> seconds);
+    void paintHeader(QPainter& painter) const;
     void paintAxes(QPainter& painter) const;
     void paintLine(QPainter& painter, int index) const;
-    void paintCross(QPainter& painter) const;
+    void paintCrosshair(QPainter& painter) const;
 
     QString m_title;
     Format m_format;
-    double m_leastTop = 1;
+    double m_minTop = 1;
     bool m_fixedTop = false;
     std::vector<Line> m_lines;
     double m_from = 0;
     double m_to = 1;
     std::optional<double> m_playhead;
-    std::optional<double> m_cross;
+    std::optional<double> m_crosshair;
 };
 
 /// The sample of a chart's line: its dash and its mark, for legends elsewhere.

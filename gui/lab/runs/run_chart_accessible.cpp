@@ -14,7 +14,7 @@ void RunChartAccessible::install() {
 
 QString RunChartAccessible::text(QAccessible::Text what) const {
     if (what == QAccessible::Value) {
-        return qobject_cast<RunChart*>(widget())->spokenValue();
+        return qobject_cast<RunChart*>(widget())->accessibleValue();
     }
     return QAccessibleWidget::text(what);
 }

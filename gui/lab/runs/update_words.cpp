@@ -11,13 +11,14 @@ namespace swimscope::gui {
 
 namespace {
 
-QString whenKnown(const std::optional<base::Duration>& after) {
-    return after ? TimeText::fine(*after) : TextFormat::none();
+QString formatDelay(const std::optional<base::Duration>& after) {
+    return after ? TimeText::formatPreciseDuration(*after) : TextFormat::placeholder();
 }
 
 }  // namespace
 
-QString UpdateWords::beginning(const LabModel& model, const sim::Mark& mark, const QString& told) {
+QString DisseminationFormatter::describeStart(const LabModel& model, const sim::Mark& mark,
+                                              const QString& payload) {
     const QString host = model.nodeName(mark.host);
     const QString observer = model.nodeName(mark.observer);
     switch (mark.kind) {
@@ -31,8 +32,8 @@ QString UpdateWords::beginning(const LabModel& model, const sim::Mark& mark, con
             return tr("%1 declares %2 dead").arg(observer, host);
         case sim::MarkKind::Left:
             return tr("%1 has left").arg(host);
-        case sim::MarkKind::Touched:
-            return told.isEmpty() ? QString() : tr("%1 tells all: %2").arg(host, told);
+        case sim::MarkKind::OtherFault:
+            return payload.isEmpty() ? QString() : tr("%1 tells all: %2").arg(host, payload);
         case sim::MarkKind::Killed:
         case sim::MarkKind::Leaving:
         case sim::MarkKind::Message:
@@ -41,7 +42,7 @@ QString UpdateWords::beginning(const LabModel& model, const sim::Mark& mark, con
     return {};
 }
 
-Glyph UpdateWords::glyph(sim::MarkKind kind) {
+Glyph DisseminationFormatter::glyph(sim::MarkKind kind) {
     switch (kind) {
         case sim::MarkKind::Suspected:
             return Glyph::Suspect;
@@ -54,18 +55,19 @@ Glyph UpdateWords::glyph(sim::MarkKind kind) {
         case sim::MarkKind::Started:
         case sim::MarkKind::Refuted:
             return Glyph::Alive;
-        case sim::MarkKind::Touched:
+        case sim::MarkKind::OtherFault:
         case sim::MarkKind::Message:
             break;
     }
     return Glyph::Info;
 }
 
-QString UpdateWords::time(base::Instant at) {
-    return TimeText::fine(at.time_since_epoch());
+QString DisseminationFormatter::formatTime(base::Instant at) {
+    return TimeText::formatPreciseDuration(at.time_since_epoch());
 }
 
-QString UpdateWords::title(const LabModel& model, const sim::LabDissemination& dissemination) {
+QString DisseminationFormatter::title(const LabModel& model,
+                                      const sim::LabDissemination& dissemination) {
     const QString subject = model.nodeName(dissemination.subject);
     const QString origin = model.nodeName(dissemination.origin);
     const QString text = TextFormat::text(dissemination.text);
@@ -86,92 +88,93 @@ QString UpdateWords::title(const LabModel& model, const sim::LabDissemination& d
     return {};
 }
 
-QString UpdateWords::progress(const sim::LabDissemination& dissemination) {
-    if (dissemination.missing) {
+QString DisseminationFormatter::progress(const sim::LabDissemination& dissemination) {
+    if (dissemination.notFound) {
         return tr("On this branch it does not happen.");
     }
-    if (dissemination.looking) {
+    if (dissemination.searchProgress) {
         return tr("Looking for its beginning: %1 %")
-            .arg(QLocale().toString(static_cast<int>(100 * *dissemination.looking)));
+            .arg(QLocale().toString(static_cast<int>(100 * *dissemination.searchProgress)));
     }
-    const QString know =
+    const QString informed =
         tr("%1 of %n node(s) know it", nullptr, static_cast<int>(dissemination.members))
-            .arg(QLocale().toString(dissemination.know));
-    if (dissemination.overtaken > 0) {
+            .arg(QLocale().toString(dissemination.informed));
+    if (dissemination.supersededCount > 0) {
         return tr("%1, %2 have newer news of it instead")
-            .arg(know, QLocale().toString(dissemination.overtaken));
+            .arg(informed, QLocale().toString(dissemination.supersededCount));
     }
-    return dissemination.over && dissemination.know < dissemination.members
-               ? tr("%1; it is told no more").arg(know)
-               : know;
+    return dissemination.finished && dissemination.informed < dissemination.members
+               ? tr("%1; it is told no more").arg(informed)
+               : informed;
 }
 
-QString UpdateWords::formula(const sim::LabDissemination& dissemination) {
+QString DisseminationFormatter::formula(const sim::LabDissemination& dissemination) {
     const sim::SpreadTheory& theory = dissemination.theory;
     const QString rate =
         theory.loss > 0
             ? tr("%1 (1 - %2)").arg(theory.fanOut).arg(QLocale().toString(theory.loss, 'g', 3))
             : QLocale().toString(theory.fanOut);
-    const auto others = theory.members > 0 ? theory.members - 1 : 0;
-    const QString words =
+    const auto peers = theory.members > 0 ? theory.members - 1 : 0;
+    const QString text =
         tr("Formula: 1 / (1 + %1 e^(-%2 t / %3 s)). Each node that knows tells %4 others every "
            "%3 s, chosen at random; loss %5 %.")
-            .arg(QLocale().toString(static_cast<qulonglong>(others)), rate,
+            .arg(QLocale().toString(static_cast<qulonglong>(peers)), rate,
                  QLocale().toString(base::toSeconds(theory.interval), 'g', 3),
                  QLocale().toString(theory.fanOut), TextFormat::percent(100 * theory.loss));
-    const std::uint64_t most = std::uint64_t{theory.retransmitLimit} * theory.members;
-    return dissemination.told && *dissemination.told > most
-               ? words + QLatin1Char(' ') +
+    const std::uint64_t maximum = std::uint64_t{theory.retransmitLimit} * theory.members;
+    return dissemination.transmissions && *dissemination.transmissions > maximum
+               ? text + QLatin1Char(' ') +
                      tr("It was told more often, because a node begins to count anew when further "
                         "nodes say the same.")
-               : words;
+               : text;
 }
 
-QList<UpdateWords::Figure> UpdateWords::figures(const sim::LabDissemination& dissemination) {
+QList<DisseminationFormatter::MetricRow> DisseminationFormatter::metricRows(
+    const sim::LabDissemination& dissemination) {
     const sim::SpreadTheory& theory = dissemination.theory;
     const bool known = !theory.curve.empty();
-    QList<Figure> all = {
-        {tr("Half of the nodes knew after"), whenKnown(dissemination.half),
-         known ? whenKnown(theory.half) : TextFormat::none()},
-        {tr("99 % of the nodes knew after"), whenKnown(dissemination.most),
-         known ? whenKnown(theory.most) : TextFormat::none()},
-        {tr("All knew after"), whenKnown(dissemination.all), TextFormat::none()},
+    QList<MetricRow> all = {
+        {tr("Half of the nodes knew after"), formatDelay(dissemination.timeToHalf),
+         known ? formatDelay(theory.timeToHalf) : TextFormat::placeholder()},
+        {tr("99 % of the nodes knew after"), formatDelay(dissemination.timeTo99Percent),
+         known ? formatDelay(theory.timeTo99Percent) : TextFormat::placeholder()},
+        {tr("All knew after"), formatDelay(dissemination.timeToAll), TextFormat::placeholder()},
     };
-    QString told = TextFormat::none();
-    QString each = TextFormat::none();
-    if (dissemination.told) {
-        const auto count = static_cast<qint64>(*dissemination.told);
-        told = TextFormat::number(count);
+    QString valueText = TextFormat::placeholder();
+    QString each = TextFormat::placeholder();
+    if (dissemination.transmissions) {
+        const auto count = static_cast<qint64>(*dissemination.transmissions);
+        valueText = TextFormat::number(count);
         each = QLocale().toString(
             static_cast<double>(count) / std::max<double>(1, dissemination.members), 'f', 1);
     }
-    const auto most =
+    const auto maximum =
         static_cast<qint64>(theory.retransmitLimit) * static_cast<qint64>(theory.members);
-    all.append({tr("Times told, in datagrams"), told, tr("at most %1").arg(most)});
+    all.append({tr("Times told, in datagrams"), valueText, tr("at most %1").arg(maximum)});
     all.append({tr("Times told by each node"), each, tr("at most %1").arg(theory.retransmitLimit)});
     return all;
 }
 
-std::vector<RunChart::Line> UpdateWords::lines(const sim::LabDissemination& dissemination,
-                                               double& end) {
+std::vector<RunChart::Line> DisseminationFormatter::chartLines(
+    const sim::LabDissemination& dissemination, double& end) {
     RunChart::Line measured{tr("measured"), {}, /*steps=*/true};
-    if (dissemination.heard != nullptr) {
-        for (const sim::Hearing& one : *dissemination.heard) {
-            const double share = 100 * one.share();
-            measured.points.push_back({base::toSeconds(one.after), share, share});
+    if (dissemination.samples != nullptr) {
+        for (const sim::CoverageSample& sample : *dissemination.samples) {
+            const double fraction = 100 * sample.coverage();
+            measured.points.push_back({base::toSeconds(sample.elapsed), fraction, fraction});
         }
     }
-    end = std::max(0.5, 1.5 * base::toSeconds(dissemination.theory.most));
+    end = std::max(0.5, 1.5 * base::toSeconds(dissemination.theory.timeTo99Percent));
     if (!measured.points.empty()) {
         end = std::max(end, 1.15 * measured.points.back().seconds);
-        const double until = base::toSeconds(dissemination.until - dissemination.began);
+        const double until = base::toSeconds(dissemination.until - dissemination.startedAt);
         const double last = measured.points.back().high;
         measured.points.push_back({std::min(end, std::max(until, 0.0)), last, last});
     }
     RunChart::Line expected{tr("formula"), {}, false};
-    for (const auto& [seconds, share] : dissemination.theory.curve) {
+    for (const auto& [seconds, fraction] : dissemination.theory.curve) {
         if (seconds <= end) {
-            expected.points.push_back({seconds, 100 * share, 100 * share});
+            expected.points.push_back({seconds, 100 * fraction, 100 * fraction});
         }
     }
     if (!expected.points.empty() && expected.points.back().seconds < end) {

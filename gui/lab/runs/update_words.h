@@ -14,14 +14,15 @@ namespace swimscope::gui {
 class LabModel;
 
 /// Updates and how they spread, in words and figures.
-class UpdateWords {
-    Q_DECLARE_TR_FUNCTIONS(UpdateWords)
+class DisseminationFormatter {
+    Q_DECLARE_TR_FUNCTIONS(DisseminationFormatter)
 
 public:
     /// What a mark begins, if it begins something that spreads; `told` says what was told at it.
-    static QString beginning(const LabModel& model, const sim::Mark& mark, const QString& told);
+    static QString describeStart(const LabModel& model, const sim::Mark& mark,
+                                 const QString& payload);
     static Glyph glyph(sim::MarkKind kind);
-    static QString time(base::Instant at);
+    static QString formatTime(base::Instant at);
 
     /// The title of what is followed.
     static QString title(const LabModel& model, const sim::LabDissemination& dissemination);
@@ -31,15 +32,15 @@ public:
     /// With the reason where the update was told more often than the formula says.
     static QString formula(const sim::LabDissemination& dissemination);
 
-    struct Figure {
+    struct MetricRow {
         QString name;
         QString measured;
         QString expected;
     };
-    static QList<Figure> figures(const sim::LabDissemination& dissemination);
+    static QList<MetricRow> metricRows(const sim::LabDissemination& dissemination);
     /// What was measured and what the formula says, in per cent, and where the axis ends.
-    static std::vector<RunChart::Line> lines(const sim::LabDissemination& dissemination,
-                                             double& end);
+    static std::vector<RunChart::Line> chartLines(const sim::LabDissemination& dissemination,
+                                                  double& end);
 };
 
 }  // namespace swimscope::gui

@@ -8,29 +8,29 @@
 namespace swimscope::gui {
 
 /// How many nodes doubted somebody over a window of time, as steps.
-class DoubtChart final : public QWidget {
+class SuspicionChart final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit DoubtChart(QWidget* parent = nullptr);
+    explicit SuspicionChart(QWidget* parent = nullptr);
     /// `until`: what is known ends there.
-    void setDoubts(std::vector<DoubtCount> doubts, base::Instant from, base::Instant to,
+    void setCounts(std::vector<SuspicionCount> counts, base::Instant from, base::Instant to,
                    base::Instant until);
     void setNow(base::Instant now);
     /// The most at once.
-    int top() const;
+    int peakCount() const;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QRectF plot() const;
-    double xOf(base::Instant at) const;
+    QRectF plotRect() const;
+    double timeToX(base::Instant at) const;
     void paintGrid(QPainter& painter, int top) const;
     void paintSteps(QPainter& painter, int top, swim::State state) const;
-    void describe();
+    void updateAccessibleText();
 
-    std::vector<DoubtCount> m_doubts;
+    std::vector<SuspicionCount> m_counts;
     base::Instant m_from{};
     base::Instant m_to{};
     base::Instant m_until{};

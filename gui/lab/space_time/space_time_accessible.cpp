@@ -15,12 +15,14 @@ struct LaneItems {
         return static_cast<int>(chart.digest().lanes.size());
     }
     static int current(const SpaceTimeChart& chart) { return chart.currentLane(); }
-    static int at(const SpaceTimeChart& chart, const QPoint& place) {
-        return chart.scale().laneAt(place.y(), count(chart));
+    static int at(const SpaceTimeChart& chart, const QPoint& pos) {
+        return chart.scale().laneAt(pos.y(), count(chart));
     }
 
     static bool has(const SpaceTimeChart& chart, int lane) { return lane < count(chart); }
-    static QString text(const SpaceTimeChart& chart, int lane) { return chart.textOf(lane); }
+    static QString text(const SpaceTimeChart& chart, int lane) {
+        return chart.laneDescription(lane);
+    }
     static QRect rect(const SpaceTimeChart& chart, int lane) {
         const QRect box = chart.laneRect(lane);
         return {chart.mapToGlobal(box.topLeft()), box.size()};
@@ -35,7 +37,7 @@ struct LaneItems {
 }  // namespace
 
 void installSpaceTimeAccessible() {
-    installAccessible<SpaceTimeChart, PaintedList<LaneItems>>();
+    installAccessible<SpaceTimeChart, AccessibleList<LaneItems>>();
 }
 
 }  // namespace swimscope::gui

@@ -26,12 +26,12 @@ namespace {
 constexpr int kAxisHeight = 38;
 constexpr int kFirstLane = 30;
 constexpr int kBelowLanes = 40;
-constexpr int kRightRoom = 14;
-constexpr int kTallLane = 46;
-constexpr int kLowLane = 24;
-constexpr int kLeastNames = 56;
-constexpr int kWidestNames = 150;
-constexpr double kReach = 6;
+constexpr int kDiagramRightMargin = 14;
+constexpr int kMaxLaneHeight = 46;
+constexpr int kMinLaneHeight = 24;
+constexpr int kMinNameColumnWidth = 56;
+constexpr int kMaxNameColumnWidth = 150;
+constexpr double kArrowHitRadius = 6;
 constexpr double kChartKeyPan = 0.1;
 constexpr double kChartKeyZoom = 1.4;
 
@@ -48,77 +48,78 @@ SpaceTimeChart::SpaceTimeChart(LabModel& model, QWidget* parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setMinimumSize(scaled(240), scaled(160));
     viewport()->setMouseTracking(true);
-    connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &SpaceTimeChart::drawAnew);
+    connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
+            &SpaceTimeChart::invalidateCache);
     connect(&model, &LabModel::frameChanged, viewport(), qOverload<>(&QWidget::update));
-    describe();
-    followChanges(*this, {QEvent::LanguageChange, QEvent::FontChange}, [this] {
-        describe();
-        placeBar();
-        drawAnew();
+    updateAccessibleText();
+    onWidgetEvents(*this, {QEvent::LanguageChange, QEvent::FontChange}, [this] {
+        updateAccessibleText();
+        updateScrollBar();
+        invalidateCache();
     });
 }
 
 void SpaceTimeChart::setTrace(std::shared_ptr<const sim::MessageTrace> trace) {
     m_trace = std::move(trace);
-    digestAnew();
+    rebuildDigest();
 }
 
-void SpaceTimeChart::setLanes(LaneChoice choice) {
+void SpaceTimeChart::setLanes(LaneFilter choice) {
     m_lanes = choice;
-    digestAnew();
+    rebuildDigest();
 }
 
-void SpaceTimeChart::digestAnew() {
+void SpaceTimeChart::rebuildDigest() {
     const sim::HostId host = m_lane >= 0 && m_lane < static_cast<int>(m_digest.lanes.size())
                                  ? m_digest.lanes[static_cast<std::size_t>(m_lane)].host
                                  : sim::kNoHost;
-    m_digest = digestTrace(*m_trace, m_lanes);
+    m_digest = layoutTrace(*m_trace, m_lanes);
     const auto found = std::find_if(m_digest.lanes.begin(), m_digest.lanes.end(),
                                     [host](const TraceLane& lane) { return lane.host == host; });
     m_lane = found == m_digest.lanes.end() ? -1 : static_cast<int>(found - m_digest.lanes.begin());
     m_arrow = -1;
-    placeBar();
-    describe();
-    drawAnew();
+    updateScrollBar();
+    updateAccessibleText();
+    invalidateCache();
     Q_EMIT digestChanged();
 }
 
-void SpaceTimeChart::setShown(MessageLook look, bool shown) {
-    if (shown) {
-        m_hidden.erase(look);
+void SpaceTimeChart::setStyleVisible(MessageStyle style, bool state) {
+    if (state) {
+        m_hidden.erase(style);
     } else {
-        m_hidden.insert(look);
+        m_hidden.insert(style);
     }
     m_arrow = -1;
-    drawAnew();
+    invalidateCache();
 }
 
 void SpaceTimeChart::setWindow(base::Instant from, base::Duration width) {
     m_from = std::max(base::Instant{}, from);
-    m_width = std::clamp(width, kNarrowest, kWidest);
-    drawAnew();
+    m_width = std::clamp(width, kMinWindow, kMaxWindow);
+    invalidateCache();
 }
 
-double SpaceTimeChart::nameRoom() const {
+double SpaceTimeChart::nameColumnWidth() const {
     const QFontMetricsF metrics(typeFont(TypeRole::SmallStrong));
-    double room = scaled(kLeastNames);
+    double space = scaled(kMinNameColumnWidth);
     for (const TraceLane& lane : m_digest.lanes) {
-        room = std::max(room, metrics.horizontalAdvance(m_model.nodeName(lane.host)) + 26);
+        space = std::max(space, metrics.horizontalAdvance(m_model.nodeName(lane.host)) + 26);
     }
-    return std::min(room, double(scaled(kWidestNames)));
+    return std::min(space, double(scaled(kMaxNameColumnWidth)));
 }
 
 QRectF SpaceTimeChart::area() const {
-    const double left = nameRoom();
-    return {left, double(scaled(kAxisHeight)), viewport()->width() - left - kRightRoom,
+    const double left = nameColumnWidth();
+    return {left, double(scaled(kAxisHeight)), viewport()->width() - left - kDiagramRightMargin,
             viewport()->height() - double(scaled(kAxisHeight)) - 8};
 }
 
 double SpaceTimeChart::laneHeight() const {
     const auto lanes = static_cast<int>(m_digest.lanes.size());
-    const double room = area().height() - scaled(kFirstLane) - scaled(kBelowLanes);
-    return std::clamp(room / std::max(1, lanes - 1), double(scaled(kLowLane)),
-                      double(scaled(kTallLane)));
+    const double space = area().height() - scaled(kFirstLane) - scaled(kBelowLanes);
+    return std::clamp(space / std::max(1, lanes - 1), double(scaled(kMinLaneHeight)),
+                      double(scaled(kMaxLaneHeight)));
 }
 
 SpaceTimeScale SpaceTimeChart::scale() const {
@@ -131,20 +132,21 @@ SpaceTimeScale SpaceTimeChart::scale() const {
             laneHeight()};
 }
 
-void SpaceTimeChart::placeBar() {
-    const double whole = scaled(kFirstLane) + scaled(kBelowLanes) +
-                         laneHeight() * (static_cast<double>(m_digest.lanes.size()) - 1);
-    const double room = area().height();
-    verticalScrollBar()->setRange(0, std::max(0, static_cast<int>(std::ceil(whole - room))));
-    verticalScrollBar()->setPageStep(static_cast<int>(room));
-    verticalScrollBar()->setSingleStep(scaled(kLowLane));
+void SpaceTimeChart::updateScrollBar() {
+    const double contentHeight = scaled(kFirstLane) + scaled(kBelowLanes) +
+                                 laneHeight() * (static_cast<double>(m_digest.lanes.size()) - 1);
+    const double space = area().height();
+    verticalScrollBar()->setRange(0,
+                                  std::max(0, static_cast<int>(std::ceil(contentHeight - space))));
+    verticalScrollBar()->setPageStep(static_cast<int>(space));
+    verticalScrollBar()->setSingleStep(scaled(kMinLaneHeight));
 }
 
 SpaceTimeScene SpaceTimeChart::scene() const {
     return {m_model, *m_trace, m_digest, scale(), m_hidden, m_lane, m_arrow, hasFocus()};
 }
 
-void SpaceTimeChart::drawAnew() {
+void SpaceTimeChart::invalidateCache() {
     m_cache = QPixmap();
     viewport()->update();
 }
@@ -153,28 +155,28 @@ void SpaceTimeChart::paintCache() {
     m_cache = QPixmap(viewport()->size() * devicePixelRatioF());
     m_cache.setDevicePixelRatio(devicePixelRatioF());
     QPainter painter(&m_cache);
-    paintStill(painter);
+    paintStatic(painter);
 }
 
-void SpaceTimeChart::paintStill(QPainter& painter) const {
+void SpaceTimeChart::paintStatic(QPainter& painter) const {
     painter.fillRect(viewport()->rect(), theme().surface);
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF box = area();
-    const SpaceTimeScene shown = scene();
-    SpaceTimePainter paint(painter, shown, box);
-    paint.axis(scaled(8));
+    const SpaceTimeScene state = scene();
+    SpaceTimePainter paint(painter, state, box);
+    paint.paintAxis(scaled(8));
     painter.setClipRect(QRectF(0, box.top(), box.right() + 1, box.height()));
-    paint.band();
-    paint.lanes();
+    paint.paintProbeBand();
+    paint.paintLanes();
     painter.setClipRect(box.adjusted(-3, 0, 3, 0), Qt::IntersectClip);
-    paint.arrows();
-    paint.notes();
+    paint.paintArrows();
+    paint.paintNotes();
 }
 
 void SpaceTimeChart::paintEvent(QPaintEvent*) {
     QPainter painter(viewport());
-    if (paintsVectors(painter)) {
-        paintStill(painter);
+    if (isVectorPainter(painter)) {
+        paintStatic(painter);
         painter.setClipping(false);
     } else {
         if (m_cache.isNull()) {
@@ -184,31 +186,31 @@ void SpaceTimeChart::paintEvent(QPaintEvent*) {
     }
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF box = area();
-    const SpaceTimeScene shown = scene();
-    SpaceTimePainter paint(painter, shown, box);
+    const SpaceTimeScene state = scene();
+    SpaceTimePainter paint(painter, state, box);
     painter.setClipRect(box.adjusted(-3, 0, 3, 0));
-    paint.currentArrow();
+    paint.paintCurrentArrow();
     painter.setClipping(false);
-    paint.playhead(scaled(8), m_model.frame().now);
+    paint.paintPlayhead(scaled(8), m_model.frame().now);
 }
 
 void SpaceTimeChart::scrollContentsBy(int, int) {
-    drawAnew();
+    invalidateCache();
 }
 
 void SpaceTimeChart::focusInEvent(QFocusEvent* event) {
     QAbstractScrollArea::focusInEvent(event);
-    drawAnew();
+    invalidateCache();
 }
 
 void SpaceTimeChart::focusOutEvent(QFocusEvent* event) {
     QAbstractScrollArea::focusOutEvent(event);
-    drawAnew();
+    invalidateCache();
 }
 
 void SpaceTimeChart::resizeEvent(QResizeEvent*) {
-    placeBar();
-    drawAnew();
+    updateScrollBar();
+    invalidateCache();
 }
 
 void SpaceTimeChart::requestWindow(base::Instant from, base::Duration width) {
@@ -216,33 +218,34 @@ void SpaceTimeChart::requestWindow(base::Instant from, base::Duration width) {
     Q_EMIT windowRequested(m_from, m_width);
 }
 
-void SpaceTimeChart::pan(double share) {
-    const base::Duration by = partOf(m_width, share);
+void SpaceTimeChart::pan(double fraction) {
+    const base::Duration by = scaleDuration(m_width, fraction);
     requestWindow(
         by < base::Duration{} && m_from.time_since_epoch() < -by ? base::Instant{} : m_from + by,
         m_width);
 }
 
 void SpaceTimeChart::zoomAround(double x, double factor) {
-    const base::Instant fixed = scale().at(x);
-    const base::Duration width = std::clamp(partOf(m_width, factor), kNarrowest, kWidest);
-    const double share = (x - area().left()) / std::max(area().width(), 1.0);
-    const base::Duration before = partOf(width, share);
+    const base::Instant fixed = scale().xToTime(x);
+    const base::Duration width = std::clamp(scaleDuration(m_width, factor), kMinWindow, kMaxWindow);
+    const double fraction = (x - area().left()) / std::max(area().width(), 1.0);
+    const base::Duration before = scaleDuration(width, fraction);
     requestWindow(fixed.time_since_epoch() < before ? base::Instant{} : fixed - before, width);
 }
 
 int SpaceTimeChart::arrowAt(const QPointF& point) const {
-    const SpaceTimeScale where = scale();
-    const SpaceTimeScene shown = scene();
+    const SpaceTimeScale mapping = scale();
+    const SpaceTimeScene state = scene();
     int best = -1;
-    double nearest = kReach;
+    double nearest = kArrowHitRadius;
     for (std::size_t i = 0; i < m_digest.arrows.size(); ++i) {
         const TraceArrow& arrow = m_digest.arrows[i];
-        if (!shown.shows(arrow)) {
+        if (!state.isVisible(arrow)) {
             continue;
         }
         const bool lost = m_trace->messages[arrow.message].lost;
-        const double gap = distanceToLine(point, where.startOf(arrow), where.endOf(arrow, lost));
+        const double gap =
+            distanceToLine(point, mapping.arrowStart(arrow), mapping.arrowEnd(arrow, lost));
         if (gap <= nearest) {
             nearest = gap;
             best = static_cast<int>(i);
@@ -258,7 +261,7 @@ void SpaceTimeChart::setCurrentArrow(int arrow) {
     }
 }
 
-void SpaceTimeChart::hover(const QPointF& point) {
+void SpaceTimeChart::updateHover(const QPointF& point) {
     const bool onAxis = point.y() < area().top();
     setCurrentArrow(onAxis ? -1 : arrowAt(point));
     viewport()->setCursor(onAxis ? Qt::PointingHandCursor : Qt::ArrowCursor);
@@ -269,28 +272,29 @@ void SpaceTimeChart::mousePressEvent(QMouseEvent* event) {
         return;
     }
     m_onAxis = event->position().y() < area().top();
-    m_grip = event->position();
-    m_gripFrom = m_from;
+    m_dragStart = event->position();
+    m_dragStartTime = m_from;
 }
 
 void SpaceTimeChart::mouseMoveEvent(QMouseEvent* event) {
-    if (!m_grip || m_onAxis) {
-        return hover(event->position());
+    if (!m_dragStart || m_onAxis) {
+        return updateHover(event->position());
     }
-    const double share = (m_grip->x() - event->position().x()) / std::max(area().width(), 1.0);
-    const base::Duration by = partOf(m_width, share);
-    const base::Duration begin = m_gripFrom.time_since_epoch() + by;
+    const double fraction =
+        (m_dragStart->x() - event->position().x()) / std::max(area().width(), 1.0);
+    const base::Duration by = scaleDuration(m_width, fraction);
+    const base::Duration begin = m_dragStartTime.time_since_epoch() + by;
     requestWindow(base::Instant{std::max(begin, base::Duration{})}, m_width);
 }
 
 void SpaceTimeChart::mouseReleaseEvent(QMouseEvent* event) {
-    const bool still = m_grip && (event->position() - *m_grip).manhattanLength() < 4;
+    const bool isClick = m_dragStart && (event->position() - *m_dragStart).manhattanLength() < 4;
     const bool onAxis = m_onAxis;
-    m_grip.reset();
+    m_dragStart.reset();
     m_onAxis = false;
-    if (still && onAxis) {
-        m_model.request(sim::SeekTime{scale().at(event->position().x())});
-    } else if (still) {
+    if (isClick && onAxis) {
+        m_model.request(sim::SeekTime{scale().xToTime(event->position().x())});
+    } else if (isClick) {
         setCurrentLane(scale().laneAt(event->position().y(), int(m_digest.lanes.size())));
     }
 }
@@ -308,15 +312,15 @@ void SpaceTimeChart::wheelEvent(QWheelEvent* event) {
 void SpaceTimeChart::setCurrentLane(int lane) {
     m_lane = lane >= 0 && lane < static_cast<int>(m_digest.lanes.size()) ? lane : -1;
     if (m_lane >= 0) {
-        const QRectF box = area().adjusted(0, scaled(kLowLane), 0, -scaled(kLowLane));
-        const double y = scale().yOf(m_lane);
+        const QRectF box = area().adjusted(0, scaled(kMinLaneHeight), 0, -scaled(kMinLaneHeight));
+        const double y = scale().laneToY(m_lane);
         const double hidden = y < box.top()      ? y - box.top()
                               : y > box.bottom() ? y - box.bottom()
                                                  : 0;
         verticalScrollBar()->setValue(verticalScrollBar()->value() + static_cast<int>(hidden));
     }
-    describe();
-    drawAnew();
+    updateAccessibleText();
+    invalidateCache();
 }
 
 void SpaceTimeChart::keyPressEvent(QKeyEvent* event) {
@@ -369,10 +373,10 @@ bool SpaceTimeChart::viewportEvent(QEvent* event) {
             QToolTip::hideText();
         } else {
             const auto& at = m_digest.arrows[static_cast<std::size_t>(arrow)];
-            QToolTip::showText(
-                help->globalPos(),
-                TraceText::message(m_model, m_trace->window.subject, m_trace->messages[at.message]),
-                viewport());
+            QToolTip::showText(help->globalPos(),
+                               TraceText::formatToolTip(m_model, m_trace->window.subject,
+                                                        m_trace->messages[at.message]),
+                               viewport());
         }
         return true;
     }
@@ -382,23 +386,24 @@ bool SpaceTimeChart::viewportEvent(QEvent* event) {
     return QAbstractScrollArea::viewportEvent(event);
 }
 
-QString SpaceTimeChart::textOf(int lane) const {
+QString SpaceTimeChart::laneDescription(int lane) const {
     return lane < 0 || lane >= static_cast<int>(m_digest.lanes.size())
                ? QString()
-               : TraceText::lane(m_model, m_digest.lanes[static_cast<std::size_t>(lane)]);
+               : TraceText::formatLane(m_model, m_digest.lanes[static_cast<std::size_t>(lane)]);
 }
 
 QRect SpaceTimeChart::laneRect(int lane) const {
-    const SpaceTimeScale where = scale();
-    return QRectF(0, where.yOf(lane) - where.laneHeight / 2, viewport()->width(), where.laneHeight)
+    const SpaceTimeScale mapping = scale();
+    return QRectF(0, mapping.laneToY(lane) - mapping.laneHeight / 2, viewport()->width(),
+                  mapping.laneHeight)
         .toRect();
 }
 
-void SpaceTimeChart::describe() {
+void SpaceTimeChart::updateAccessibleText() {
     setAccessibleName(tr("Space-time diagram"));
-    const QString sentence =
-        m_digest.lanes.empty() ? QString() : TraceText::summary(m_model, *m_trace, m_digest);
-    setAccessibleDescription(m_lane < 0 ? sentence : textOf(m_lane));
+    const QString summary =
+        m_digest.lanes.empty() ? QString() : TraceText::formatSummary(m_model, *m_trace, m_digest);
+    setAccessibleDescription(m_lane < 0 ? summary : laneDescription(m_lane));
 }
 
 }  // namespace swimscope::gui

@@ -19,18 +19,18 @@ class SpaceTimeChart final : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
-    static constexpr base::Duration kNarrowest = std::chrono::milliseconds(50);
-    static constexpr base::Duration kWidest = std::chrono::seconds(60);
+    static constexpr base::Duration kMinWindow = std::chrono::milliseconds(50);
+    static constexpr base::Duration kMaxWindow = std::chrono::seconds(60);
 
     explicit SpaceTimeChart(LabModel& model, QWidget* parent = nullptr);
 
     void setTrace(std::shared_ptr<const sim::MessageTrace> trace);
     const sim::MessageTrace& trace() const { return *m_trace; }
-    const TraceDigest& digest() const { return m_digest; }
-    void setLanes(LaneChoice choice);
-    LaneChoice lanes() const { return m_lanes; }
-    void setShown(MessageLook look, bool shown);
-    bool isShown(MessageLook look) const { return !m_hidden.contains(look); }
+    const TraceLayout& digest() const { return m_digest; }
+    void setLanes(LaneFilter choice);
+    LaneFilter lanes() const { return m_lanes; }
+    void setStyleVisible(MessageStyle style, bool state);
+    bool isStyleVisible(MessageStyle style) const { return !m_hidden.contains(style); }
     void setWindow(base::Instant from, base::Duration width);
     base::Instant from() const { return m_from; }
     base::Duration width() const { return m_width; }
@@ -43,7 +43,7 @@ public:
     int currentArrow() const { return m_arrow; }
     /// As if the mouse were there; -1 for none.
     void setCurrentArrow(int arrow);
-    QString textOf(int lane) const;
+    QString laneDescription(int lane) const;
     /// Within the widget.
     QRect laneRect(int lane) const;
 
@@ -69,35 +69,35 @@ protected:
 
 private:
     /// Everything but what moves by itself.
-    void drawAnew();
+    void invalidateCache();
     void paintCache();
-    void paintStill(QPainter& painter) const;
+    void paintStatic(QPainter& painter) const;
     SpaceTimeScene scene() const;
     QRectF area() const;
-    double nameRoom() const;
+    double nameColumnWidth() const;
     double laneHeight() const;
-    void digestAnew();
-    void placeBar();
-    void pan(double share);
+    void rebuildDigest();
+    void updateScrollBar();
+    void pan(double fraction);
     void zoomAround(double x, double factor);
     void requestWindow(base::Instant from, base::Duration width);
-    void hover(const QPointF& point);
+    void updateHover(const QPointF& point);
     bool handleKey(int key);
-    void describe();
+    void updateAccessibleText();
 
     LabModel& m_model;
     std::shared_ptr<const sim::MessageTrace> m_trace;
-    TraceDigest m_digest;
-    LaneChoice m_lanes = LaneChoice::TookPart;
-    std::set<MessageLook> m_hidden;
+    TraceLayout m_digest;
+    LaneFilter m_lanes = LaneFilter::Participants;
+    std::set<MessageStyle> m_hidden;
     base::Instant m_from{};
     base::Duration m_width = std::chrono::seconds(3);
     QPixmap m_cache;
     int m_lane = -1;
     int m_arrow = -1;
     bool m_onAxis = false;
-    std::optional<QPointF> m_grip;
-    base::Instant m_gripFrom{};
+    std::optional<QPointF> m_dragStart;
+    base::Instant m_dragStartTime{};
 };
 
 }  // namespace swimscope::gui

@@ -13,16 +13,16 @@ namespace {
 
 constexpr int kFilterIcon = 16;
 /// Sealed ones are seen in encrypted clusters only, and need no place here.
-constexpr int kFilters = static_cast<int>(MessageLook::Sealed);
+constexpr int kFilters = static_cast<int>(MessageStyle::Opaque);
 
-QPixmap filterPicture(MessageLook look, bool shown) {
+QPixmap makeFilterIcon(MessageStyle style, bool visible) {
     QPixmap pixmap(kFilterIcon * 2, kFilterIcon * 2);
     pixmap.setDevicePixelRatio(2);
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setOpacity(shown ? 1 : 0.35);
-    paintMessage(painter, {kFilterIcon / 2.0, kFilterIcon / 2.0}, look, 0);
+    painter.setOpacity(visible ? 1 : 0.35);
+    paintMessage(painter, {kFilterIcon / 2.0, kFilterIcon / 2.0}, style, 0);
     return pixmap;
 }
 
@@ -33,37 +33,37 @@ SpaceTimeFilter::SpaceTimeFilter(QWidget* parent) : QWidget(parent) {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(2);
-    for (int look = 0; look < kFilters; ++look) {
-        QToolButton* button = makeIconButton(this, QStringLiteral("spaceTimeKind%1").arg(look),
+    for (int style = 0; style < kFilters; ++style) {
+        QToolButton* button = makeIconButton(this, QStringLiteral("spaceTimeKind%1").arg(style),
                                              QStringLiteral("check"));
         button->setCheckable(true);
         button->setChecked(true);
         m_buttons << button;
         row->addWidget(button);
-        connect(button, &QToolButton::toggled, this, [this, look](bool shown) {
-            paintIcons();
-            Q_EMIT shownChanged(static_cast<MessageLook>(look), shown);
+        connect(button, &QToolButton::toggled, this, [this, style](bool visible) {
+            updateIcons();
+            Q_EMIT visibilityChanged(static_cast<MessageStyle>(style), visible);
         });
     }
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
-            &SpaceTimeFilter::paintIcons);
-    paintIcons();
-    followLanguage(*this, [this] { retranslate(); });
+            &SpaceTimeFilter::updateIcons);
+    updateIcons();
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-void SpaceTimeFilter::paintIcons() {
-    for (int look = 0; look < m_buttons.size(); ++look) {
-        m_buttons[look]->setIcon(
-            filterPicture(static_cast<MessageLook>(look), m_buttons[look]->isChecked()));
+void SpaceTimeFilter::updateIcons() {
+    for (int style = 0; style < m_buttons.size(); ++style) {
+        m_buttons[style]->setIcon(
+            makeFilterIcon(static_cast<MessageStyle>(style), m_buttons[style]->isChecked()));
     }
 }
 
 void SpaceTimeFilter::retranslate() {
-    for (int look = 0; look < m_buttons.size(); ++look) {
-        const QString words =
-            tr("Show messages: %1").arg(messageWord(static_cast<MessageLook>(look)));
-        m_buttons[look]->setAccessibleName(words);
-        m_buttons[look]->setToolTip(words);
+    for (int style = 0; style < m_buttons.size(); ++style) {
+        const QString label =
+            tr("Show messages: %1").arg(messageStyleName(static_cast<MessageStyle>(style)));
+        m_buttons[style]->setAccessibleName(label);
+        m_buttons[style]->setToolTip(label);
     }
 }
 

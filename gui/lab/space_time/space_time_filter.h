@@ -17,10 +17,10 @@ public:
     explicit SpaceTimeFilter(QWidget* parent = nullptr);
 
 Q_SIGNALS:
-    void shownChanged(swimscope::gui::MessageLook look, bool shown);
+    void visibilityChanged(swimscope::gui::MessageStyle style, bool visible);
 
 private:
-    void paintIcons();
+    void updateIcons();
     void retranslate();
 
     QList<QToolButton*> m_buttons;

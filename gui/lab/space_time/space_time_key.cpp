@@ -14,69 +14,79 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kKeyRow = 22;
-constexpr int kKeySample = 32;
-enum class KeyRow { Alive, Suspect, Dead, Doubt, Death, Trust, Lost, Absent, Probe };
-constexpr int kKeyRows = 9;
+constexpr int kLegendRowHeight = 22;
+constexpr int kLegendSampleWidth = 32;
+enum class LegendRow {
+    Alive,
+    Suspect,
+    Dead,
+    SuspectMessage,
+    DeadMessage,
+    AliveMessage,
+    Lost,
+    Absent,
+    Probe
+};
+constexpr int kLegendRows = 9;
 
-void paintKeyArrow(QPainter& painter, double y, std::optional<swim::State> says, bool lost) {
+void paintLegendArrow(QPainter& painter, double y, std::optional<swim::State> state, bool lost) {
     sim::TraceMessage message;
     message.kind = lost ? sim::MessageKind::Ping : sim::MessageKind::Gossip;
     message.lost = lost;
-    if (says) {
-        message.says = sim::TraceWord{*says, 1};
+    if (state) {
+        message.update = sim::TraceUpdate{*state, 1};
     }
-    paintArrow(painter, {2, y}, {double(scaled(kKeySample)) - (lost ? 6 : 2), y}, message,
+    paintArrow(painter, {2, y}, {double(scaled(kLegendSampleWidth)) - (lost ? 6 : 2), y}, message,
                /*strong=*/true);
 }
 
-void paintSample(QPainter& painter, KeyRow row, double y) {
-    const double right = scaled(kKeySample);
+void paintSample(QPainter& painter, LegendRow row, double y) {
+    const double right = scaled(kLegendSampleWidth);
     switch (row) {
-        case KeyRow::Alive:
-            return paintBelief(painter, 0, right, y, swim::State::Alive, /*absent=*/false);
-        case KeyRow::Suspect:
-            return paintBelief(painter, 0, right, y, swim::State::Suspect, /*absent=*/false);
-        case KeyRow::Dead:
-            return paintBelief(painter, 4, right, y, swim::State::Dead, /*absent=*/false);
-        case KeyRow::Doubt:
-            return paintKeyArrow(painter, y, swim::State::Suspect, /*lost=*/false);
-        case KeyRow::Death:
-            return paintKeyArrow(painter, y, swim::State::Dead, /*lost=*/false);
-        case KeyRow::Trust:
-            return paintKeyArrow(painter, y, swim::State::Alive, /*lost=*/false);
-        case KeyRow::Lost:
-            return paintKeyArrow(painter, y, std::nullopt, /*lost=*/true);
-        case KeyRow::Absent:
-            return paintBelief(painter, 0, right, y, std::nullopt, /*absent=*/true);
-        case KeyRow::Probe:
+        case LegendRow::Alive:
+            return paintStateSegment(painter, 0, right, y, swim::State::Alive, /*absent=*/false);
+        case LegendRow::Suspect:
+            return paintStateSegment(painter, 0, right, y, swim::State::Suspect, /*absent=*/false);
+        case LegendRow::Dead:
+            return paintStateSegment(painter, 4, right, y, swim::State::Dead, /*absent=*/false);
+        case LegendRow::SuspectMessage:
+            return paintLegendArrow(painter, y, swim::State::Suspect, /*lost=*/false);
+        case LegendRow::DeadMessage:
+            return paintLegendArrow(painter, y, swim::State::Dead, /*lost=*/false);
+        case LegendRow::AliveMessage:
+            return paintLegendArrow(painter, y, swim::State::Alive, /*lost=*/false);
+        case LegendRow::Lost:
+            return paintLegendArrow(painter, y, std::nullopt, /*lost=*/true);
+        case LegendRow::Absent:
+            return paintStateSegment(painter, 0, right, y, std::nullopt, /*absent=*/true);
+        case LegendRow::Probe:
             return painter.fillRect(QRectF(0, y - 7, right, 14), theme().band);
     }
 }
 
 }  // namespace
 
-SpaceTimeKey::SpaceTimeKey(QWidget* parent) : QWidget(parent) {
+SpaceTimeLegend::SpaceTimeLegend(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("spaceTimeKey"));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    fixHeight(*this, kKeyRow * kKeyRows);
+    setScaledHeight(*this, kLegendRowHeight * kLegendRows);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             qOverload<>(&QWidget::update));
-    followLanguage(*this, [this] {
-        describe();
+    onLanguageChange(*this, [this] {
+        updateAccessibleText();
         update();
     });
 }
 
-void SpaceTimeKey::setSubject(const QString& name) {
+void SpaceTimeLegend::setSubject(const QString& name) {
     if (m_subject != name) {
         m_subject = name;
-        describe();
+        updateAccessibleText();
         update();
     }
 }
 
-QStringList SpaceTimeKey::words() const {
+QStringList SpaceTimeLegend::rowLabels() const {
     return {tr("believes %1 alive").arg(m_subject),
             tr("believes %1 suspect").arg(m_subject),
             tr("believes %1 dead").arg(m_subject),
@@ -88,27 +98,27 @@ QStringList SpaceTimeKey::words() const {
             tr("a probe that failed")};
 }
 
-void SpaceTimeKey::paintEvent(QPaintEvent*) {
+void SpaceTimeLegend::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const QStringList all = words();
+    const QStringList all = rowLabels();
     const QFont font = typeFont(TypeRole::Small);
     for (int row = 0; row < all.size(); ++row) {
-        const double top = double(height()) / kKeyRows * row;
-        const double middle = top + double(height()) / kKeyRows / 2;
-        paintSample(painter, static_cast<KeyRow>(row), middle);
+        const double top = double(height()) / kLegendRows * row;
+        const double middle = top + double(height()) / kLegendRows / 2;
+        paintSample(painter, static_cast<LegendRow>(row), middle);
         painter.setFont(font);
         painter.setPen(theme().text);
-        const int left = scaled(kKeySample) + 10;
+        const int left = scaled(kLegendSampleWidth) + 10;
         painter.drawText(QRectF(left, top, width() - left, middle * 2 - top * 2),
                          Qt::AlignLeft | Qt::AlignVCenter,
                          elideMiddle(all[row], font, width() - left));
     }
 }
 
-void SpaceTimeKey::describe() {
+void SpaceTimeLegend::updateAccessibleText() {
     setAccessibleName(tr("Key"));
-    setAccessibleDescription(TextFormat::list(words()));
+    setAccessibleDescription(TextFormat::list(rowLabels()));
 }
 
 }  // namespace swimscope::gui

@@ -5,19 +5,19 @@
 namespace swimscope::gui {
 
 /// What the lines of a space-time diagram mean.
-class SpaceTimeKey final : public QWidget {
+class SpaceTimeLegend final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit SpaceTimeKey(QWidget* parent = nullptr);
+    explicit SpaceTimeLegend(QWidget* parent = nullptr);
     void setSubject(const QString& name);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QStringList words() const;
-    void describe();
+    QStringList rowLabels() const;
+    void updateAccessibleText();
 
     QString m_subject;
 };

@@ -19,28 +19,28 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr double kSpaceTickRoom = 90;
+constexpr double kMinTickSpacing = 90;
 /// Of what is not part of the story.
 constexpr double kFaintOpacity = 0.22;
 constexpr double kAxisText = 22;
 constexpr double kGlyphSize = 13;
-constexpr int kMostNotes = 60;
+constexpr int kMaxNotes = 60;
 
-struct SpaceTimeWords {
-    Q_DECLARE_TR_FUNCTIONS(SpaceTimeWords)
+struct SpaceTimeText {
+    Q_DECLARE_TR_FUNCTIONS(SpaceTimeText)
 };
 
 /// Nobody is there to hear, or nobody can be heard.
-bool isAbsent(sim::LabTruth truth) {
-    switch (truth) {
-        case sim::LabTruth::NotStarted:
-        case sim::LabTruth::Killed:
-        case sim::LabTruth::Left:
-        case sim::LabTruth::CutOff:
+bool isAbsent(sim::HostStatus actual) {
+    switch (actual) {
+        case sim::HostStatus::NotStarted:
+        case sim::HostStatus::Killed:
+        case sim::HostStatus::Left:
+        case sim::HostStatus::Isolated:
             return true;
-        case sim::LabTruth::Running:
-        case sim::LabTruth::Paused:
-        case sim::LabTruth::Slow:
+        case sim::HostStatus::Running:
+        case sim::HostStatus::Paused:
+        case sim::HostStatus::Slow:
             break;
     }
     return false;
@@ -52,45 +52,46 @@ void paintCross(QPainter& painter, const QPointF& at, double size) {
     painter.drawLine(at + QPointF(-size, size), at + QPointF(size, -size));
 }
 
-void paintHead(QPainter& painter, const QPointF& start, const QPointF& end, const QColor& colour) {
+void paintArrowhead(QPainter& painter, const QPointF& start, const QPointF& end,
+                    const QColor& color) {
     const double angle = qAtan2(end.y() - start.y(), end.x() - start.x());
     const auto corner = [&](double turn) {
         return end - QPointF(qCos(angle + turn), qSin(angle + turn)) * 8;
     };
     painter.setPen(Qt::NoPen);
-    painter.setBrush(colour);
+    painter.setBrush(color);
     painter.drawPolygon(QPolygonF{end, corner(0.36), corner(-0.36)});
 }
 
-QColor noteColour(const TraceNote& note) {
+QColor noteColor(const TraceAnnotation& note) {
     switch (note.kind) {
-        case TraceNote::Kind::Suspects:
+        case TraceAnnotation::Kind::Suspects:
             return theme().suspT;
-        case TraceNote::Kind::Dies:
+        case TraceAnnotation::Kind::Dies:
             return theme().deadT;
-        case TraceNote::Kind::Leaves:
+        case TraceAnnotation::Kind::Leaves:
             return theme().leftT;
-        case TraceNote::Kind::Refutes:
+        case TraceAnnotation::Kind::Refutes:
             return theme().aliveT;
-        case TraceNote::Kind::LostProbe:
+        case TraceAnnotation::Kind::LostProbe:
             return theme().text;
-        case TraceNote::Kind::Truth:
+        case TraceAnnotation::Kind::ActualState:
             break;
     }
     return theme().text2;
 }
 
-std::optional<Glyph> noteGlyph(const TraceNote& note) {
+std::optional<Glyph> noteGlyph(const TraceAnnotation& note) {
     switch (note.kind) {
-        case TraceNote::Kind::Suspects:
+        case TraceAnnotation::Kind::Suspects:
             return Glyph::Suspect;
-        case TraceNote::Kind::Dies:
+        case TraceAnnotation::Kind::Dies:
             return Glyph::Dead;
-        case TraceNote::Kind::Leaves:
+        case TraceAnnotation::Kind::Leaves:
             return Glyph::Left;
-        case TraceNote::Kind::Refutes:
-        case TraceNote::Kind::LostProbe:
-        case TraceNote::Kind::Truth:
+        case TraceAnnotation::Kind::Refutes:
+        case TraceAnnotation::Kind::LostProbe:
+        case TraceAnnotation::Kind::ActualState:
             break;
     }
     return std::nullopt;
@@ -98,11 +99,11 @@ std::optional<Glyph> noteGlyph(const TraceNote& note) {
 
 }  // namespace
 
-QColor arrowColour(const sim::TraceMessage& message) {
-    if (!message.says) {
-        return messageColour(lookOf(message.kind));
+QColor arrowColor(const sim::TraceMessage& message) {
+    if (!message.update) {
+        return messageColor(messageStyle(message.kind));
     }
-    switch (message.says->state) {
+    switch (message.update->state) {
         case swim::State::Alive:
             return theme().aliveT;
         case swim::State::Suspect:
@@ -116,8 +117,8 @@ QColor arrowColour(const sim::TraceMessage& message) {
 
 void paintArrow(QPainter& painter, const QPointF& start, const QPointF& end,
                 const sim::TraceMessage& message, bool strong) {
-    const QColor colour = arrowColour(message);
-    QPen pen(colour, strong ? 2 : 1.4, Qt::SolidLine, Qt::FlatCap);
+    const QColor color = arrowColor(message);
+    QPen pen(color, strong ? 2 : 1.4, Qt::SolidLine, Qt::FlatCap);
     if (message.kind == sim::MessageKind::IndirectPing) {
         pen.setDashPattern({4, 3});
     } else if (message.kind == sim::MessageKind::Stream) {
@@ -128,25 +129,25 @@ void paintArrow(QPainter& painter, const QPointF& start, const QPointF& end,
     if (message.lost) {
         paintCross(painter, end, 3.6);
     } else {
-        paintHead(painter, start, end, colour);
+        paintArrowhead(painter, start, end, color);
     }
-    painter.setPen(QPen(colour, 1.2));
+    painter.setPen(QPen(color, 1.2));
     painter.setBrush(theme().surface);
     painter.drawEllipse(start, 2.2, 2.2);
 }
 
-void paintBelief(QPainter& painter, double x1, double x2, double y,
-                 std::optional<swim::State> state, bool absent) {
-    const bool doubted = state && *state != swim::State::Alive;
+void paintStateSegment(QPainter& painter, double x1, double x2, double y,
+                       std::optional<swim::State> state, bool absent) {
+    const bool notAlive = state && *state != swim::State::Alive;
     if (absent || !state) {
         QPen pen(theme().text3, 1.6);
         pen.setDashPattern({1, 3});
         painter.setPen(pen);
         painter.drawLine(QPointF(x1, y), QPointF(x2, y));
     }
-    if (doubted) {
+    if (notAlive) {
         painter.setPen(Qt::NoPen);
-        painter.setBrush(coloursOf(memberState(*state)).fill);
+        painter.setBrush(stateColors(toMemberState(*state)).fill);
         painter.drawRoundedRect(QRectF(x1, y - 3, std::max(x2 - x1, 2.0), 6), 2, 2);
         if (*state == swim::State::Dead) {
             paintCross(painter, {x1 + 1, y}, 4.5);
@@ -157,56 +158,56 @@ void paintBelief(QPainter& painter, double x1, double x2, double y,
     }
 }
 
-void SpaceTimePainter::axis(double top) {
+void SpaceTimePainter::paintAxis(double top) {
     const SpaceTimeScale& scale = m_scene.scale;
-    const int digits = std::max(1, scale.digits(kSpaceTickRoom));
+    const int digits = std::max(1, scale.decimalPlaces(kMinTickSpacing));
     m_painter.setFont(typeFont(TypeRole::Small));
-    for (const base::Instant tick : scale.ticks(kSpaceTickRoom)) {
-        const double x = scale.xOf(tick);
+    for (const base::Instant tick : scale.ticks(kMinTickSpacing)) {
+        const double x = scale.timeToX(tick);
         m_painter.setPen(QPen(theme().grid, 1));
         m_painter.drawLine(QPointF(x, m_area.top()), QPointF(x, m_area.bottom()));
         m_painter.setPen(theme().text2);
         m_painter.drawText(QRectF(x - 60, top, 120, scaled(kAxisText)), Qt::AlignCenter,
-                           SpaceTimeWords::tr("%1 s").arg(QLocale().toString(
+                           SpaceTimeText::tr("%1 s").arg(QLocale().toString(
                                base::toSeconds(tick.time_since_epoch()), 'f', digits)));
     }
 }
 
-void SpaceTimePainter::band() {
+void SpaceTimePainter::paintProbeBand() {
     const auto& probe = m_scene.digest.probe;
     if (!probe) {
         return;
     }
-    const double left = std::max(m_area.left(), m_scene.scale.xOf(probe->from));
-    const double right = std::min(m_area.right(), m_scene.scale.xOf(probe->to));
+    const double left = std::max(m_area.left(), m_scene.scale.timeToX(probe->from));
+    const double right = std::min(m_area.right(), m_scene.scale.timeToX(probe->to));
     if (right <= left) {
         return;
     }
     m_painter.fillRect(QRectF(left, m_area.top(), right - left, m_area.height()), theme().band);
-    const QString words =
-        SpaceTimeWords::tr("%1 probes, %2")
-            .arg(m_scene.model.nodeName(probe->prober), TimeText::span(probe->to - probe->from));
+    const QString caption = SpaceTimeText::tr("%1 probes, %2")
+                                .arg(m_scene.model.nodeName(probe->prober),
+                                     TimeText::formatDuration(probe->to - probe->from));
     m_painter.setFont(typeFont(TypeRole::Tiny));
-    if (QFontMetricsF(m_painter.font()).horizontalAdvance(words) < right - left) {
+    if (QFontMetricsF(m_painter.font()).horizontalAdvance(caption) < right - left) {
         m_painter.setPen(theme().text2);
         m_painter.drawText(QRectF(left, m_area.bottom() - scaled(18), right - left, scaled(16)),
-                           Qt::AlignCenter, words);
+                           Qt::AlignCenter, caption);
     }
 }
 
-void SpaceTimePainter::lanes() {
+void SpaceTimePainter::paintLanes() {
     for (int i = 0; i < static_cast<int>(m_scene.digest.lanes.size()); ++i) {
-        const double y = m_scene.scale.yOf(i);
+        const double y = m_scene.scale.laneToY(i);
         if (y > m_area.top() - 20 && y < m_area.bottom() + 20) {
-            lane(i);
+            paintLane(i);
         }
     }
 }
 
-void SpaceTimePainter::lane(int index) {
+void SpaceTimePainter::paintLane(int index) {
     const TraceLane& lane = m_scene.digest.lanes[static_cast<std::size_t>(index)];
     const SpaceTimeScale& scale = m_scene.scale;
-    const double y = scale.yOf(index);
+    const double y = scale.laneToY(index);
     if (index == m_scene.currentLane) {
         m_painter.fillRect(
             QRectF(0, y - scale.laneHeight / 2 + 2, m_area.right(), scale.laneHeight - 4),
@@ -219,106 +220,107 @@ void SpaceTimePainter::lane(int index) {
     }
     m_painter.save();
     m_painter.setClipRect(m_area.adjusted(0, -40, 0, 40), Qt::IntersectClip);
-    for (const BeliefSpan& belief : lane.beliefs) {
-        for (const TruthSpan& truth : lane.truths) {
-            const double x1 = scale.xOf(std::max(belief.from, truth.from));
-            const double x2 = scale.xOf(std::min(belief.to, truth.to));
+    for (const ReportedStateSpan& reported : lane.reportedStates) {
+        for (const ActualStateSpan& actual : lane.actualStates) {
+            const double x1 = scale.timeToX(std::max(reported.from, actual.from));
+            const double x2 = scale.timeToX(std::min(reported.to, actual.to));
             if (x2 > x1 && x2 >= m_area.left() && x1 <= m_area.right()) {
-                paintBelief(m_painter, std::max(x1, m_area.left()), std::min(x2, m_area.right()), y,
-                            belief.state, isAbsent(truth.truth));
+                paintStateSegment(m_painter, std::max(x1, m_area.left()),
+                                  std::min(x2, m_area.right()), y, reported.state,
+                                  isAbsent(actual.actualState));
             }
         }
     }
     m_painter.restore();
-    laneName(index);
+    paintLaneName(index);
 }
 
-void SpaceTimePainter::laneName(int index) {
+void SpaceTimePainter::paintLaneName(int index) {
     const sim::HostId host = m_scene.digest.lanes[static_cast<std::size_t>(index)].host;
-    const bool told = index == m_scene.digest.subjectLane ||
-                      (m_scene.digest.probe && m_scene.digest.probe->prober == host);
-    const QFont font = typeFont(told ? TypeRole::SmallStrong : TypeRole::Small);
+    const bool emphasized = index == m_scene.digest.subjectLane ||
+                            (m_scene.digest.probe && m_scene.digest.probe->prober == host);
+    const QFont font = typeFont(emphasized ? TypeRole::SmallStrong : TypeRole::Small);
     m_painter.setFont(font);
     m_painter.setPen(theme().text);
     const double width = m_area.left() - 20;
-    m_painter.drawText(QRectF(6, m_scene.scale.yOf(index) - 11, width, 22),
+    m_painter.drawText(QRectF(6, m_scene.scale.laneToY(index) - 11, width, 22),
                        Qt::AlignRight | Qt::AlignVCenter,
                        elideMiddle(m_scene.model.nodeName(host), font, static_cast<int>(width)));
 }
 
-void SpaceTimePainter::arrows() {
+void SpaceTimePainter::paintArrows() {
     const auto& arrows = m_scene.digest.arrows;
     for (const TraceArrow& arrow : arrows) {
-        if (!m_scene.shows(arrow)) {
+        if (!m_scene.isVisible(arrow)) {
             continue;
         }
         const sim::TraceMessage& message = m_scene.trace.messages[arrow.message];
-        const QPointF start = m_scene.scale.startOf(arrow);
-        const QPointF end = m_scene.scale.endOf(arrow, message.lost);
+        const QPointF start = m_scene.scale.arrowStart(arrow);
+        const QPointF end = m_scene.scale.arrowEnd(arrow, message.lost);
         if (end.x() < m_area.left() || start.x() > m_area.right()) {
             continue;
         }
-        m_painter.setOpacity(arrow.leads ? 1 : kFaintOpacity);
-        paintArrow(m_painter, start, end, message, arrow.leads);
+        m_painter.setOpacity(arrow.isPrimary ? 1 : kFaintOpacity);
+        paintArrow(m_painter, start, end, message, arrow.isPrimary);
     }
     m_painter.setOpacity(1);
 }
 
-void SpaceTimePainter::currentArrow() {
+void SpaceTimePainter::paintCurrentArrow() {
     const auto& arrows = m_scene.digest.arrows;
     if (m_scene.currentArrow >= 0 && m_scene.currentArrow < static_cast<int>(arrows.size())) {
         const TraceArrow& arrow = arrows[static_cast<std::size_t>(m_scene.currentArrow)];
         const sim::TraceMessage& message = m_scene.trace.messages[arrow.message];
-        const QPointF start = m_scene.scale.startOf(arrow);
-        const QPointF end = m_scene.scale.endOf(arrow, message.lost);
+        const QPointF start = m_scene.scale.arrowStart(arrow);
+        const QPointF end = m_scene.scale.arrowEnd(arrow, message.lost);
         m_painter.setPen(QPen(theme().focus, 6, Qt::SolidLine, Qt::RoundCap));
         m_painter.drawLine(start, end);
         paintArrow(m_painter, start, end, message, /*strong=*/true);
     }
 }
 
-bool SpaceTimePainter::isFree(const QRectF& box) {
-    const bool taken = std::any_of(m_taken.begin(), m_taken.end(),
+bool SpaceTimePainter::tryReserve(const QRectF& box) {
+    const bool taken = std::any_of(m_occupied.begin(), m_occupied.end(),
                                    [&box](const QRectF& other) { return other.intersects(box); });
     if (!taken && m_area.adjusted(0, -40, 0, 0).contains(box)) {
-        m_taken << box;
+        m_occupied << box;
         return true;
     }
     return false;
 }
 
 /// What is told first has room first: moments, then what was lost.
-void SpaceTimePainter::notes() {
+void SpaceTimePainter::paintNotes() {
     int count = 0;
     for (const bool lost : {false, true}) {
-        for (const TraceNote& one : m_scene.digest.notes) {
-            if ((one.kind == TraceNote::Kind::LostProbe) == lost && ++count <= kMostNotes) {
-                note(one);
+        for (const TraceAnnotation& item : m_scene.digest.annotations) {
+            if ((item.kind == TraceAnnotation::Kind::LostProbe) == lost && ++count <= kMaxNotes) {
+                paintNote(item);
             }
         }
     }
 }
 
-void SpaceTimePainter::note(const TraceNote& note) {
+void SpaceTimePainter::paintNote(const TraceAnnotation& note) {
     if (note.lane < 0 || note.at > m_scene.scale.to()) {
         return;
     }
-    const bool boxed = note.kind == TraceNote::Kind::LostProbe;
-    const bool truth = note.kind == TraceNote::Kind::Truth;
-    const QString text = TraceText::note(m_scene.model, m_scene.trace, note);
-    const QFont font = typeFont(boxed || truth ? TypeRole::Tiny : TypeRole::SmallStrong);
+    const bool boxed = note.kind == TraceAnnotation::Kind::LostProbe;
+    const bool actual = note.kind == TraceAnnotation::Kind::ActualState;
+    const QString text = TraceText::formatNote(m_scene.model, m_scene.trace, note);
+    const QFont font = typeFont(boxed || actual ? TypeRole::Tiny : TypeRole::SmallStrong);
     const auto glyph = noteGlyph(note);
     const double lead = glyph ? scaled(kGlyphSize) + 4 : 0;
     const double width = QFontMetricsF(font).horizontalAdvance(text) + lead + (boxed ? 12 : 4);
     const double height = scaled(boxed ? 18 : 16);
-    const double y = m_scene.scale.yOf(note.lane);
-    double x = m_scene.scale.xOf(note.at);
-    if (truth) {
+    const double y = m_scene.scale.laneToY(note.lane);
+    double x = m_scene.scale.timeToX(note.at);
+    if (actual) {
         x = std::max(x, m_area.left() + 4);
     }
-    const double below = truth ? y + 5 : boxed ? y + 12 : y - 6 - height;
+    const double below = actual ? y + 5 : boxed ? y + 12 : y - 6 - height;
     const QRectF box(x + (boxed ? 12 : 0), below, width, height);
-    if (x < m_area.left() || !isFree(box)) {
+    if (x < m_area.left() || !tryReserve(box)) {
         return;
     }
     if (glyph) {
@@ -328,37 +330,37 @@ void SpaceTimePainter::note(const TraceNote& note) {
                    *glyph);
     }
     m_painter.setFont(font);
-    label(box.adjusted(lead, 0, 0, 0), text, noteColour(note), boxed);
+    paintLabel(box.adjusted(lead, 0, 0, 0), text, noteColor(note), boxed);
 }
 
-void SpaceTimePainter::label(const QRectF& box, const QString& text, const QColor& colour,
-                             bool boxed) {
+void SpaceTimePainter::paintLabel(const QRectF& box, const QString& text, const QColor& color,
+                                  bool boxed) {
     if (boxed) {
         m_painter.setPen(QPen(theme().border, 1));
         m_painter.setBrush(theme().raised);
         m_painter.drawRoundedRect(box, 3, 3);
     }
-    m_painter.setPen(colour);
+    m_painter.setPen(color);
     m_painter.drawText(box.adjusted(boxed ? 6 : 0, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter,
                        text);
 }
 
-void SpaceTimePainter::playhead(double top, base::Instant now) {
-    const double x = m_scene.scale.xOf(now);
+void SpaceTimePainter::paintPlayhead(double top, base::Instant now) {
+    const double x = m_scene.scale.timeToX(now);
     if (x < m_area.left() - 1 || x > m_area.right() + 1) {
         return;
     }
     m_painter.setPen(QPen(theme().accent, 2));
     m_painter.drawLine(QPointF(x, top + scaled(kAxisText)), QPointF(x, m_area.bottom()));
     const QFont font = typeFont(TypeRole::SmallStrong);
-    const QString words = TimeText::bare(now);
-    const double width = QFontMetricsF(font).horizontalAdvance(words) + 18;
+    const QString caption = TimeText::formatTimeValue(now);
+    const double width = QFontMetricsF(font).horizontalAdvance(caption) + 18;
     const QRectF pill(std::clamp(x - width / 2, m_area.left() - width / 2, m_area.right() - width),
                       top + 1, width, scaled(kAxisText) - 2);
     // A tick's words that it would cover in part go as a whole.
-    const double half = QFontMetricsF(typeFont(TypeRole::Small)).horizontalAdvance(words) / 2 + 8;
-    for (const base::Instant tick : m_scene.scale.ticks(kSpaceTickRoom)) {
-        const double at = m_scene.scale.xOf(tick);
+    const double half = QFontMetricsF(typeFont(TypeRole::Small)).horizontalAdvance(caption) / 2 + 8;
+    for (const base::Instant tick : m_scene.scale.ticks(kMinTickSpacing)) {
+        const double at = m_scene.scale.timeToX(tick);
         const QRectF text(at - half, pill.top(), 2 * half, pill.height());
         if (text.intersects(pill)) {
             m_painter.fillRect(text, theme().surface);
@@ -369,7 +371,7 @@ void SpaceTimePainter::playhead(double top, base::Instant now) {
     m_painter.drawRoundedRect(pill, 3, 3);
     m_painter.setFont(font);
     m_painter.setPen(theme().onAccent);
-    m_painter.drawText(pill, Qt::AlignCenter, words);
+    m_painter.drawText(pill, Qt::AlignCenter, caption);
 }
 
 }  // namespace swimscope::gui

@@ -7,26 +7,26 @@ namespace swimscope::gui {
 
 namespace {
 
-double secondsOf(base::Duration duration) {
+double inSeconds(base::Duration duration) {
     return base::toSeconds(duration);
 }
 
-base::Duration durationOf(double seconds) {
+base::Duration fromSeconds(double seconds) {
     return std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds));
 }
 
 /// Of the way to the lane that it was sent to.
-constexpr double kLostShare = 0.8;
+constexpr double kLostArrowFraction = 0.8;
 
 }  // namespace
 
-double SpaceTimeScale::xOf(base::Instant at) const {
-    return left + (right - left) * secondsOf(at - from) / secondsOf(width);
+double SpaceTimeScale::timeToX(base::Instant at) const {
+    return left + (right - left) * inSeconds(at - from) / inSeconds(width);
 }
 
-base::Instant SpaceTimeScale::at(double x) const {
-    const double share = (x - left) / std::max(right - left, 1.0);
-    return std::max(base::Instant{}, from + durationOf(share * secondsOf(width)));
+base::Instant SpaceTimeScale::xToTime(double x) const {
+    const double fraction = (x - left) / std::max(right - left, 1.0);
+    return std::max(base::Instant{}, from + fromSeconds(fraction * inSeconds(width)));
 }
 
 int SpaceTimeScale::laneAt(double y, int lanes) const {
@@ -34,47 +34,49 @@ int SpaceTimeScale::laneAt(double y, int lanes) const {
     return lane >= 0 && lane < lanes ? lane : -1;
 }
 
-double SpaceTimeScale::step(double room) const {
-    const double least = secondsOf(width) * room / std::max(right - left, 1.0);
-    const double power = std::pow(10, std::floor(std::log10(std::max(least, 1e-6))));
+double SpaceTimeScale::tickInterval(double minSpacing) const {
+    const double minimum = inSeconds(width) * minSpacing / std::max(right - left, 1.0);
+    const double power = std::pow(10, std::floor(std::log10(std::max(minimum, 1e-6))));
     for (const double times : {1.0, 2.0, 5.0}) {
-        if (times * power >= least) {
+        if (times * power >= minimum) {
             return times * power;
         }
     }
     return 10 * power;
 }
 
-int SpaceTimeScale::digits(double room) const {
-    return std::clamp(static_cast<int>(std::ceil(-std::log10(step(room)) - 1e-9)), 0, 6);
+int SpaceTimeScale::decimalPlaces(double minSpacing) const {
+    return std::clamp(static_cast<int>(std::ceil(-std::log10(tickInterval(minSpacing)) - 1e-9)), 0,
+                      6);
 }
 
-std::vector<base::Instant> SpaceTimeScale::ticks(double room) const {
-    const double one = step(room);
+std::vector<base::Instant> SpaceTimeScale::ticks(double minSpacing) const {
+    const double interval = tickInterval(minSpacing);
     std::vector<base::Instant> ticks;
-    const double begin = secondsOf(from.time_since_epoch());
-    const double end = begin + secondsOf(width);
-    for (double at = std::ceil(begin / one - 1e-9) * one; at <= end + 1e-9; at += one) {
-        ticks.emplace_back(durationOf(at));
+    const double begin = inSeconds(from.time_since_epoch());
+    const double end = begin + inSeconds(width);
+    for (double at = std::ceil(begin / interval - 1e-9) * interval; at <= end + 1e-9;
+         at += interval) {
+        ticks.emplace_back(fromSeconds(at));
     }
     return ticks;
 }
 
-QPointF SpaceTimeScale::startOf(const TraceArrow& arrow) const {
-    return {xOf(arrow.sent), yOf(arrow.from)};
+QPointF SpaceTimeScale::arrowStart(const TraceArrow& arrow) const {
+    return {timeToX(arrow.sent), laneToY(arrow.from)};
 }
 
-QPointF SpaceTimeScale::endOf(const TraceArrow& arrow, bool lost) const {
-    const QPointF end(xOf(arrow.end), yOf(arrow.to));
-    return lost ? startOf(arrow) + (end - startOf(arrow)) * kLostShare : end;
+QPointF SpaceTimeScale::arrowEnd(const TraceArrow& arrow, bool lost) const {
+    const QPointF end(timeToX(arrow.end), laneToY(arrow.to));
+    return lost ? arrowStart(arrow) + (end - arrowStart(arrow)) * kLostArrowFraction : end;
 }
 
 double distanceToLine(const QPointF& point, const QPointF& a, const QPointF& b) {
-    const QPointF way = b - a;
-    const double length = QPointF::dotProduct(way, way);
-    const double share =
-        length <= 0 ? 0 : std::clamp(QPointF::dotProduct(point - a, way) / length, 0.0, 1.0);
-    const QPointF gap = point - (a + way * share);
+    const QPointF segment = b - a;
+    const double length = QPointF::dotProduct(segment, segment);
+    const double fraction =
+        length <= 0 ? 0 : std::clamp(QPointF::dotProduct(point - a, segment) / length, 0.0, 1.0);
+    const QPointF gap = point - (a + segment * fraction);
     return std::hypot(gap.x(), gap.y());
 }
 

@@ -19,28 +19,28 @@ struct SpaceTimeScale {
     double top = 0;
     double laneHeight = 46;
 
-    double xOf(base::Instant at) const;
-    base::Instant at(double x) const;
-    double yOf(int lane) const { return top + lane * laneHeight; }
+    double timeToX(base::Instant at) const;
+    base::Instant xToTime(double x) const;
+    double laneToY(int lane) const { return top + lane * laneHeight; }
     /// -1 where there is none; `lanes` is how many there are.
     int laneAt(double y, int lanes) const;
     base::Instant to() const { return from + width; }
     /// Round times within the window, with at least `room` pixels between them.
-    std::vector<base::Instant> ticks(double room) const;
+    std::vector<base::Instant> ticks(double minSpacing) const;
     /// How many digits behind the point tell the ticks apart.
-    int digits(double room) const;
+    int decimalPlaces(double minSpacing) const;
 
-    QPointF startOf(const TraceArrow& arrow) const;
+    QPointF arrowStart(const TraceArrow& arrow) const;
     /// What was lost stops short of its lane.
-    QPointF endOf(const TraceArrow& arrow, bool lost) const;
+    QPointF arrowEnd(const TraceArrow& arrow, bool lost) const;
 
 private:
-    double step(double room) const;
+    double tickInterval(double minSpacing) const;
 };
 
 /// A share of a stretch of time, to the nanosecond.
-inline base::Duration partOf(base::Duration whole, double share) {
-    return std::chrono::duration_cast<base::Duration>(whole * share);
+inline base::Duration scaleDuration(base::Duration duration, double fraction) {
+    return std::chrono::duration_cast<base::Duration>(duration * fraction);
 }
 
 /// From a point to the nearest of a line between two points.

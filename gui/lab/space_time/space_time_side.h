@@ -13,28 +13,28 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-class DoubtChart;
+class SuspicionChart;
 class LabModel;
 class SpaceTimeChart;
-class SpaceTimeKey;
+class SpaceTimeLegend;
 
 /// Beside a space-time diagram: what happens in it step by step, how the doubt spreads, the key.
-class SpaceTimeSide final : public QWidget {
+class SpaceTimeSidePanel final : public QWidget {
     Q_OBJECT
 
 public:
-    static constexpr int kMostSteps = 100;
+    static constexpr int kMaxSteps = 100;
 
-    SpaceTimeSide(LabModel& model, SpaceTimeChart& chart, QWidget* parent = nullptr);
+    SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, QWidget* parent = nullptr);
     /// The diagram shows something else.
     void onDigest();
     void onFrame();
     /// When the subject came to be doubted last, as far as the run is known.
-    std::optional<base::Instant> lastDoubt() const;
+    std::optional<base::Instant> lastSuspicionTime() const;
 
 Q_SIGNALS:
     /// To see the last doubt.
-    void doubtRequested();
+    void lastSuspicionRequested();
 
 private:
     /// One line of the list.
@@ -44,20 +44,20 @@ private:
         /// Of the digest's arrows; -1 for a moment.
         int arrow = -1;
     };
-    std::vector<Step> steps() const;
-    void fillSteps();
+    std::vector<Step> collectSteps() const;
+    void updateStepList();
     void retranslate();
 
     LabModel& m_model;
     SpaceTimeChart& m_chart;
     QLabel* m_summary;
-    QPushButton* m_toDoubt;
+    QPushButton* m_lastSuspicionButton;
     QListWidget* m_list;
-    QLabel* m_spreads;
+    QLabel* m_chartTitle;
     QLabel* m_count;
-    DoubtChart* m_doubt;
-    QLabel* m_keyTitle;
-    SpaceTimeKey* m_key;
+    SuspicionChart* m_suspicionChart;
+    QLabel* m_legendTitle;
+    SpaceTimeLegend* m_legend;
     std::vector<Step> m_steps;
 };
 

@@ -27,15 +27,15 @@ namespace {
 
 constexpr int kSpaceTimeBar = 40;
 /// Between two questions for a trace.
-constexpr int kAskInterval = 500;
+constexpr int kMinRequestIntervalMs = 500;
 /// Of the window that lies before the present.
-constexpr double kPast = 0.8;
+constexpr double kPastFraction = 0.8;
 /// Of the window, by which the run must have gone on for another question.
-constexpr double kMoved = 0.01;
+constexpr double kRefreshThreshold = 0.01;
 constexpr std::array kWindowSeconds = {0.5, 1.0, 3.0, 10.0, 30.0};
-constexpr int kUsualWindow = 2;
+constexpr int kDefaultWindowIndex = 2;
 
-base::Duration ofSeconds(double seconds) {
+base::Duration secondsToDuration(double seconds) {
     return std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds));
 }
 
@@ -44,42 +44,43 @@ base::Duration ofSeconds(double seconds) {
 SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("spaceTimeView"));
     m_chart = new SpaceTimeChart(model, this);
-    m_side = new SpaceTimeSide(model, *m_chart, this);
+    m_side = new SpaceTimeSidePanel(model, *m_chart, this);
     m_status = makeLabel(this, QStringLiteral("spaceTimeStatus"), TypeRole::Tiny, "secondary");
     m_status->setContentsMargins(12, 2, 12, 4);
-    auto* told = new QWidget(this);
+    auto* content = new QWidget(this);
     auto* left = new QVBoxLayout;
     left->setSpacing(0);
     left->addWidget(m_chart, 1);
     left->addWidget(m_status);
-    auto* row = makeRow(told);
+    auto* row = makeRow(content);
     row->addLayout(left, 1);
     row->addWidget(m_side);
     m_stack = new QStackedWidget(this);
-    m_stack->addWidget(told);
-    m_stack->addWidget(makeEmpty());
+    m_stack->addWidget(content);
+    m_stack->addWidget(makeEmptyState());
     auto* column = makeColumn(this);
-    column->addWidget(makeBar());
+    column->addWidget(makeToolBar());
     column->addWidget(m_stack, 1);
-    m_later.setSingleShot(true);
-    connect(&m_later, &QTimer::timeout, this, &SpaceTimeView::askNow);
+    m_requestTimer.setSingleShot(true);
+    connect(&m_requestTimer, &QTimer::timeout, this, &SpaceTimeView::requestTrace);
     connect(&model, &LabModel::frameChanged, this, &SpaceTimeView::onFrame);
-    connect(&model, &LabModel::nodesChanged, this, &SpaceTimeView::fillSubjects);
+    connect(&model, &LabModel::nodesChanged, this, &SpaceTimeView::populateSubjects);
     connect(&model, &LabModel::selectionChanged, this, &SpaceTimeView::onSelection);
     connect(m_chart, &SpaceTimeChart::windowRequested, this, &SpaceTimeView::onWindow);
-    connect(m_chart, &SpaceTimeChart::presentRequested, this, &SpaceTimeView::toPresent);
+    connect(m_chart, &SpaceTimeChart::presentRequested, this, &SpaceTimeView::goToPresent);
     connect(m_chart, &SpaceTimeChart::digestChanged, this, &SpaceTimeView::onDigest);
-    connect(m_side, &SpaceTimeSide::doubtRequested, this, &SpaceTimeView::toDoubt);
-    followLanguage(*this, [this] { retranslate(); });
-    fillSubjects();
+    connect(m_side, &SpaceTimeSidePanel::lastSuspicionRequested, this,
+            &SpaceTimeView::goToLastSuspicion);
+    onLanguageChange(*this, [this] { retranslate(); });
+    populateSubjects();
 }
 
-QWidget* SpaceTimeView::makeBar() {
+QWidget* SpaceTimeView::makeToolBar() {
     QFrame* bar = makePanel(this, QStringLiteral("spaceTimeBar"), "bar");
-    fixHeight(*bar, kSpaceTimeBar);
-    m_about = makeLabel(bar, QStringLiteral("spaceTimeAbout"), TypeRole::Body, "secondary");
-    m_subjects = makeNodeChoice(bar, QStringLiteral("spaceTimeSubject"));
-    m_about->setBuddy(m_subjects);
+    setScaledHeight(*bar, kSpaceTimeBar);
+    m_subjectLabel = makeLabel(bar, QStringLiteral("spaceTimeAbout"), TypeRole::Body, "secondary");
+    m_subjects = makeNodeComboBox(bar, QStringLiteral("spaceTimeSubject"));
+    m_subjectLabel->setBuddy(m_subjects);
     m_lanes = new QComboBox(bar);
     m_lanes->setObjectName(QStringLiteral("spaceTimeLanes"));
     m_lanes->addItems({QString(), QString()});
@@ -89,12 +90,12 @@ QWidget* SpaceTimeView::makeBar() {
     for (const double seconds : kWindowSeconds) {
         m_windows->addItem(QString(), seconds);
     }
-    m_windows->setCurrentIndex(kUsualWindow);
+    m_windows->setCurrentIndex(kDefaultWindowIndex);
     m_present = makeIconButton(bar, QStringLiteral("spaceTimePresent"), QStringLiteral("step"));
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 4, 12, 4);
     row->setSpacing(8);
-    row->addWidget(m_about);
+    row->addWidget(m_subjectLabel);
     row->addWidget(m_subjects);
     row->addWidget(m_lanes);
     row->addWidget(m_windows);
@@ -102,27 +103,27 @@ QWidget* SpaceTimeView::makeBar() {
     row->addSpacing(4);
     auto* filter = new SpaceTimeFilter(bar);
     row->addWidget(filter);
-    connect(filter, &SpaceTimeFilter::shownChanged, m_chart, &SpaceTimeChart::setShown);
+    connect(filter, &SpaceTimeFilter::visibilityChanged, m_chart, &SpaceTimeChart::setStyleVisible);
     row->addStretch(1);
     connect(m_subjects, &QComboBox::activated, this, &SpaceTimeView::chooseSubject);
     connect(m_windows, &QComboBox::activated, this, &SpaceTimeView::chooseWindow);
-    connect(m_present, &QToolButton::clicked, this, &SpaceTimeView::toPresent);
+    connect(m_present, &QToolButton::clicked, this, &SpaceTimeView::goToPresent);
     connect(m_lanes, &QComboBox::activated, m_chart,
-            [this](int choice) { m_chart->setLanes(static_cast<LaneChoice>(choice)); });
+            [this](int choice) { m_chart->setLanes(static_cast<LaneFilter>(choice)); });
     return bar;
 }
 
-QWidget* SpaceTimeView::makeEmpty() {
+QWidget* SpaceTimeView::makeEmptyState() {
     const EmptyPage empty = makeEmptyPage(this, QStringLiteral("spaceTime"),
                                           QStringLiteral("spaceTimeRun"), QStringLiteral("run"));
-    m_empty = empty.why;
-    m_run = empty.way;
-    connect(m_run, &QPushButton::clicked, this, [this] { m_model.request(sim::GoOn{}); });
+    m_empty = empty.message;
+    m_run = empty.button;
+    connect(m_run, &QPushButton::clicked, this, [this] { m_model.request(sim::ResumePlayback{}); });
     return empty.page;
 }
 
-void SpaceTimeView::fillSubjects() {
-    const QSignalBlocker quiet(m_subjects);
+void SpaceTimeView::populateSubjects() {
+    const QSignalBlocker blocker(m_subjects);
     m_subjects->clear();
     for (const sim::LabNode& node : m_model.frame().nodes) {
         m_subjects->addItem(m_model.nodeName(node.id), node.id);
@@ -136,21 +137,21 @@ void SpaceTimeView::fillSubjects() {
 
 /// The selected node; with none, whom somebody doubted last.
 void SpaceTimeView::onSelection() {
-    sim::HostId wanted = m_model.current();
-    if (wanted == sim::kNoHost && m_subject == sim::kNoHost && m_model.hasNodes()) {
-        wanted = 1;
+    sim::HostId target = m_model.current();
+    if (target == sim::kNoHost && m_subject == sim::kNoHost && m_model.hasNodes()) {
+        target = 1;
         if (const auto& marks = m_model.frame().marks) {
-            const auto doubt = std::find_if(
+            const auto suspicion = std::find_if(
                 marks->rbegin(), marks->rend(),
                 [](const sim::Mark& mark) { return mark.kind == sim::MarkKind::Suspected; });
-            wanted = doubt == marks->rend() ? wanted : doubt->host;
+            target = suspicion == marks->rend() ? target : suspicion->host;
         }
     }
-    if (wanted != sim::kNoHost && wanted != m_subject) {
-        m_subject = wanted;
-        ask();
+    if (target != sim::kNoHost && target != m_subject) {
+        m_subject = target;
+        scheduleTraceRequest();
     }
-    const QSignalBlocker quiet(m_subjects);
+    const QSignalBlocker blocker(m_subjects);
     m_subjects->setCurrentIndex(m_subjects->findData(m_subject));
 }
 
@@ -159,38 +160,39 @@ void SpaceTimeView::chooseSubject(int row) {
 }
 
 void SpaceTimeView::chooseWindow(int row) {
-    const base::Instant middle = begin() + m_width / 2;
-    m_width = ofSeconds(m_windows->itemData(row).toDouble());
+    const base::Instant middle = windowStart() + m_width / 2;
+    m_width = secondsToDuration(m_windows->itemData(row).toDouble());
     m_from = middle.time_since_epoch() < m_width / 2 ? base::Instant{} : middle - m_width / 2;
-    m_chart->setWindow(begin(), m_width);
-    ask();
+    m_chart->setWindow(windowStart(), m_width);
+    scheduleTraceRequest();
 }
 
-base::Instant SpaceTimeView::begin() const {
+base::Instant SpaceTimeView::windowStart() const {
     const base::Instant now = m_model.frame().now;
-    const base::Duration past = partOf(m_width, kPast);
-    if (!m_follows) {
+    const base::Duration past = scaleDuration(m_width, kPastFraction);
+    if (!m_following) {
         return m_from;
     }
     return now.time_since_epoch() < past ? base::Instant{} : now - past;
 }
 
 void SpaceTimeView::onWindow(base::Instant from, base::Duration width) {
-    m_follows = false;
+    m_following = false;
     m_from = from;
     m_width = width;
-    ask();
+    scheduleTraceRequest();
 }
 
-void SpaceTimeView::toPresent() {
-    m_follows = true;
-    m_chart->setWindow(begin(), m_width);
-    ask();
+void SpaceTimeView::goToPresent() {
+    m_following = true;
+    m_chart->setWindow(windowStart(), m_width);
+    scheduleTraceRequest();
 }
 
-void SpaceTimeView::toDoubt() {
-    if (const auto doubt = m_side->lastDoubt()) {
-        onWindow(doubt->time_since_epoch() < m_width / 2 ? base::Instant{} : *doubt - m_width / 2,
+void SpaceTimeView::goToLastSuspicion() {
+    if (const auto suspicion = m_side->lastSuspicionTime()) {
+        onWindow(suspicion->time_since_epoch() < m_width / 2 ? base::Instant{}
+                                                             : *suspicion - m_width / 2,
                  m_width);
         m_chart->setWindow(m_from, m_width);
     }
@@ -198,33 +200,35 @@ void SpaceTimeView::toDoubt() {
 
 bool SpaceTimeView::isOutdated() const {
     const sim::LabFrame& frame = m_model.frame();
-    const base::Duration gone =
-        frame.now > m_askedAt ? frame.now - m_askedAt : m_askedAt - frame.now;
-    return frame.branch != m_askedBranch || (m_follows && gone > m_width * kMoved);
+    const base::Duration elapsed =
+        frame.now > m_requestedAt ? frame.now - m_requestedAt : m_requestedAt - frame.now;
+    return frame.branch != m_requestedBranch ||
+           (m_following && elapsed > m_width * kRefreshThreshold);
 }
 
-void SpaceTimeView::ask() {
+void SpaceTimeView::scheduleTraceRequest() {
     showStatus();
-    if (!isVisible() || m_later.isActive()) {
+    if (!isVisible() || m_requestTimer.isActive()) {
         return;
     }
-    const qint64 rested = m_rest.isValid() ? m_rest.elapsed() : kAskInterval;
-    if (rested >= kAskInterval) {
-        askNow();
+    const qint64 elapsedMs =
+        m_sinceRequest.isValid() ? m_sinceRequest.elapsed() : kMinRequestIntervalMs;
+    if (elapsedMs >= kMinRequestIntervalMs) {
+        requestTrace();
     } else {
-        m_later.start(static_cast<int>(kAskInterval - rested));
+        m_requestTimer.start(static_cast<int>(kMinRequestIntervalMs - elapsedMs));
     }
 }
 
-void SpaceTimeView::askNow() {
+void SpaceTimeView::requestTrace() {
     const sim::LabFrame& frame = m_model.frame();
     if (!isVisible() || m_subject == sim::kNoHost || frame.live) {
         return;
     }
-    m_rest.restart();
-    m_askedAt = frame.now;
-    m_askedBranch = frame.branch;
-    m_model.request(sim::TellTrace{begin(), begin() + m_width, m_subject});
+    m_sinceRequest.restart();
+    m_requestedAt = frame.now;
+    m_requestedBranch = frame.branch;
+    m_model.request(sim::StartTrace{windowStart(), windowStart() + m_width, m_subject});
 }
 
 void SpaceTimeView::onFrame() {
@@ -232,24 +236,24 @@ void SpaceTimeView::onFrame() {
         return;
     }
     const sim::LabFrame& frame = m_model.frame();
-    showEmpty();
-    if (frame.trace != nullptr && frame.trace != m_seen) {
-        m_seen = frame.trace;
-        take(m_seen);
+    updateEmptyState();
+    if (frame.trace != nullptr && frame.trace != m_lastTrace) {
+        m_lastTrace = frame.trace;
+        applyTrace(m_lastTrace);
     }
     m_side->onFrame();
     if (isOutdated()) {
-        ask();
+        scheduleTraceRequest();
     }
 }
 
-void SpaceTimeView::take(const std::shared_ptr<const sim::MessageTrace>& trace) {
+void SpaceTimeView::applyTrace(const std::shared_ptr<const sim::MessageTrace>& trace) {
     if (trace->window.subject == m_subject && !trace->progress) {
-        if (m_follows) {
+        if (m_following) {
             m_chart->setWindow(trace->window.from, trace->window.to - trace->window.from);
         }
         m_chart->setTrace(trace);
-        showEmpty();
+        updateEmptyState();
     }
     showStatus();
 }
@@ -260,37 +264,38 @@ void SpaceTimeView::onDigest() {
     showStatus();
 }
 
-void SpaceTimeView::showEmpty() {
+void SpaceTimeView::updateEmptyState() {
     const sim::LabFrame& frame = m_model.frame();
-    const bool nothing = frame.live || frame.nodes.empty() || frame.end == base::Instant{};
-    const bool untold = m_chart->trace().window.subject == sim::kNoHost;
-    m_stack->setCurrentIndex(nothing || untold ? 1 : 0);
-    m_run->setVisible(nothing && !frame.live && !frame.nodes.empty());
+    const bool noRun = frame.live || frame.nodes.empty() || frame.end == base::Instant{};
+    const bool noTrace = m_chart->trace().window.subject == sim::kNoHost;
+    m_stack->setCurrentIndex(noRun || noTrace ? 1 : 0);
+    m_run->setVisible(noRun && !frame.live && !frame.nodes.empty());
     m_empty->setText(frame.live ? tr("A diagram is told by running a simulation again, which real "
                                      "sockets cannot do. The map shows what is happening now.")
                      : frame.nodes.empty() ? tr("The cluster is being made.")
-                     : !nothing
+                     : !noRun
                          ? tr("The run is gone through again for what was said and believed.")
                          : tr("Nothing has happened yet. Let the simulation run, and every message "
                               "and every change of belief is drawn here."));
 }
 
 void SpaceTimeView::showStatus() {
-    const sim::MessageTrace& told = m_chart->trace();
-    QStringList words{tr("%1 shown").arg(TimeText::span(m_width))};
-    if (m_seen != nullptr && m_seen->progress) {
-        words << tr("running again, %1 %").arg(qRound(*m_seen->progress * 100));
+    const sim::MessageTrace& content = m_chart->trace();
+    QStringList parts{tr("%1 shown").arg(TimeText::formatDuration(m_width))};
+    if (m_lastTrace != nullptr && m_lastTrace->progress) {
+        parts << tr("running again, %1 %").arg(qRound(*m_lastTrace->progress * 100));
     }
-    words << tr("%n message(s)", nullptr, static_cast<int>(told.messages.size()));
-    if (told.messagesLeftOut > 0) {
-        words << tr("%n more had no room", nullptr, static_cast<int>(told.messagesLeftOut));
+    parts << tr("%n message(s)", nullptr, static_cast<int>(content.messages.size()));
+    if (content.omittedMessages > 0) {
+        parts << tr("%n more had no room", nullptr, static_cast<int>(content.omittedMessages));
     }
-    if (const std::size_t others = m_chart->digest().arrowsLeftOut; others > 0) {
-        words << tr("%n of them not drawn, for clearness", nullptr, static_cast<int>(others));
+    if (const std::size_t omitted = m_chart->digest().omittedArrows; omitted > 0) {
+        parts << tr("%n of them not drawn, for clearness", nullptr, static_cast<int>(omitted));
     }
-    m_status->setText(words.join(QStringLiteral("  ·  ")));
-    m_present->setEnabled(!m_follows);
-    m_present->setToolTip(m_follows ? tr("This is the present") : tr("Back to the present (Home)"));
+    m_status->setText(parts.join(QStringLiteral("  ·  ")));
+    m_present->setEnabled(!m_following);
+    m_present->setToolTip(m_following ? tr("This is the present")
+                                      : tr("Back to the present (Home)"));
     const double seconds = base::toSeconds(m_width);
     const auto usual = std::find(kWindowSeconds.begin(), kWindowSeconds.end(), seconds);
     m_windows->setPlaceholderText(tr("%1 s").arg(QLocale().toString(seconds, 'g', 3)));
@@ -300,35 +305,36 @@ void SpaceTimeView::showStatus() {
 
 void SpaceTimeView::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    m_chart->setWindow(begin(), m_width);
+    m_chart->setWindow(windowStart(), m_width);
     onSelection();
     onFrame();
-    ask();
+    scheduleTraceRequest();
 }
 
 void SpaceTimeView::hideEvent(QHideEvent* event) {
     QWidget::hideEvent(event);
-    m_later.stop();
-    m_seen = nullptr;
+    m_requestTimer.stop();
+    m_lastTrace = nullptr;
     if (m_model.hasNodes() && !m_model.frame().live) {
-        m_model.request(sim::StopTelling{});
+        m_model.request(sim::StopTrace{});
     }
 }
 
 void SpaceTimeView::retranslateLanes() {
-    const TraceDigest& digest = m_chart->digest();
+    const TraceLayout& digest = m_chart->digest();
     const QLocale locale;
-    const bool all = m_chart->lanes() == LaneChoice::All;
-    const auto shown = static_cast<int>(digest.lanes.size());
+    const bool all = m_chart->lanes() == LaneFilter::All;
+    const auto laneCount = static_cast<int>(digest.lanes.size());
     m_lanes->setItemText(
-        0, all ? tr("Those that took part")
-               : tr("%1 of %2 lanes").arg(locale.toString(shown), locale.toString(digest.hosts)));
+        0,
+        all ? tr("Those that took part")
+            : tr("%1 of %2 lanes").arg(locale.toString(laneCount), locale.toString(digest.hosts)));
     m_lanes->setItemText(1, tr("All %1 lanes").arg(locale.toString(digest.hosts)));
 }
 
 void SpaceTimeView::retranslate() {
     setAccessibleName(tr("Space-time"));
-    m_about->setText(tr("Belief about"));
+    m_subjectLabel->setText(tr("Belief about"));
     m_subjects->setAccessibleName(tr("About whom beliefs are shown"));
     m_lanes->setAccessibleName(tr("Which nodes have a lane"));
     m_windows->setAccessibleName(tr("How much time is shown"));
@@ -341,7 +347,7 @@ void SpaceTimeView::retranslate() {
     m_run->setText(tr("Run"));
     m_run->setAccessibleName(m_run->text());
     retranslateLanes();
-    showEmpty();
+    updateEmptyState();
     showStatus();
 }
 

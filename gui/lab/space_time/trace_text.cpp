@@ -14,62 +14,63 @@ namespace swimscope::gui {
 
 namespace {
 
-QString traceWord(const sim::TraceMessage& message) {
-    const QString word = messageWord(lookOf(message.kind));
-    return message.probe == 0 ? word
-                              : QStringLiteral("%1 %2").arg(word, QString::number(message.probe));
+QString traceMessageName(const sim::TraceMessage& message) {
+    const QString name = messageStyleName(messageStyle(message.kind));
+    return message.probeSeqNo == 0
+               ? name
+               : QStringLiteral("%1 %2").arg(name, QString::number(message.probeSeqNo));
 }
 
 }  // namespace
 
-QString TraceText::note(const LabModel& model, const sim::MessageTrace& trace,
-                        const TraceNote& note) {
+QString TraceText::formatNote(const LabModel& model, const sim::MessageTrace& trace,
+                              const TraceAnnotation& note) {
     const QString subject = model.nodeName(trace.window.subject);
     switch (note.kind) {
-        case TraceNote::Kind::LostProbe:
-            return tr("%1, lost").arg(traceWord(trace.messages[note.message]));
-        case TraceNote::Kind::Suspects:
+        case TraceAnnotation::Kind::LostProbe:
+            return tr("%1, lost").arg(traceMessageName(trace.messages[note.message]));
+        case TraceAnnotation::Kind::Suspects:
             return tr("suspects %1").arg(subject);
-        case TraceNote::Kind::Dies:
+        case TraceAnnotation::Kind::Dies:
             return tr("holds %1 for dead").arg(subject);
-        case TraceNote::Kind::Leaves:
+        case TraceAnnotation::Kind::Leaves:
             return tr("knows that %1 left").arg(subject);
-        case TraceNote::Kind::Refutes:
+        case TraceAnnotation::Kind::Refutes:
             return tr("refutes, incarnation %1").arg(note.number);
-        case TraceNote::Kind::Truth:
+        case TraceAnnotation::Kind::ActualState:
             break;
     }
-    return MapText::truth(note.truth);
+    return MapText::actualState(note.actualState);
 }
 
-QString TraceText::step(const LabModel& model, const sim::TraceMessage& message) {
-    const QString way = QStringLiteral("%1 \u2192 %2")
-                            .arg(model.nodeName(message.from), model.nodeName(message.to));
-    return message.lost ? tr("%1, %2, lost").arg(way, traceWord(message))
-                        : QStringLiteral("%1, %2").arg(way, traceWord(message));
+QString TraceText::formatStep(const LabModel& model, const sim::TraceMessage& message) {
+    const QString route = QStringLiteral("%1 \u2192 %2")
+                              .arg(model.nodeName(message.from), model.nodeName(message.to));
+    return message.lost ? tr("%1, %2, lost").arg(route, traceMessageName(message))
+                        : QStringLiteral("%1, %2").arg(route, traceMessageName(message));
 }
 
-QString TraceText::says(const LabModel& model, sim::HostId subject,
-                        const sim::TraceMessage& message) {
-    return message.says
+QString TraceText::formatPayload(const LabModel& model, sim::HostId subject,
+                                 const sim::TraceMessage& message) {
+    return message.update
                ? tr("%1 is %2, incarnation %3")
-                     .arg(model.nodeName(subject), TextFormat::stateWord(message.says->state),
-                          QString::number(message.says->incarnation))
+                     .arg(model.nodeName(subject), TextFormat::stateLabel(message.update->state),
+                          QString::number(message.update->incarnation))
                : QString();
 }
 
-QString TraceText::message(const LabModel& model, sim::HostId subject,
-                           const sim::TraceMessage& message) {
-    QStringList lines{step(model, message)};
-    if (const QString said = says(model, subject, message); !said.isEmpty()) {
-        lines << tr("It says: %1").arg(said);
+QString TraceText::formatToolTip(const LabModel& model, sim::HostId subject,
+                                 const sim::TraceMessage& message) {
+    QStringList lines{formatStep(model, message)};
+    if (const QString payload = formatPayload(model, subject, message); !payload.isEmpty()) {
+        lines << tr("It says: %1").arg(payload);
     }
-    lines << tr("sent at %1").arg(TimeText::exact(message.sent));
+    lines << tr("sent at %1").arg(TimeText::formatTime(message.sent));
     if (message.lost) {
         lines << tr("never arrived");
     } else if (message.arrival) {
         lines << tr("arrives at %1, after %2 ms")
-                     .arg(TimeText::exact(*message.arrival),
+                     .arg(TimeText::formatTime(*message.arrival),
                           QLocale().toString(base::toMilliseconds(*message.arrival - message.sent),
                                              'f', 1));
     }
@@ -77,41 +78,45 @@ QString TraceText::message(const LabModel& model, sim::HostId subject,
     return lines.join(QLatin1Char('\n'));
 }
 
-QString TraceText::lane(const LabModel& model, const TraceLane& lane) {
-    constexpr std::size_t kMostSaid = 12;
-    QStringList words;
+QString TraceText::formatLane(const LabModel& model, const TraceLane& lane) {
+    constexpr std::size_t kMaxSpans = 12;
+    QStringList parts;
     std::optional<std::optional<swim::State>> before;
-    for (std::size_t i = 0; i < lane.beliefs.size() && i < kMostSaid; ++i) {
-        const BeliefSpan& span = lane.beliefs[i];
+    for (std::size_t i = 0; i < lane.reportedStates.size() && i < kMaxSpans; ++i) {
+        const ReportedStateSpan& span = lane.reportedStates[i];
         if (before == span.state) {
             continue;
         }
-        const QString word = span.state ? TextFormat::stateWord(*span.state) : tr("unknown");
-        words << (before ? tr("%1 from %2").arg(word, TimeText::exact(span.from)) : word);
+        const QString name = span.state ? TextFormat::stateLabel(*span.state) : tr("unknown");
+        parts << (before ? tr("%1 from %2").arg(name, TimeText::formatTime(span.from)) : name);
         before = span.state;
     }
-    for (const TruthSpan& span : lane.truths) {
-        if (span.truth != sim::LabTruth::Running && words.size() < 2 * int(kMostSaid)) {
-            words << tr("truly %1 from %2")
-                         .arg(MapText::truth(span.truth), TimeText::exact(span.from));
+    for (const ActualStateSpan& span : lane.actualStates) {
+        if (span.actualState != sim::HostStatus::Running && parts.size() < 2 * int(kMaxSpans)) {
+            parts << tr("truly %1 from %2")
+                         .arg(MapText::actualState(span.actualState),
+                              TimeText::formatTime(span.from));
         }
     }
-    return tr("%1: %2").arg(model.nodeName(lane.host), TextFormat::list(words));
+    return tr("%1: %2").arg(model.nodeName(lane.host), TextFormat::list(parts));
 }
 
-QString TraceText::summary(const LabModel& model, const sim::MessageTrace& trace,
-                           const TraceDigest& digest) {
+QString TraceText::formatSummary(const LabModel& model, const sim::MessageTrace& trace,
+                                 const TraceLayout& digest) {
     const QString subject = model.nodeName(trace.window.subject);
-    const auto most = std::max_element(digest.doubts.begin(), digest.doubts.end(),
-                                       [](const DoubtCount& a, const DoubtCount& b) {
-                                           return a.suspect + a.dead < b.suspect + b.dead;
-                                       });
-    const int doubters = most == digest.doubts.end() ? 0 : most->suspect + most->dead;
-    const auto has = [&digest](TraceNote::Kind kind) {
-        return std::find_if(digest.notes.begin(), digest.notes.end(),
-                            [kind](const TraceNote& note) { return note.kind == kind; });
+    const auto maximum =
+        std::max_element(digest.suspicionCounts.begin(), digest.suspicionCounts.end(),
+                         [](const SuspicionCount& a, const SuspicionCount& b) {
+                             return a.suspect + a.dead < b.suspect + b.dead;
+                         });
+    const int suspecters =
+        maximum == digest.suspicionCounts.end() ? 0 : maximum->suspect + maximum->dead;
+    const auto has = [&digest](TraceAnnotation::Kind kind) {
+        return std::find_if(digest.annotations.begin(), digest.annotations.end(),
+                            [kind](const TraceAnnotation& note) { return note.kind == kind; });
     };
-    if (const auto refuted = has(TraceNote::Kind::Refutes); refuted != digest.notes.end()) {
+    if (const auto refuted = has(TraceAnnotation::Kind::Refutes);
+        refuted != digest.annotations.end()) {
         return tr("%1 is suspected and refutes it with incarnation %2.")
             .arg(subject)
             .arg(refuted->number);
@@ -119,13 +124,13 @@ QString TraceText::summary(const LabModel& model, const sim::MessageTrace& trace
     if (digest.probe) {
         return tr("%1 probes %2: no answer by any road in %3.")
             .arg(model.nodeName(digest.probe->prober), subject,
-                 TimeText::span(digest.probe->to - digest.probe->from));
+                 TimeText::formatDuration(digest.probe->to - digest.probe->from));
     }
-    if (doubters > 0 && most->suspect == 0) {
-        return tr("%n node(s) hold %1 for dead here.", nullptr, doubters).arg(subject);
+    if (suspecters > 0 && maximum->suspect == 0) {
+        return tr("%n node(s) hold %1 for dead here.", nullptr, suspecters).arg(subject);
     }
-    if (doubters > 0) {
-        return tr("Up to %n node(s) doubt %1 here.", nullptr, doubters).arg(subject);
+    if (suspecters > 0) {
+        return tr("Up to %n node(s) doubt %1 here.", nullptr, suspecters).arg(subject);
     }
     return tr("Nobody doubts %1 here.").arg(subject);
 }

@@ -15,21 +15,21 @@ class TraceText {
 
 public:
     /// "ping 88, lost", "suspects n-07", "refutes, incarnation 2"
-    static QString note(const LabModel& model, const sim::MessageTrace& trace,
-                        const TraceNote& note);
+    static QString formatNote(const LabModel& model, const sim::MessageTrace& trace,
+                              const TraceAnnotation& note);
     /// "n-12 → n-07, ping 88, lost"
-    static QString step(const LabModel& model, const sim::TraceMessage& message);
+    static QString formatStep(const LabModel& model, const sim::TraceMessage& message);
     /// What a message says of the subject; empty when it says nothing.
-    static QString says(const LabModel& model, sim::HostId subject,
-                        const sim::TraceMessage& message);
+    static QString formatPayload(const LabModel& model, sim::HostId subject,
+                                 const sim::TraceMessage& message);
     /// Lines of a tool tip.
-    static QString message(const LabModel& model, sim::HostId subject,
-                           const sim::TraceMessage& message);
+    static QString formatToolTip(const LabModel& model, sim::HostId subject,
+                                 const sim::TraceMessage& message);
     /// "n-12: alive, suspect from 11.900 s, alive from 13.020 s"
-    static QString lane(const LabModel& model, const TraceLane& lane);
+    static QString formatLane(const LabModel& model, const TraceLane& lane);
     /// The window in one sentence.
-    static QString summary(const LabModel& model, const sim::MessageTrace& trace,
-                           const TraceDigest& digest);
+    static QString formatSummary(const LabModel& model, const sim::MessageTrace& trace,
+                                 const TraceLayout& digest);
 };
 
 }  // namespace swimscope::gui

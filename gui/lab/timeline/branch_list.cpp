@@ -24,28 +24,28 @@ namespace {
 
 constexpr int kBranchRole = Qt::UserRole;
 constexpr int kListWidth = 560;
-constexpr int kMostRows = 12;
-constexpr int kInterventionsTold = 4;
-enum Column { Name, Fork, End, Interventions, ColumnCount };
+constexpr int kMaxRows = 12;
+constexpr int kMaxActionsListed = 4;
+enum Column { Name, Fork, End, Actions, ColumnCount };
 
 /// What was done on this branch itself; what led to it stands at its parents.
-QString ownInterventions(const LabModel& model, const sim::LabBranch& branch) {
+QString formatBranchActions(const LabModel& model, const sim::LabBranch& branch) {
     QStringList lines;
-    int left = 0;
-    for (const sim::PlacedIntervention& placed : branch.interventions) {
-        if (placed.place.at < branch.fork) {
+    int omitted = 0;
+    for (const sim::RecordedAction& placed : branch.actions) {
+        if (placed.position.at < branch.fork) {
             continue;
         }
-        if (lines.size() < kInterventionsTold) {
-            lines << FaultWords::intervention(model, placed.intervention);
+        if (lines.size() < kMaxActionsListed) {
+            lines << FaultFormatter::formatAction(model, placed.action);
         } else {
-            ++left;
+            ++omitted;
         }
     }
-    if (left > 0) {
-        lines << BranchList::tr("and %n more", nullptr, left);
+    if (omitted > 0) {
+        lines << BranchList::tr("and %n more", nullptr, omitted);
     }
-    return lines.join(FaultWords::tr("; "));
+    return lines.join(FaultFormatter::tr("; "));
 }
 
 }  // namespace
@@ -73,7 +73,7 @@ BranchList::BranchList(LabModel& model, QWidget* parent)
     connect(m_tree, &QTreeWidget::itemActivated, this, &BranchList::switchTo);
     connect(m_tree, &QTreeWidget::itemChanged, this, &BranchList::rename);
     connect(&model, &LabModel::frameChanged, this, &BranchList::onFrame);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
 void BranchList::popUp(const QWidget& owner) {
@@ -81,7 +81,7 @@ void BranchList::popUp(const QWidget& owner) {
     const int rows = std::clamp(m_model.frame().branches != nullptr
                                     ? static_cast<int>(m_model.frame().branches->size())
                                     : 1,
-                                2, kMostRows);
+                                2, kMaxRows);
     const int row = std::max(scaled(26), m_tree->sizeHintForRow(0));
     m_tree->setFixedHeight(m_tree->header()->sizeHint().height() + rows * row + 4);
     resize(scaled(kListWidth), 0);
@@ -99,19 +99,20 @@ void BranchList::popUp(const QWidget& owner) {
 
 void BranchList::showEvent(QShowEvent* event) {
     QFrame::showEvent(event);
-    refill();
+    rebuild();
 }
 
 void BranchList::onFrame() {
     const sim::LabFrame& frame = m_model.frame();
     // A list that changes below its editor would take the half-written name away.
     const bool editing = m_tree->findChild<QLineEdit*>() != nullptr;
-    if (isVisible() && !editing && (frame.branches != m_shown || frame.branch != m_present)) {
-        refill();
+    if (isVisible() && !editing &&
+        (frame.branches != m_branches || frame.branch != m_currentBranch)) {
+        rebuild();
     }
 }
 
-QTreeWidgetItem* BranchList::itemOf(sim::BranchId branch) const {
+QTreeWidgetItem* BranchList::findItem(sim::BranchId branch) const {
     for (QTreeWidgetItemIterator at(m_tree); *at != nullptr; ++at) {
         if ((*at)->data(Name, kBranchRole).toUInt() == branch) {
             return *at;
@@ -121,52 +122,53 @@ QTreeWidgetItem* BranchList::itemOf(sim::BranchId branch) const {
 }
 
 /// Names that nobody gave are made of what was done; a person's own stay as they are.
-QString BranchList::nameOf(const sim::LabBranch& branch) {
-    static const QRegularExpression made(QStringLiteral("^(without )?(.+) at ([0-9.]+) s$"));
+QString BranchList::displayName(const sim::LabBranch& branch) {
+    static const QRegularExpression generatedName(
+        QStringLiteral("^(without )?(.+) at ([0-9.]+) s$"));
     QString name = QString::fromStdString(branch.name);
     if (name == QLatin1String("main")) {
         return tr("main");
     }
-    const auto parts = made.match(name);
+    const auto parts = generatedName.match(name);
     if (!parts.hasMatch()) {
         return name;
     }
-    const auto intervention = sim::readIntervention(parts.captured(2).toStdString());
+    const auto action = sim::readAction(parts.captured(2).toStdString());
     const QString done =
-        intervention ? FaultWords::intervention(m_model, *intervention) : parts.captured(2);
+        action ? FaultFormatter::formatAction(m_model, *action) : parts.captured(2);
     return parts.captured(1).isEmpty() ? tr("%1 at %2 s").arg(done, parts.captured(3))
                                        : tr("without: %1 at %2 s").arg(done, parts.captured(3));
 }
 
-QTreeWidgetItem* BranchList::add(const sim::LabBranch& branch) {
-    QTreeWidgetItem* parent = itemOf(branch.parent);
+QTreeWidgetItem* BranchList::addItem(const sim::LabBranch& branch) {
+    QTreeWidgetItem* parent = findItem(branch.parent);
     auto* item = parent != nullptr ? new QTreeWidgetItem(parent) : new QTreeWidgetItem(m_tree);
     item->setData(Name, kBranchRole, branch.id);
-    item->setText(Name, nameOf(branch));
+    item->setText(Name, displayName(branch));
     item->setToolTip(Name, TextFormat::toolTip(item->text(Name)));
-    item->setText(Fork, parent != nullptr ? TextFormat::none() : QString());
+    item->setText(Fork, parent != nullptr ? TextFormat::placeholder() : QString());
     if (parent != nullptr) {
-        item->setText(Fork, TimeText::exact(branch.fork));
+        item->setText(Fork, TimeText::formatTime(branch.fork));
     }
-    item->setText(End, TimeText::exact(branch.end));
-    item->setText(Interventions, ownInterventions(m_model, branch));
-    item->setToolTip(Interventions, TextFormat::toolTip(item->text(Interventions)));
+    item->setText(End, TimeText::formatTime(branch.end));
+    item->setText(Actions, formatBranchActions(m_model, branch));
+    item->setToolTip(Actions, TextFormat::toolTip(item->text(Actions)));
     item->setFlags(item->flags() | Qt::ItemIsEditable);
     return item;
 }
 
-void BranchList::refill() {
+void BranchList::rebuild() {
     const sim::LabFrame& frame = m_model.frame();
-    const QSignalBlocker quiet(m_tree);
-    m_shown = frame.branches;
-    m_present = frame.branch;
+    const QSignalBlocker blocker(m_tree);
+    m_branches = frame.branches;
+    m_currentBranch = frame.branch;
     m_tree->clear();
-    if (m_shown == nullptr) {
+    if (m_branches == nullptr) {
         return;
     }
-    for (const sim::LabBranch& branch : *m_shown) {
-        QTreeWidgetItem* item = add(branch);
-        if (branch.id != m_present) {
+    for (const sim::LabBranch& branch : *m_branches) {
+        QTreeWidgetItem* item = addItem(branch);
+        if (branch.id != m_currentBranch) {
             continue;
         }
         QFont bold = m_tree->font();
@@ -206,7 +208,7 @@ void BranchList::retranslate() {
     head->resizeSection(End, scaled(90));
     m_hint->setText(tr("A click goes to a branch, F2 renames it."));
     if (isVisible()) {
-        refill();
+        rebuild();
     }
 }
 

@@ -29,10 +29,10 @@ protected:
 
 private:
     void onFrame();
-    void refill();
-    QString nameOf(const sim::LabBranch& branch);
-    QTreeWidgetItem* add(const sim::LabBranch& branch);
-    QTreeWidgetItem* itemOf(sim::BranchId branch) const;
+    void rebuild();
+    QString displayName(const sim::LabBranch& branch);
+    QTreeWidgetItem* addItem(const sim::LabBranch& branch);
+    QTreeWidgetItem* findItem(sim::BranchId branch) const;
     void switchTo(QTreeWidgetItem* item);
     void rename(QTreeWidgetItem* item, int column);
     void retranslate();
@@ -40,8 +40,8 @@ private:
     LabModel& m_model;
     QTreeWidget* m_tree;
     QLabel* m_hint;
-    std::shared_ptr<const std::vector<sim::LabBranch>> m_shown;
-    sim::BranchId m_present = sim::kNoBranch;
+    std::shared_ptr<const std::vector<sim::LabBranch>> m_branches;
+    sim::BranchId m_currentBranch = sim::kNoBranch;
 };
 
 }  // namespace swimscope::gui

@@ -24,7 +24,7 @@ void* TimeAccessible::interface_cast(QAccessible::InterfaceType type) {
 }
 
 QString TimeAccessible::text(QAccessible::Text what) const {
-    return what == QAccessible::Value ? TimeText::exact(slider().model().frame().now)
+    return what == QAccessible::Value ? TimeText::formatTime(slider().model().frame().now)
                                       : QAccessibleWidget::text(what);
 }
 

@@ -27,12 +27,12 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kBarHeight = 53;
-constexpr int kPatience = 150;
+constexpr int kProgressDelayMs = 150;
 /// Below it words drop out.
-constexpr int kRoomy = 1000;
+constexpr int kMinWidthForLabels = 1000;
 constexpr std::array kSpeeds{0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 50.0, 100.0};
 
-void offerWith(QWidget& widget, bool on, const QString& tip) {
+void setEnabledWithTip(QWidget& widget, bool on, const QString& tip) {
     widget.setEnabled(on);
     if (widget.toolTip() != tip) {
         widget.setToolTip(tip);
@@ -45,24 +45,24 @@ void offerWith(QWidget& widget, bool on, const QString& tip) {
 TimeBar::TimeBar(LabModel& model, QWidget* page) : QFrame(page), m_model(model), m_requests(model) {
     setObjectName(QStringLiteral("labTimeBar"));
     setProperty("panel", QStringLiteral("chrome"));
-    fixHeight(*this, kBarHeight);
-    makeMoves();
-    makeTime();
-    makeSpeed();
-    makeBranches();
-    place();
+    setScaledHeight(*this, kBarHeight);
+    makePlaybackControls();
+    makeClock();
+    makeSpeedControls();
+    makeBranchControls();
+    buildLayout();
     if (page != nullptr) {
         bindKeys(*page);
     }
     connect(&model, &LabModel::frameChanged, this, &TimeBar::onFrame);
-    followLanguage(*this, [this] { retranslate(); });
+    onLanguageChange(*this, [this] { retranslate(); });
 }
 
-void TimeBar::makeMoves() {
+void TimeBar::makePlaybackControls() {
     m_back = makeIconButton(this, QStringLiteral("labStepBack"), QStringLiteral("step-back"));
     m_run = makeButton(this, QStringLiteral("labRun"), "primary", QStringLiteral("run"));
     m_run->setFixedWidth(scaled(40));
-    m_forth = makeIconButton(this, QStringLiteral("labStepForth"), QStringLiteral("step"));
+    m_forward = makeIconButton(this, QStringLiteral("labStepForth"), QStringLiteral("step"));
     m_unit = new QComboBox(this);
     m_unit->setObjectName(QStringLiteral("labStepUnit"));
     for (const auto each : {TimeRequests::Unit::Event, TimeRequests::Unit::ProbePeriod,
@@ -70,9 +70,9 @@ void TimeBar::makeMoves() {
         m_unit->addItem(QString(), static_cast<int>(each));
     }
     m_slider = new TimeSlider(m_model, this);
-    connect(m_back, &QToolButton::clicked, this, [this] { m_requests.back(unit()); });
-    connect(m_run, &QPushButton::clicked, this, [this] { m_requests.toggle(); });
-    connect(m_forth, &QToolButton::clicked, this, [this] { m_requests.forth(unit()); });
+    connect(m_back, &QToolButton::clicked, this, [this] { m_requests.stepBack(unit()); });
+    connect(m_run, &QPushButton::clicked, this, [this] { m_requests.toggleRunning(); });
+    connect(m_forward, &QToolButton::clicked, this, [this] { m_requests.stepForward(unit()); });
     connect(m_unit, &QComboBox::currentIndexChanged, this, [this] { m_slider->setUnit(unit()); });
 }
 
@@ -80,7 +80,7 @@ TimeRequests::Unit TimeBar::unit() const {
     return static_cast<TimeRequests::Unit>(m_unit->currentData().toInt());
 }
 
-void TimeBar::makeTime() {
+void TimeBar::makeClock() {
     m_clock = new QStackedWidget(this);
     m_clock->setObjectName(QStringLiteral("labClock"));
     m_clock->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
@@ -99,41 +99,39 @@ void TimeBar::makeTime() {
     row->addWidget(m_cancel);
     m_clock->addWidget(m_time);
     m_clock->addWidget(seeking);
-    connect(&Zoom::instance(), &Zoom::changed, this, &TimeBar::fitWidth);
-    m_patience = new QTimer(this);
-    m_patience->setSingleShot(true);
-    m_patience->setInterval(kPatience);
-    connect(m_patience, &QTimer::timeout, this, [this] { m_clock->setCurrentIndex(1); });
+    connect(&Zoom::instance(), &Zoom::changed, this, &TimeBar::adaptToWidth);
+    m_progressDelay = new QTimer(this);
+    m_progressDelay->setSingleShot(true);
+    m_progressDelay->setInterval(kProgressDelayMs);
+    connect(m_progressDelay, &QTimer::timeout, this, [this] { m_clock->setCurrentIndex(1); });
     connect(m_cancel, &QToolButton::clicked, this, [this] { m_model.request(sim::CancelSeek{}); });
 }
 
-void TimeBar::makeSpeed() {
-    m_speedWord = makeLabel(this, QStringLiteral("labSpeedWord"), TypeRole::Body, "secondary");
+void TimeBar::makeSpeedControls() {
+    m_speedLabel = makeLabel(this, QStringLiteral("labSpeedWord"), TypeRole::Body, "secondary");
     m_speed = new QComboBox(this);
     m_speed->setObjectName(QStringLiteral("labSpeed"));
-    m_speedWord->setBuddy(m_speed);
+    m_speedLabel->setBuddy(m_speed);
     for (const double factor : kSpeeds) {
         m_speed->addItem(QString(), factor);
     }
-    m_reached = makeLabel(this, QStringLiteral("labReached"), TypeRole::Small, "warning");
-    m_reached->hide();
+    m_actualSpeed = makeLabel(this, QStringLiteral("labReached"), TypeRole::Small, "warning");
+    m_actualSpeed->hide();
     connect(m_speed, &QComboBox::activated, this,
             [this](int row) { m_model.request(sim::SetSpeed{m_speed->itemData(row).toDouble()}); });
 }
 
-void TimeBar::makeBranches() {
+void TimeBar::makeBranchControls() {
     m_undo = makeIconButton(this, QStringLiteral("labUndo"), QStringLiteral("undo"));
     m_redo = makeIconButton(this, QStringLiteral("labRedo"), QStringLiteral("redo"));
     m_branches = makeButton(this, QStringLiteral("labBranches"), "flat", QStringLiteral("branch"));
     m_list = new BranchList(m_model, this);
-    connect(m_undo, &QToolButton::clicked, this,
-            [this] { m_model.request(sim::UndoIntervention{}); });
-    connect(m_redo, &QToolButton::clicked, this,
-            [this] { m_model.request(sim::RedoIntervention{}); });
+    connect(m_undo, &QToolButton::clicked, this, [this] { m_model.request(sim::UndoAction{}); });
+    connect(m_redo, &QToolButton::clicked, this, [this] { m_model.request(sim::RedoAction{}); });
     connect(m_branches, &QPushButton::clicked, this, [this] { m_list->popUp(*m_branches); });
 }
 
-void TimeBar::place() {
+void TimeBar::buildLayout() {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(6);
@@ -142,13 +140,13 @@ void TimeBar::place() {
             row->addWidget(widget, 0, Qt::AlignVCenter);
         }
     };
-    add({m_back, m_run, m_forth, m_unit});
+    add({m_back, m_run, m_forward, m_unit});
     row->addSpacing(8);
     add({m_clock});
     row->addSpacing(4);
     row->addWidget(m_slider, 1);
     row->addSpacing(4);
-    add({m_speedWord, m_speed, m_reached});
+    add({m_speedLabel, m_speed, m_actualSpeed});
     row->addSpacing(6);
     add({m_undo, m_redo, m_branches});
 }
@@ -168,12 +166,12 @@ void TimeBar::onFrame() {
     showSeeking();
     showSpeed();
     showBranches();
-    offer();
+    updateEnabledState();
 }
 
 void TimeBar::showTime() {
     const sim::LabFrame& frame = m_model.frame();
-    m_time->setText(TimeText::exact(frame.now));
+    m_time->setText(TimeText::formatTime(frame.now));
     if (frame.running != m_showsPause) {
         m_showsPause = frame.running;
         m_run->setIcon(icon(m_showsPause ? QStringLiteral("pause") : QStringLiteral("run"),
@@ -182,15 +180,15 @@ void TimeBar::showTime() {
 }
 
 void TimeBar::showSeeking() {
-    const auto& seeking = m_model.frame().seeking;
+    const auto& seeking = m_model.frame().seekProgress;
     if (!seeking) {
-        m_patience->stop();
+        m_progressDelay->stop();
         m_clock->setCurrentIndex(0);
         return;
     }
     m_progress->setValue(static_cast<int>(100 * *seeking));
-    if (m_clock->currentIndex() == 0 && !m_patience->isActive()) {
-        m_patience->start();
+    if (m_clock->currentIndex() == 0 && !m_progressDelay->isActive()) {
+        m_progressDelay->start();
     }
 }
 
@@ -199,81 +197,82 @@ void TimeBar::showSpeed() {
     if (m_speed->currentData().toDouble() != frame.speed) {
         int row = m_speed->findData(frame.speed);
         if (row < 0) {
-            m_speed->addItem(TimeText::speed(frame.speed), frame.speed);
+            m_speed->addItem(TimeText::formatSpeed(frame.speed), frame.speed);
             row = m_speed->count() - 1;
         }
-        const QSignalBlocker quiet(m_speed);
+        const QSignalBlocker blocker(m_speed);
         m_speed->setCurrentIndex(row);
     }
-    if (!frame.reached) {
-        return m_reached->hide();
+    if (!frame.achievedSpeed) {
+        return m_actualSpeed->hide();
     }
     // Two figures are enough, and change less often than three.
-    const QString made = TimeText::speed(*frame.reached < 10 ? std::round(*frame.reached * 10) / 10
-                                                             : std::round(*frame.reached));
-    const bool roomy = width() >= scaled(kRoomy);
-    m_reached->setText(roomy ? tr("of %1, %2 reached").arg(TimeText::speed(frame.speed), made)
-                             : made);
-    m_reached->setToolTip(tr("This machine makes %2 of the %1 that were asked for.")
-                              .arg(TimeText::speed(frame.speed), made));
-    m_reached->show();
+    const QString actual =
+        TimeText::formatSpeed(*frame.achievedSpeed < 10 ? std::round(*frame.achievedSpeed * 10) / 10
+                                                        : std::round(*frame.achievedSpeed));
+    const bool isWide = width() >= scaled(kMinWidthForLabels);
+    m_actualSpeed->setText(
+        isWide ? tr("of %1, %2 reached").arg(TimeText::formatSpeed(frame.speed), actual) : actual);
+    m_actualSpeed->setToolTip(tr("This machine makes %2 of the %1 that were asked for.")
+                                  .arg(TimeText::formatSpeed(frame.speed), actual));
+    m_actualSpeed->show();
 }
 
 void TimeBar::showBranches() {
     const auto& branches = m_model.frame().branches;
     const int count = branches != nullptr ? static_cast<int>(branches->size()) : 0;
-    const QString text = m_roomy ? tr("%n branch(es)", nullptr, count) : QString::number(count);
+    const QString text = m_wide ? tr("%n branch(es)", nullptr, count) : QString::number(count);
     if (m_branches->text() != text) {
         m_branches->setText(text);
         m_branches->setAccessibleName(tr("%n branch(es)", nullptr, count));
     }
 }
 
-QString TimeBar::lastIntervention() const {
+QString TimeBar::lastActionText() const {
     const sim::LabFrame& frame = m_model.frame();
     if (frame.branches == nullptr || frame.branch == sim::kNoBranch ||
         frame.branch > frame.branches->size()) {
         return {};
     }
-    const auto& interventions = (*frame.branches)[frame.branch - 1].interventions;
-    for (auto intervention = interventions.rbegin(); intervention != interventions.rend();
-         ++intervention) {
-        if (intervention->place.at <= frame.now) {
-            return FaultWords::intervention(m_model, intervention->intervention);
+    const auto& labActions = (*frame.branches)[frame.branch - 1].actions;
+    for (auto action = labActions.rbegin(); action != labActions.rend(); ++action) {
+        if (action->position.at <= frame.now) {
+            return FaultFormatter::formatAction(m_model, action->action);
         }
     }
     return {};
 }
 
-void TimeBar::offer() {
+void TimeBar::updateEnabledState() {
     const sim::LabFrame& frame = m_model.frame();
     const QString live =
         frame.live ? tr("These are real sockets in wall time: nothing can be stopped, stepped, "
                         "taken back or undone.")
                    : QString();
     const auto tip = [&live](const QString& usual) { return live.isEmpty() ? usual : live; };
-    const bool here = !frame.live && m_model.hasNodes() && !m_model.over();
-    offerWith(*m_back, here && frame.steps > 0, tip(tr("Step back")));
-    offerWith(*m_run, here, tip(frame.running ? tr("Pause (Space)") : tr("Run (Space)")));
-    offerWith(*m_forth, here, tip(tr("Step")));
-    offerWith(*m_unit, here, tip(tr("What one step is")));
-    offerWith(*m_speed, here, tip(tr("Virtual seconds per second")));
-    offerWith(*m_branches, here, tip(tr("Every way this run has been made to go")));
-    const QString intervention = lastIntervention();
-    offerWith(*m_undo, here && frame.canUndo,
-              tip(intervention.isEmpty() || !frame.canUndo
-                      ? tr("Undo (Ctrl+Z): nothing has been done by hand")
-                      : tr("Undo \"%1\" (Ctrl+Z)").arg(intervention)));
-    offerWith(*m_redo, here && frame.canRedo,
-              tip(frame.canRedo ? tr("Redo (Ctrl+Shift+Z)")
-                                : tr("Redo (Ctrl+Shift+Z): nothing has been undone")));
-    m_slider->setEnabled(here);
+    const bool available = !frame.live && m_model.hasNodes() && !m_model.hasEnded();
+    setEnabledWithTip(*m_back, available && frame.steps > 0, tip(tr("Step back")));
+    setEnabledWithTip(*m_run, available,
+                      tip(frame.running ? tr("Pause (Space)") : tr("Run (Space)")));
+    setEnabledWithTip(*m_forward, available, tip(tr("Step")));
+    setEnabledWithTip(*m_unit, available, tip(tr("What one step is")));
+    setEnabledWithTip(*m_speed, available, tip(tr("Virtual seconds per second")));
+    setEnabledWithTip(*m_branches, available, tip(tr("Every way this run has been made to go")));
+    const QString action = lastActionText();
+    setEnabledWithTip(
+        *m_undo, available && frame.canUndo,
+        tip(action.isEmpty() || !frame.canUndo ? tr("Undo (Ctrl+Z): nothing has been done by hand")
+                                               : tr("Undo \"%1\" (Ctrl+Z)").arg(action)));
+    setEnabledWithTip(*m_redo, available && frame.canRedo,
+                      tip(frame.canRedo ? tr("Redo (Ctrl+Shift+Z)")
+                                        : tr("Redo (Ctrl+Shift+Z): nothing has been undone")));
+    m_slider->setEnabled(available);
     m_slider->setToolTip(live);
 }
 
-void TimeBar::fitWidth() {
-    m_roomy = width() >= scaled(kRoomy);
-    m_speedWord->setVisible(m_roomy);
+void TimeBar::adaptToWidth() {
+    m_wide = width() >= scaled(kMinWidthForLabels);
+    m_speedLabel->setVisible(m_wide);
     const QFontMetrics metrics(m_time->font());
     m_clock->setFixedWidth(metrics.horizontalAdvance(QStringLiteral("0000.000 s")) + 4);
     showSpeed();
@@ -283,8 +282,8 @@ void TimeBar::fitWidth() {
 void TimeBar::resizeEvent(QResizeEvent* event) {
     QFrame::resizeEvent(event);
     // A layout that is being carried out does not hear of widgets that come and go meanwhile.
-    if (m_roomy != (width() >= scaled(kRoomy))) {
-        QTimer::singleShot(0, this, &TimeBar::fitWidth);
+    if (m_wide != (width() >= scaled(kMinWidthForLabels))) {
+        QTimer::singleShot(0, this, &TimeBar::adaptToWidth);
     }
 }
 
@@ -292,7 +291,7 @@ void TimeBar::retranslate() {
     setAccessibleName(tr("Time bar"));
     m_back->setAccessibleName(tr("Step back"));
     m_run->setAccessibleName(tr("Run or pause"));
-    m_forth->setAccessibleName(tr("Step"));
+    m_forward->setAccessibleName(tr("Step"));
     m_unit->setAccessibleName(tr("What one step is"));
     const std::array units{tr("event"), tr("probe period"), tr("gossip tick")};
     for (std::size_t i = 0; i < units.size(); ++i) {
@@ -301,15 +300,15 @@ void TimeBar::retranslate() {
     m_progress->setAccessibleName(tr("Going to another time"));
     m_cancel->setAccessibleName(tr("Stay here"));
     m_cancel->setToolTip(tr("Stay here"));
-    m_speedWord->setText(tr("Speed"));
+    m_speedLabel->setText(tr("Speed"));
     m_speed->setAccessibleName(tr("Speed"));
     for (int row = 0; row < m_speed->count(); ++row) {
-        m_speed->setItemText(row, TimeText::speed(m_speed->itemData(row).toDouble()));
+        m_speed->setItemText(row, TimeText::formatSpeed(m_speed->itemData(row).toDouble()));
     }
     m_undo->setAccessibleName(tr("Undo"));
     m_redo->setAccessibleName(tr("Redo"));
     m_branches->setText({});
-    fitWidth();
+    adaptToWidth();
     onFrame();
 }
 

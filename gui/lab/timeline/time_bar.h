@@ -32,47 +32,47 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void makeMoves();
-    void makeTime();
-    void makeSpeed();
-    void makeBranches();
-    void place();
+    void makePlaybackControls();
+    void makeClock();
+    void makeSpeedControls();
+    void makeBranchControls();
+    void buildLayout();
     void bindKeys(QWidget& page);
     void onFrame();
     void showTime();
     void showSeeking();
     void showSpeed();
     void showBranches();
-    void offer();
+    void updateEnabledState();
     TimeRequests::Unit unit() const;
     /// What the next undo takes back, as a line of a script; empty for nothing.
-    QString lastIntervention() const;
-    void fitWidth();
+    QString lastActionText() const;
+    void adaptToWidth();
     void retranslate();
 
     LabModel& m_model;
     TimeRequests m_requests;
     QToolButton* m_back;
     QPushButton* m_run;
-    QToolButton* m_forth;
+    QToolButton* m_forward;
     QComboBox* m_unit;
     QStackedWidget* m_clock;
     QLabel* m_time;
     QProgressBar* m_progress;
     QToolButton* m_cancel;
     /// A jump that is over at once is no news.
-    QTimer* m_patience;
+    QTimer* m_progressDelay;
     TimeSlider* m_slider;
-    QLabel* m_speedWord;
+    QLabel* m_speedLabel;
     QComboBox* m_speed;
-    QLabel* m_reached;
+    QLabel* m_actualSpeed;
     QToolButton* m_undo;
     QToolButton* m_redo;
     QPushButton* m_branches;
     BranchList* m_list;
     bool m_showsPause = false;
     /// Words have room.
-    bool m_roomy = true;
+    bool m_wide = true;
 };
 
 }  // namespace swimscope::gui

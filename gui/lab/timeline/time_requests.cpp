@@ -6,37 +6,37 @@
 
 namespace swimscope::gui {
 
-void TimeRequests::toggle() {
+void TimeRequests::toggleRunning() {
     if (m_model.frame().live) {
         return;
     }
     if (m_model.frame().running) {
-        m_model.request(sim::Halt{});
+        m_model.request(sim::PausePlayback{});
     } else {
-        m_model.request(sim::GoOn{});
+        m_model.request(sim::ResumePlayback{});
     }
 }
 
-void TimeRequests::forth(Unit unit) {
+void TimeRequests::stepForward(Unit unit) {
     if (!m_model.frame().live) {
-        m_model.request(sim::Step{unit, 1});
+        m_model.request(sim::StepPlayback{unit, 1});
     }
 }
 
-void TimeRequests::back(Unit unit) {
+void TimeRequests::stepBack(Unit unit) {
     const sim::LabFrame& frame = m_model.frame();
     if (unit != Unit::Event) {
-        seek(frame.now - lengthOf(unit));
+        seek(frame.now - unitDuration(unit));
     } else if (!frame.live && frame.steps > 0) {
         m_model.request(sim::SeekSteps{frame.steps - 1});
     }
 }
 
-void TimeRequests::toStart() {
+void TimeRequests::seekToStart() {
     seek(base::Instant{});
 }
 
-void TimeRequests::toEnd() {
+void TimeRequests::seekToEnd() {
     seek(m_model.frame().end);
 }
 
@@ -46,7 +46,7 @@ void TimeRequests::seek(base::Instant to) {
     }
 }
 
-base::Duration TimeRequests::lengthOf(Unit unit) const {
+base::Duration TimeRequests::unitDuration(Unit unit) const {
     const auto& script = m_model.frame().script;
     const swim::Options& options = script != nullptr ? script->cluster.node : swim::Options{};
     switch (unit) {

@@ -10,21 +10,21 @@ class LabModel;
 /// each does nothing.
 class TimeRequests {
 public:
-    using Unit = sim::Step::Unit;
+    using Unit = sim::StepPlayback::Unit;
 
     explicit TimeRequests(LabModel& model) : m_model(model) {}
 
-    void toggle();
-    void forth(Unit unit);
+    void toggleRunning();
+    void stepForward(Unit unit);
     /// One event, or one unit of time.
-    void back(Unit unit);
-    void toStart();
+    void stepBack(Unit unit);
+    void seekToStart();
     /// Of what is known.
-    void toEnd();
+    void seekToEnd();
     void seek(base::Instant to);
 
     /// What a unit takes; nothing for an event.
-    base::Duration lengthOf(Unit unit) const;
+    base::Duration unitDuration(Unit unit) const;
 
 private:
     LabModel& m_model;

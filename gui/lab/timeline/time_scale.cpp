@@ -9,13 +9,13 @@ namespace swimscope::gui {
 namespace {
 
 /// Which of several marks at one place is shown: what a person looks for first.
-int weightOf(sim::MarkKind kind) {
+int markPriority(sim::MarkKind kind) {
     switch (kind) {
         case sim::MarkKind::Started:
             return 0;
         case sim::MarkKind::Message:
             return 1;
-        case sim::MarkKind::Touched:
+        case sim::MarkKind::OtherFault:
             return 2;
         case sim::MarkKind::Left:
             return 3;
@@ -50,19 +50,19 @@ double roundStep(double seconds) {
 TimeScale::TimeScale(base::Duration span, double left, double width)
     : m_span(std::max(span, base::Duration(1))), m_left(left), m_width(std::max(width, 1.0)) {}
 
-double TimeScale::xOf(base::Instant at) const {
-    const double share = base::toSeconds(at.time_since_epoch()) / base::toSeconds(m_span);
-    return m_left + m_width * std::clamp(share, 0.0, 1.0);
+double TimeScale::timeToX(base::Instant at) const {
+    const double fraction = base::toSeconds(at.time_since_epoch()) / base::toSeconds(m_span);
+    return m_left + m_width * std::clamp(fraction, 0.0, 1.0);
 }
 
-base::Instant TimeScale::at(double x) const {
-    const double share = std::clamp((x - m_left) / m_width, 0.0, 1.0);
-    const auto milliseconds = static_cast<std::int64_t>(share * base::toMilliseconds(m_span));
+base::Instant TimeScale::xToTime(double x) const {
+    const double fraction = std::clamp((x - m_left) / m_width, 0.0, 1.0);
+    const auto milliseconds = static_cast<std::int64_t>(fraction * base::toMilliseconds(m_span));
     return base::Instant(std::chrono::milliseconds(milliseconds));
 }
 
-std::vector<base::Instant> TimeScale::ticks(double room) const {
-    const double step = roundStep(base::toSeconds(m_span) * room / m_width);
+std::vector<base::Instant> TimeScale::ticks(double minSpacing) const {
+    const double step = roundStep(base::toSeconds(m_span) * minSpacing / m_width);
     std::vector<base::Instant> found;
     for (double at = 0; at <= base::toSeconds(m_span) * 1.000001; at += step) {
         found.emplace_back(std::chrono::milliseconds(std::llround(at * 1000)));
@@ -70,33 +70,33 @@ std::vector<base::Instant> TimeScale::ticks(double room) const {
     return found;
 }
 
-base::Duration TimeScale::spanFor(base::Duration planned, base::Instant known) {
+base::Duration TimeScale::computeSpan(base::Duration planned, base::Instant known) {
     constexpr std::array kFactors{1.0, 1.5, 2.0, 3.0, 5.0};
-    const double least =
+    const double minimum =
         base::toSeconds(std::max<base::Duration>(planned, std::chrono::seconds(1)));
-    const double wanted = base::toSeconds(known.time_since_epoch());
+    const double required = base::toSeconds(known.time_since_epoch());
     for (double power = 1;; power *= 10) {
         for (const double factor : kFactors) {
-            if (least * factor * power >= wanted || power > 1e9) {
+            if (minimum * factor * power >= required || power > 1e9) {
                 return std::chrono::milliseconds(
-                    static_cast<std::int64_t>(1000 * least * factor * power));
+                    static_cast<std::int64_t>(1000 * minimum * factor * power));
             }
         }
     }
 }
 
 std::vector<MarkCluster> clusterMarks(const std::vector<sim::Mark>& marks, const TimeScale& scale,
-                                      double room) {
+                                      double minSpacing) {
     std::vector<MarkCluster> clusters;
     for (std::size_t i = 0; i < marks.size(); ++i) {
-        const double x = scale.xOf(marks[i].at);
-        if (clusters.empty() || x - clusters.back().x >= room) {
+        const double x = scale.timeToX(marks[i].at);
+        if (clusters.empty() || x - clusters.back().x >= minSpacing) {
             clusters.push_back({x, marks[i], i, 1});
             continue;
         }
         MarkCluster& last = clusters.back();
         ++last.count;
-        if (weightOf(marks[i].kind) > weightOf(last.mark.kind)) {
+        if (markPriority(marks[i].kind) > markPriority(last.mark.kind)) {
             last.mark = marks[i];
         }
     }

@@ -18,14 +18,14 @@ public:
     double left() const { return m_left; }
     double right() const { return m_left + m_width; }
     /// Kept within the line.
-    double xOf(base::Instant at) const;
-    base::Instant at(double x) const;
+    double timeToX(base::Instant at) const;
+    base::Instant xToTime(double x) const;
     /// Round times with at least `room` pixels between them, 0 first.
-    std::vector<base::Instant> ticks(double room) const;
+    std::vector<base::Instant> ticks(double minSpacing) const;
 
     /// What a line must show for a run that is to take `planned` and has come to `known`. Grows in
     /// leaps, so that the line does not move all the time.
-    static base::Duration spanFor(base::Duration planned, base::Instant known);
+    static base::Duration computeSpan(base::Duration planned, base::Instant known);
 
     bool operator==(const TimeScale&) const = default;
 
@@ -47,6 +47,6 @@ struct MarkCluster {
 
 /// `marks` are in order of time.
 std::vector<MarkCluster> clusterMarks(const std::vector<sim::Mark>& marks, const TimeScale& scale,
-                                      double room);
+                                      double minSpacing);
 
 }  // namespace swimscope::gui

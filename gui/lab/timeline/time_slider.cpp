@@ -31,10 +31,10 @@ constexpr double kRailY = 23;
 constexpr double kRailHeight = 4;
 constexpr double kMarkY = 10;
 constexpr double kMarkSize = 10;
-constexpr double kMarkRoom = 14;
-constexpr double kTickRoom = 64;
+constexpr double kMarkSpacing = 14;
+constexpr double kTickSpacing = 64;
 constexpr double kHandleRadius = 6.5;
-constexpr std::size_t kMostTold = 6;
+constexpr std::size_t kMaxToolTipMarks = 6;
 
 void paintMarkKind(QPainter& painter, const QRectF& rect, sim::MarkKind kind) {
     switch (kind) {
@@ -50,7 +50,7 @@ void paintMarkKind(QPainter& painter, const QRectF& rect, sim::MarkKind kind) {
         case sim::MarkKind::Leaving:
         case sim::MarkKind::Left:
             return paintGlyph(painter, rect, Glyph::Left);
-        case sim::MarkKind::Touched:
+        case sim::MarkKind::OtherFault:
             return paintGlyph(painter, rect, Glyph::Warning);
         case sim::MarkKind::Message:
             return paintGlyph(painter, rect, Glyph::Notice);
@@ -66,14 +66,14 @@ TimeSlider::TimeSlider(LabModel& model, QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    fixHeight(*this, kHeight);
+    setScaledHeight(*this, kHeight);
     connect(&model, &LabModel::frameChanged, this, &TimeSlider::onFrame);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             qOverload<>(&QWidget::update));
-    lay();
-    followLanguage(*this, [this] { describe(); });
-    followChanges(*this, {QEvent::EnabledChange, QEvent::FontChange}, [this] {
-        lay();
+    updateScale();
+    onLanguageChange(*this, [this] { updateAccessibleText(); });
+    onWidgetEvents(*this, {QEvent::EnabledChange, QEvent::FontChange}, [this] {
+        updateScale();
         update();
     });
 }
@@ -86,11 +86,11 @@ QSize TimeSlider::minimumSizeHint() const {
     return {scaled(120), scaled(kHeight)};
 }
 
-bool TimeSlider::lay() {
+bool TimeSlider::updateScale() {
     const sim::LabFrame& frame = m_model.frame();
     const base::Duration planned =
         frame.script != nullptr ? frame.script->duration : base::Duration(std::chrono::seconds(60));
-    const TimeScale scale(TimeScale::spanFor(planned, std::max(frame.end, frame.now)),
+    const TimeScale scale(TimeScale::computeSpan(planned, std::max(frame.end, frame.now)),
                           scaled(kSliderMargin), width() - 2 * scaled(kSliderMargin));
     if (scale == m_scale && frame.marks == m_marks) {
         return false;
@@ -99,26 +99,26 @@ bool TimeSlider::lay() {
     m_marks = frame.marks;
     m_clusters.clear();
     if (m_marks != nullptr) {
-        m_clusters = clusterMarks(*m_marks, m_scale, scaled(1) * kMarkRoom);
+        m_clusters = clusterMarks(*m_marks, m_scale, scaled(1) * kMarkSpacing);
     }
     return true;
 }
 
 void TimeSlider::onFrame() {
-    const bool moved = lay();
-    const double now = m_scale.xOf(m_model.frame().now);
-    const double end = m_scale.xOf(m_model.frame().end);
+    const bool moved = updateScale();
+    const double now = m_scale.timeToX(m_model.frame().now);
+    const double end = m_scale.timeToX(m_model.frame().end);
     // Half a pixel is the least that is seen; below that a repaint would be for nothing.
-    if (moved || std::abs(now - m_shownNow) >= 0.5 || std::abs(end - m_shownEnd) >= 0.5) {
-        m_shownNow = now;
-        m_shownEnd = end;
+    if (moved || std::abs(now - m_paintedNowX) >= 0.5 || std::abs(end - m_paintedEndX) >= 0.5) {
+        m_paintedNowX = now;
+        m_paintedEndX = end;
         update();
     }
 }
 
 double TimeSlider::handleX() const {
-    return m_dragging && m_pointer ? std::clamp(*m_pointer, m_scale.left(), m_scale.right())
-                                   : m_scale.xOf(m_model.frame().now);
+    return m_dragging && m_hoverX ? std::clamp(*m_hoverX, m_scale.left(), m_scale.right())
+                                  : m_scale.timeToX(m_model.frame().now);
 }
 
 void TimeSlider::paintEvent(QPaintEvent*) {
@@ -135,40 +135,40 @@ void TimeSlider::paintEvent(QPaintEvent*) {
 void TimeSlider::paintRail(QPainter& painter) const {
     const double height = scaled(1) * kRailHeight;
     const double top = scaled(1) * kRailY - height / 2;
-    const auto bar = [&](double from, double to, const QColor& colour) {
+    const auto bar = [&](double from, double to, const QColor& color) {
         painter.setPen(Qt::NoPen);
-        painter.setBrush(colour);
+        painter.setBrush(color);
         painter.drawRoundedRect(QRectF(from, top, std::max(0.0, to - from), height), height / 2,
                                 height / 2);
     };
     bar(m_scale.left(), m_scale.right(), theme().border);
-    bar(m_scale.left(), m_scale.xOf(m_model.frame().end), theme().borderStrong);
+    bar(m_scale.left(), m_scale.timeToX(m_model.frame().end), theme().borderStrong);
     bar(m_scale.left(), handleX(), isEnabled() ? theme().accent : theme().disabled);
 }
 
 void TimeSlider::paintTicks(QPainter& painter) const {
-    const std::vector<base::Instant> ticks = m_scale.ticks(scaled(1) * kTickRoom);
+    const std::vector<base::Instant> ticks = m_scale.ticks(scaled(1) * kTickSpacing);
     const double top = scaled(1) * (kRailY + 6);
     for (std::size_t i = 0; i < ticks.size(); ++i) {
-        const double x = std::round(m_scale.xOf(ticks[i])) + 0.5;
+        const double x = std::round(m_scale.timeToX(ticks[i])) + 0.5;
         painter.setPen(QPen(theme().borderStrong, 1));
         painter.drawLine(QPointF(x, top), QPointF(x, top + scaled(3)));
         const double seconds = base::toSeconds(ticks[i].time_since_epoch());
         const QString number = QLocale().toString(seconds, 'g', 6);
         const QString text = i + 1 == ticks.size() ? tr("%1 s").arg(number) : number;
-        const double half = scaled(1) * kTickRoom / 2;
-        QRectF place(x - half, top + scaled(4), 2 * half, scaled(16));
-        Qt::Alignment way = Qt::AlignHCenter;
+        const double half = scaled(1) * kTickSpacing / 2;
+        QRectF box(x - half, top + scaled(4), 2 * half, scaled(16));
+        Qt::Alignment alignment = Qt::AlignHCenter;
         if (i == 0) {
-            place.moveLeft(0);
-            way = Qt::AlignLeft;
-            place.setLeft(std::max(0.0, m_scale.left() - scaled(3)));
-        } else if (place.right() > width()) {
-            place.moveRight(width());
-            way = Qt::AlignRight;
+            box.moveLeft(0);
+            alignment = Qt::AlignLeft;
+            box.setLeft(std::max(0.0, m_scale.left() - scaled(3)));
+        } else if (box.right() > width()) {
+            box.moveRight(width());
+            alignment = Qt::AlignRight;
         }
         painter.setPen(theme().text3);
-        painter.drawText(place, static_cast<int>(way | Qt::AlignVCenter), text);
+        painter.drawText(box, static_cast<int>(alignment | Qt::AlignVCenter), text);
     }
 }
 
@@ -176,43 +176,43 @@ void TimeSlider::paintMarks(QPainter& painter) const {
     const double size = scaled(1) * kMarkSize;
     for (std::size_t i = 0; i < m_clusters.size(); ++i) {
         const MarkCluster& cluster = m_clusters[i];
-        const QRectF place(cluster.x - size / 2, scaled(1) * kMarkY - size / 2, size, size);
-        paintMarkKind(painter, place, cluster.mark.kind);
+        const QRectF box(cluster.x - size / 2, scaled(1) * kMarkY - size / 2, size, size);
+        paintMarkKind(painter, box, cluster.mark.kind);
         const double next = i + 1 < m_clusters.size() ? m_clusters[i + 1].x - size / 2
                                                       : static_cast<double>(width());
         const QString count = QStringLiteral("%1").arg(cluster.count);
-        const double room = painter.fontMetrics().horizontalAdvance(count) + scaled(3);
-        if (cluster.count > 1 && next - place.right() > room) {
+        const double textWidth = painter.fontMetrics().horizontalAdvance(count) + scaled(3);
+        if (cluster.count > 1 && next - box.right() > textWidth) {
             painter.setPen(theme().text2);
             painter.drawText(
-                QRectF(place.right() + scaled(2), place.top() - scaled(3), room, size + scaled(6)),
+                QRectF(box.right() + scaled(2), box.top() - scaled(3), textWidth, size + scaled(6)),
                 Qt::AlignLeft | Qt::AlignVCenter, count);
         }
     }
 }
 
 void TimeSlider::paintHandle(QPainter& painter) const {
-    const QPointF centre(handleX(), scaled(1) * kRailY);
+    const QPointF center(handleX(), scaled(1) * kRailY);
     const double radius = scaled(1) * kHandleRadius;
     if (hasFocus()) {
         painter.setPen(QPen(theme().focus, 1.5));
         painter.setBrush(Qt::NoBrush);
-        painter.drawEllipse(centre, radius + 3.5, radius + 3.5);
+        painter.drawEllipse(center, radius + 3.5, radius + 3.5);
     }
     painter.setPen(QPen(isEnabled() ? theme().accent : theme().disabled, 2.5));
     painter.setBrush(theme().surface);
-    painter.drawEllipse(centre, radius, radius);
+    painter.drawEllipse(center, radius, radius);
 }
 
 void TimeSlider::paintPreview(QPainter& painter) const {
-    if (!m_pointer || !isEnabled()) {
+    if (!m_hoverX || !isEnabled()) {
         return;
     }
-    const double x = std::clamp(*m_pointer, m_scale.left(), m_scale.right());
-    const QString text = TimeText::exact(m_scale.at(x));
-    const double wide = painter.fontMetrics().horizontalAdvance(text) + scaled(10);
-    QRectF bubble(x - wide / 2, 0, wide, scaled(16));
-    bubble.moveLeft(std::clamp(bubble.left(), 0.0, std::max(0.0, width() - wide)));
+    const double x = std::clamp(*m_hoverX, m_scale.left(), m_scale.right());
+    const QString text = TimeText::formatTime(m_scale.xToTime(x));
+    const double w = painter.fontMetrics().horizontalAdvance(text) + scaled(10);
+    QRectF bubble(x - w / 2, 0, w, scaled(16));
+    bubble.moveLeft(std::clamp(bubble.left(), 0.0, std::max(0.0, width() - w)));
     painter.setPen(QPen(m_dragging ? theme().accent : theme().tooltip, 1));
     painter.drawLine(QPointF(x, bubble.bottom()), QPointF(x, scaled(1) * (kRailY + 8)));
     painter.setPen(Qt::NoPen);
@@ -227,17 +227,18 @@ QString TimeSlider::toolTipAt(double x) const {
                                        [x](const MarkCluster& a, const MarkCluster& b) {
                                            return std::abs(a.x - x) < std::abs(b.x - x);
                                        });
-    if (near == m_clusters.end() || std::abs(near->x - x) > scaled(1) * kMarkRoom / 2) {
+    if (near == m_clusters.end() || std::abs(near->x - x) > scaled(1) * kMarkSpacing / 2) {
         return {};
     }
     QStringList lines;
-    const std::size_t told = std::min(near->count, kMostTold);
-    for (std::size_t i = near->first; i < near->first + told; ++i) {
+    const std::size_t listed = std::min(near->count, kMaxToolTipMarks);
+    for (std::size_t i = near->first; i < near->first + listed; ++i) {
         const sim::Mark& mark = (*m_marks)[i];
-        lines << tr("%1  %2").arg(TimeText::exact(mark.at), TimeText::mark(m_model, mark));
+        lines << tr("%1  %2").arg(TimeText::formatTime(mark.at),
+                                  TimeText::formatMark(m_model, mark));
     }
-    if (near->count > told) {
-        lines << tr("and %n more", nullptr, static_cast<int>(near->count - told));
+    if (near->count > listed) {
+        lines << tr("and %n more", nullptr, static_cast<int>(near->count - listed));
     }
     return TextFormat::toolTip(lines.join(QLatin1Char('\n')));
 }
@@ -253,51 +254,51 @@ bool TimeSlider::event(QEvent* event) {
 
 void TimeSlider::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    lay();
+    updateScale();
 }
 
 void TimeSlider::mousePressEvent(QMouseEvent* event) {
     if (event->button() == Qt::LeftButton) {
         m_dragging = true;
-        m_pointer = event->position().x();
+        m_hoverX = event->position().x();
         update();
     }
 }
 
 void TimeSlider::mouseMoveEvent(QMouseEvent* event) {
-    m_pointer = event->position().x();
+    m_hoverX = event->position().x();
     update();
 }
 
 void TimeSlider::mouseReleaseEvent(QMouseEvent* event) {
     if (event->button() == Qt::LeftButton && m_dragging) {
         m_dragging = false;
-        m_requests.seek(m_scale.at(event->position().x()));
+        m_requests.seek(m_scale.xToTime(event->position().x()));
         update();
     }
 }
 
 void TimeSlider::leaveEvent(QEvent*) {
-    m_pointer.reset();
+    m_hoverX.reset();
     update();
 }
 
 void TimeSlider::keyPressEvent(QKeyEvent* event) {
     switch (event->key()) {
         case Qt::Key_Left:
-            return m_requests.back(m_unit);
+            return m_requests.stepBack(m_unit);
         case Qt::Key_Right:
-            return m_requests.forth(m_unit);
+            return m_requests.stepForward(m_unit);
         case Qt::Key_PageUp:
-            return m_requests.back(TimeRequests::Unit::ProbePeriod);
+            return m_requests.stepBack(TimeRequests::Unit::ProbePeriod);
         case Qt::Key_PageDown:
-            return m_requests.forth(TimeRequests::Unit::ProbePeriod);
+            return m_requests.stepForward(TimeRequests::Unit::ProbePeriod);
         case Qt::Key_Home:
-            return m_requests.toStart();
+            return m_requests.seekToStart();
         case Qt::Key_End:
-            return m_requests.toEnd();
+            return m_requests.seekToEnd();
         case Qt::Key_Space:
-            return m_requests.toggle();
+            return m_requests.toggleRunning();
         case Qt::Key_Escape:
             if (m_dragging) {
                 m_dragging = false;
@@ -310,7 +311,7 @@ void TimeSlider::keyPressEvent(QKeyEvent* event) {
     QWidget::keyPressEvent(event);
 }
 
-void TimeSlider::describe() {
+void TimeSlider::updateAccessibleText() {
     setAccessibleName(tr("Time"));
     setAccessibleDescription(
         tr("Left and right step, Page Up and Page Down go by a probe period, Home and End to the "

@@ -42,8 +42,8 @@ protected:
 private:
     void onFrame();
     /// True when the marks stand elsewhere than before.
-    bool lay();
-    void describe();
+    bool updateScale();
+    void updateAccessibleText();
     QString toolTipAt(double x) const;
     double handleX() const;
     void paintRail(QPainter& painter) const;
@@ -59,10 +59,10 @@ private:
     std::shared_ptr<const std::vector<sim::Mark>> m_marks;
     std::vector<MarkCluster> m_clusters;
     /// Where the pointer is, over the line.
-    std::optional<double> m_pointer;
+    std::optional<double> m_hoverX;
     bool m_dragging = false;
-    double m_shownNow = -1;
-    double m_shownEnd = -1;
+    double m_paintedNowX = -1;
+    double m_paintedEndX = -1;
 };
 
 }  // namespace swimscope::gui

@@ -7,27 +7,27 @@
 
 namespace swimscope::gui {
 
-QString TimeText::bare(base::Instant at) {
+QString TimeText::formatTimeValue(base::Instant at) {
     return QLocale().toString(base::toSeconds(at.time_since_epoch()), 'f', 3);
 }
 
-QString TimeText::exact(base::Instant at) {
-    return tr("%1 s").arg(bare(at));
+QString TimeText::formatTime(base::Instant at) {
+    return tr("%1 s").arg(formatTimeValue(at));
 }
 
-QString TimeText::span(base::Duration duration) {
+QString TimeText::formatDuration(base::Duration duration) {
     return tr("%1 s").arg(QLocale().toString(base::toSeconds(duration), 'f', 1));
 }
 
-QString TimeText::fine(base::Duration duration) {
+QString TimeText::formatPreciseDuration(base::Duration duration) {
     return tr("%1 s").arg(QLocale().toString(base::toSeconds(duration), 'f', 2));
 }
 
-QString TimeText::speed(double factor) {
+QString TimeText::formatSpeed(double factor) {
     return tr("%1×").arg(QLocale().toString(factor, 'g', 3));
 }
 
-QString TimeText::mark(const LabModel& model, const sim::Mark& mark) {
+QString TimeText::formatMark(const LabModel& model, const sim::Mark& mark) {
     const QString host = model.nodeName(mark.host);
     const QString observer = model.nodeName(mark.observer);
     switch (mark.kind) {
@@ -37,8 +37,8 @@ QString TimeText::mark(const LabModel& model, const sim::Mark& mark) {
             return tr("%1 is killed").arg(host);
         case sim::MarkKind::Leaving:
             return tr("%1 is told to leave").arg(host);
-        case sim::MarkKind::Touched:
-            if (QString done = FaultWords::doneAt(model, mark.at); !done.isEmpty()) {
+        case sim::MarkKind::OtherFault:
+            if (QString done = FaultFormatter::formatActionsAt(model, mark.at); !done.isEmpty()) {
                 return done;
             }
             return host.isEmpty() ? tr("the network changes")
@@ -54,7 +54,7 @@ QString TimeText::mark(const LabModel& model, const sim::Mark& mark) {
         case sim::MarkKind::Message:
             break;
     }
-    if (QString done = FaultWords::doneAt(model, mark.at); !done.isEmpty()) {
+    if (QString done = FaultFormatter::formatActionsAt(model, mark.at); !done.isEmpty()) {
         return done;
     }
     return tr("a message is dropped or delayed by hand");

@@ -16,17 +16,17 @@ class TimeText {
 
 public:
     /// "12.400 s"
-    static QString exact(base::Instant at);
+    static QString formatTime(base::Instant at);
     /// "12.400", for columns.
-    static QString bare(base::Instant at);
+    static QString formatTimeValue(base::Instant at);
     /// "30.7 s"
-    static QString span(base::Duration duration);
+    static QString formatDuration(base::Duration duration);
     /// "0.25 s"
-    static QString fine(base::Duration duration);
+    static QString formatPreciseDuration(base::Duration duration);
     /// "0.5×"
-    static QString speed(double factor);
+    static QString formatSpeed(double factor);
     /// "n-07 is suspected first by n-12"
-    static QString mark(const LabModel& model, const sim::Mark& mark);
+    static QString formatMark(const LabModel& model, const sim::Mark& mark);
 };
 
 }  // namespace swimscope::gui

@@ -13,20 +13,20 @@ IpAddress bytes(const Bytes& raw) {
     return IpAddress::fromBytes(raw).value();
 }
 
-TEST(IpAddress, TextGivesTheShortestByteForm) {
+TEST(IpAddress, ParsesToShortestByteForm) {
     EXPECT_EQ(toHex(ip("127.0.0.1").bytes()), "7f000001");
     EXPECT_EQ(toHex(ip("::1").bytes()), "00000000000000000000000000000001");
     EXPECT_EQ(ip("10.1.2.3"), IpAddress::v4(10, 1, 2, 3));
 }
 
-TEST(IpAddress, TextThatIsNoAddressGivesNothing) {
+TEST(IpAddress, RejectsInvalidText) {
     for (const char* text : {"", "1.2.3", "1.2.3.256", "host", "127.0.0.1 ", "[::1]", "1::2::3"}) {
         EXPECT_FALSE(IpAddress::parse(text)) << text;
     }
     EXPECT_FALSE(IpAddress::parse(std::string_view("127.0.0.1\0x", 11)));
 }
 
-TEST(IpAddress, WireBytesAreKeptVerbatim) {
+TEST(IpAddress, KeepsWireBytesVerbatim) {
     const Bytes mapped = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff, 10, 0, 0, 1};
     EXPECT_TRUE(equal(bytes(mapped).bytes(), mapped));
     EXPECT_NE(bytes(mapped), IpAddress::v4(10, 0, 0, 1));
@@ -35,25 +35,25 @@ TEST(IpAddress, WireBytesAreKeptVerbatim) {
     EXPECT_FALSE(IpAddress::fromBytes(Bytes(17)));
 }
 
-TEST(IpAddress, IsComparedWithRawBytes) {
+TEST(IpAddress, ComparesWithRawBytes) {
     for (const char* text : {"10.0.0.1", "10.0.0.2", "::1", "::ffff:10.0.0.1"}) {
         for (const char* other : {"10.0.0.1", "10.0.0.2", "::1", "::ffff:10.0.0.1"}) {
-            EXPECT_EQ(ip(text).consistsOf(ip(other).bytes()), ip(text) == ip(other)) << text;
+            EXPECT_EQ(ip(text).hasBytes(ip(other).bytes()), ip(text) == ip(other)) << text;
         }
-        EXPECT_FALSE(ip(text).consistsOf({}));
+        EXPECT_FALSE(ip(text).hasBytes({}));
     }
-    EXPECT_TRUE(IpAddress().consistsOf({}));
+    EXPECT_TRUE(IpAddress().hasBytes({}));
 }
 
-TEST(IpAddress, DisplayLooksThroughTheMappedForm) {
+TEST(IpAddress, FormatsMappedAddressAsIpv4) {
     EXPECT_EQ(ip("::ffff:10.0.0.1").toString(), "10.0.0.1");
     EXPECT_EQ(ip("fe80::1").toString(), "fe80::1");
     EXPECT_EQ(bytes({1, 2, 3}).toString(), "?010203");
 }
 
-TEST(IpAddress, TheInterfaceOfALinkLocalOneIsNoPartOfWhichItIs) {
+TEST(IpAddress, IgnoresScopeIdInComparison) {
     const IpAddress here = ip("fe80::1%lo");
-    EXPECT_NE(here.link(), 0u);
+    EXPECT_NE(here.scopeId(), 0u);
     EXPECT_EQ(here.toString(), "fe80::1%lo");
     EXPECT_EQ(here, ip("fe80::1"));
     EXPECT_FALSE(here < ip("fe80::1"));
@@ -64,7 +64,7 @@ TEST(IpAddress, TheInterfaceOfALinkLocalOneIsNoPartOfWhichItIs) {
     EXPECT_FALSE(ip("2001:db8::7").isLinkLocal());
 }
 
-TEST(IpAddress, KindsAreToldApart) {
+TEST(IpAddress, ClassifiesAddresses) {
     EXPECT_TRUE(ip("::ffff:1.2.3.4").isV4());
     EXPECT_FALSE(ip("::ffff:1.2.3.4").isV6());
     EXPECT_TRUE(ip("2001:db8::7").isV6());
@@ -90,29 +90,29 @@ TEST(Endpoint, TextRoundTrips) {
     }
 }
 
-TEST(Endpoint, OnlyRealAddressesAreReadBack) {
-    const Endpoint odd{*IpAddress::fromBytes(Bytes{1, 2, 3, 4, 5}), 7946};
-    EXPECT_EQ(odd.toString(), "?0102030405:7946");
-    EXPECT_FALSE(Endpoint::parse(odd.toString()));
+TEST(Endpoint, ParsesOnlyValidAddressLengths) {
+    const Endpoint invalid{*IpAddress::fromBytes(Bytes{1, 2, 3, 4, 5}), 7946};
+    EXPECT_EQ(invalid.toString(), "?0102030405:7946");
+    EXPECT_FALSE(Endpoint::parse(invalid.toString()));
     const Endpoint mapped{ip("::ffff:10.0.0.1"), 7946};
     EXPECT_EQ(Endpoint::parse(mapped.toString()), (Endpoint{ip("10.0.0.1"), 7946}));
 }
 
-TEST(Endpoint, IncompleteTextGivesNothing) {
+TEST(Endpoint, RejectsIncompleteText) {
     for (const char* text : {"10.0.0.1", "10.0.0.1:", "10.0.0.1:65536", "10.0.0.1:-1", ":7946",
                              "::1:7946", "[10.0.0.1]:1", "[::1]", "10.0.0.1:7x", "10.0.0.1: 7"}) {
         EXPECT_FALSE(Endpoint::parse(text)) << text;
     }
 }
 
-TEST(Endpoint, TheMappedFormReachesTheSamePlace) {
+TEST(Endpoint, TreatsMappedAddressAsSame) {
     const Endpoint plain{ip("10.0.0.1"), 7946};
-    EXPECT_TRUE(plain.reaches({ip("::ffff:10.0.0.1"), 7946}));
-    EXPECT_FALSE(plain.reaches({ip("10.0.0.1"), 7947}));
-    EXPECT_FALSE(plain.reaches({ip("10.0.0.2"), 7946}));
+    EXPECT_TRUE(plain.isSameAddress({ip("::ffff:10.0.0.1"), 7946}));
+    EXPECT_FALSE(plain.isSameAddress({ip("10.0.0.1"), 7947}));
+    EXPECT_FALSE(plain.isSameAddress({ip("10.0.0.2"), 7946}));
 }
 
-TEST(Ports, AreDigitsUpTo65535) {
+TEST(Ports, AcceptsDigitsUpTo65535) {
     EXPECT_EQ(parsePort("0"), 0);
     EXPECT_EQ(parsePort("65535"), 65535);
     for (const char* bad : {"", "65536", "-1", "+1", "1x", " 1", "99999999999999999999"}) {
@@ -120,7 +120,7 @@ TEST(Ports, AreDigitsUpTo65535) {
     }
 }
 
-TEST(HostAndPort, AreToldApart) {
+TEST(HostAndPort, SplitsHostAndPort) {
     const auto parts = [](std::string_view text) {
         const HostPort split = splitHostPort(text);
         return std::string(split.host) + " " + std::string(split.port.value_or("none"));

@@ -5,7 +5,7 @@
 namespace swimscope::base {
 namespace {
 
-AllowList listOf(std::vector<std::string> blocks) {
+AllowList makeList(std::vector<std::string> blocks) {
     auto list = AllowList::parse(blocks);
     EXPECT_TRUE(list);
     return list ? *list : AllowList{};
@@ -15,15 +15,15 @@ IpAddress allowAddress(std::string_view text) {
     return IpAddress::parse(text).value_or(IpAddress{});
 }
 
-TEST(AllowList, AnEmptyOneAllowsEverybody) {
-    EXPECT_FALSE(AllowList{}.mustCheck());
+TEST(AllowList, EmptyListAllowsAll) {
+    EXPECT_FALSE(AllowList{}.isRestricted());
     EXPECT_TRUE(AllowList{}.allows(allowAddress("8.8.8.8")));
     EXPECT_TRUE(AllowList{}.allows(IpAddress{}));
 }
 
-TEST(AllowList, ABlockHoldsWhatSharesItsPrefix) {
-    const AllowList list = listOf({"10.0.0.0/8", "192.168.7.200/25", "fd00::/12"});
-    EXPECT_TRUE(list.mustCheck());
+TEST(AllowList, MatchesByPrefix) {
+    const AllowList list = makeList({"10.0.0.0/8", "192.168.7.200/25", "fd00::/12"});
+    EXPECT_TRUE(list.isRestricted());
     for (const char* inside : {"10.255.0.1", "192.168.7.129", "fd0f::1"}) {
         EXPECT_TRUE(list.allows(allowAddress(inside))) << inside;
     }
@@ -32,21 +32,21 @@ TEST(AllowList, ABlockHoldsWhatSharesItsPrefix) {
     }
 }
 
-TEST(AllowList, EdgesOfThePrefix) {
-    EXPECT_TRUE(listOf({"0.0.0.0/0"}).allows(allowAddress("203.0.113.9")));
-    EXPECT_FALSE(listOf({"0.0.0.0/0"}).allows(allowAddress("::1")));
-    EXPECT_TRUE(listOf({"203.0.113.9/32"}).allows(allowAddress("203.0.113.9")));
-    EXPECT_FALSE(listOf({"203.0.113.9/32"}).allows(allowAddress("203.0.113.8")));
-    EXPECT_TRUE(listOf({"::1/128"}).allows(allowAddress("::1")));
+TEST(AllowList, HandlesShortestAndLongestPrefix) {
+    EXPECT_TRUE(makeList({"0.0.0.0/0"}).allows(allowAddress("203.0.113.9")));
+    EXPECT_FALSE(makeList({"0.0.0.0/0"}).allows(allowAddress("::1")));
+    EXPECT_TRUE(makeList({"203.0.113.9/32"}).allows(allowAddress("203.0.113.9")));
+    EXPECT_FALSE(makeList({"203.0.113.9/32"}).allows(allowAddress("203.0.113.8")));
+    EXPECT_TRUE(makeList({"::1/128"}).allows(allowAddress("::1")));
 }
 
-TEST(AllowList, TheMappedFormIsTheSameAddressAndOddBytesAreNone) {
-    const AllowList list = listOf({"10.0.0.0/8"});
+TEST(AllowList, UnmapsIpv4AndRejectsInvalidLength) {
+    const AllowList list = makeList({"10.0.0.0/8"});
     EXPECT_TRUE(list.allows(allowAddress("::ffff:10.1.2.3")));
     EXPECT_FALSE(list.allows(*IpAddress::fromBytes(Bytes{10, 1, 2})));
 }
 
-TEST(AllowList, WhatIsNoBlockIsNamed) {
+TEST(AllowList, ErrorQuotesInvalidBlock) {
     for (const std::string text : {"10.0.0.1", "10.0.0.0/33", "::/129", "x/8", "10.0.0.0/",
                                    "10.0.0.0/8x", "10.0.0.0/-1", ""}) {
         const auto list = AllowList::parse(std::vector<std::string>{text});

@@ -5,7 +5,7 @@
 namespace swimscope::base {
 namespace {
 
-TEST(Bytes, TextAndBytesAreViewsOfEachOther) {
+TEST(Bytes, ConvertsBetweenTextAndBytes) {
     const std::string text = "node-a";
     EXPECT_EQ(asText(asBytes(text)), text);
     EXPECT_EQ(toBytes(text), toBytes(asBytes(text)));
@@ -14,7 +14,7 @@ TEST(Bytes, TextAndBytesAreViewsOfEachOther) {
     EXPECT_TRUE(equal({}, {}));
 }
 
-TEST(Bytes, HexIsWrittenLowerCaseAndReadInEitherCase) {
+TEST(Bytes, WritesLowercaseHexAndReadsEitherCase) {
     EXPECT_EQ(toHex(Bytes{0x00, 0x1f, 0xff}), "001fff");
     Bytes out;
     ASSERT_TRUE(fromHex("00 1F:fF", out));
@@ -23,7 +23,7 @@ TEST(Bytes, HexIsWrittenLowerCaseAndReadInEitherCase) {
     EXPECT_TRUE(out.empty());
 }
 
-TEST(Bytes, BadHexLeavesNothing) {
+TEST(Bytes, InvalidHexClearsOutput) {
     Bytes out{1};
     EXPECT_FALSE(fromHex("abc", out));
     EXPECT_TRUE(out.empty());
@@ -31,7 +31,7 @@ TEST(Bytes, BadHexLeavesNothing) {
     EXPECT_TRUE(out.empty());
 }
 
-TEST(Bytes, Base64OfTheStandardExamples) {
+TEST(Bytes, Base64MatchesRfcExamples) {
     const std::pair<const char*, const char*> cases[] = {{"", ""},
                                                          {"f", "Zg=="},
                                                          {"fo", "Zm8="},
@@ -47,13 +47,13 @@ TEST(Bytes, Base64OfTheStandardExamples) {
     }
 }
 
-TEST(Bytes, Base64TakesMissingPaddingAndSurroundingBlanks) {
+TEST(Bytes, Base64AcceptsMissingPaddingAndWhitespace) {
     Bytes out;
     ASSERT_TRUE(fromBase64(" Zm9vYg\n", out));
     EXPECT_EQ(out, toBytes("foob"));
 }
 
-TEST(Bytes, BadBase64LeavesNothing) {
+TEST(Bytes, InvalidBase64ClearsOutput) {
     for (const char* text : {"Z", "Zg=", "Zg===", "Z g=", "Zm9*", "=", "Zm9v===="}) {
         Bytes out{1};
         EXPECT_FALSE(fromBase64(text, out)) << text;
@@ -61,7 +61,7 @@ TEST(Bytes, BadBase64LeavesNothing) {
     }
 }
 
-TEST(Bytes, EveryByteValueSurvivesBase64) {
+TEST(Bytes, Base64RoundTripsAllByteValues) {
     Bytes all(256);
     for (std::size_t i = 0; i < all.size(); ++i) {
         all[i] = static_cast<std::uint8_t>(i);
@@ -71,7 +71,7 @@ TEST(Bytes, EveryByteValueSurvivesBase64) {
     EXPECT_EQ(back, all);
 }
 
-TEST(Bytes, PrintableTextIsWellFormedUtf8WithoutControls) {
+TEST(Bytes, ValidUtf8IsPrintable) {
     EXPECT_TRUE(isPrintableUtf8(asBytes("")));
     EXPECT_TRUE(isPrintableUtf8(asBytes("plain\ttext\n")));
     EXPECT_TRUE(
@@ -79,7 +79,7 @@ TEST(Bytes, PrintableTextIsWellFormedUtf8WithoutControls) {
                                 "de \xe4\xb8\xad \xf0\x9f\x90\x9f")));
 }
 
-TEST(Bytes, ControlsAndDamagedUtf8AreNotPrintable) {
+TEST(Bytes, ControlsAndInvalidUtf8AreNotPrintable) {
     for (const std::string_view text :
          {std::string_view("a\0b", 3), std::string_view("\x1b[0m"), std::string_view("\x7f"),
           std::string_view("\xc2\x85"), std::string_view("\xff"), std::string_view("\xc3"),
@@ -91,7 +91,7 @@ TEST(Bytes, ControlsAndDamagedUtf8AreNotPrintable) {
     }
 }
 
-TEST(Bytes, NamesThatDifferLookDifferent) {
+TEST(Bytes, EscapesAmbiguousNames) {
     EXPECT_EQ(printableName("db 1"), "db 1");
     EXPECT_EQ(printableName("db-1 "), "db-1\\x20");
     EXPECT_EQ(printableName(" db-1"), "\\x20db-1");
@@ -105,14 +105,14 @@ TEST(Bytes, NamesThatDifferLookDifferent) {
     EXPECT_EQ(printableName(""), "(no name)");
 }
 
-TEST(Bytes, NamesInAnotherScriptAreShownAsTheyAre) {
+TEST(Bytes, KeepsNonLatinNames) {
     for (const char* good : {"\u0441\u0435\u0440\u0432\u0435\u0440-1", "caf\u00e9", "\u8282\u70b9",
                              "\u03b2\u03b7\u03c4\u03b1"}) {
         EXPECT_EQ(printableName(good), good);
     }
 }
 
-TEST(Bytes, PrintableTextDeceivesNobody) {
+TEST(Bytes, EscapesDeceptiveCharacters) {
     for (const char* good :
          {"", "web-1", "gr\u00fc\u00dfe", "\u8282\u70b9", "\u3000", "\U0001f41f"}) {
         EXPECT_EQ(printable(good), good);
@@ -130,12 +130,12 @@ TEST(Bytes, PrintableTextDeceivesNobody) {
     }
 }
 
-TEST(Bytes, ClippedTextSaysSoAndCutsNoCharacter) {
-    EXPECT_EQ(clipped("short", 5), "short");
-    EXPECT_EQ(clipped("longer", 4), "long...");
-    EXPECT_EQ(clipped("ab\xe4\xb8\xad", 4), "ab...");
+TEST(Bytes, TruncatesAtCharacterBoundary) {
+    EXPECT_EQ(truncateText("short", 5), "short");
+    EXPECT_EQ(truncateText("longer", 4), "long...");
+    EXPECT_EQ(truncateText("ab\xe4\xb8\xad", 4), "ab...");
     // Bytes that are no text are cut somewhere near.
-    EXPECT_EQ(clipped(std::string(20, '\x80'), 10).size(), 10u);
+    EXPECT_EQ(truncateText(std::string(20, '\x80'), 10).size(), 10u);
 }
 
 }  // namespace

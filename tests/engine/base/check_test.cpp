@@ -5,11 +5,11 @@
 namespace swimscope::base {
 namespace {
 
-TEST(Check, WhatHoldsGoesOn) {
+TEST(Check, PassesWhenTrue) {
     check(true);
 }
 
-TEST(CheckDeathTest, WhatDoesNotHoldEndsTheProgramAndSaysWhere) {
+TEST(CheckDeathTest, AbortsWithLocationWhenFalse) {
     GTEST_FLAG_SET(death_test_style, "threadsafe");
     EXPECT_DEATH(check(false), "check_test.cpp, line 1[0-9]");
 }

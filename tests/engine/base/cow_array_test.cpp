@@ -16,7 +16,7 @@ Array counting(std::size_t size) {
     return array;
 }
 
-TEST(CowArray, HoldsWhatWasWritten) {
+TEST(CowArray, StoresElements) {
     const Array array = counting(10);
     EXPECT_EQ(array.size(), 10u);
     EXPECT_EQ(array.blockCount(), 3u);
@@ -25,10 +25,10 @@ TEST(CowArray, HoldsWhatWasWritten) {
     }
 }
 
-TEST(CowArray, FetchingChangesNothing) {
+TEST(CowArray, PrefetchHasNoEffect) {
     Array array = counting(5);
-    array.fetch();
-    Array().fetch();
+    array.prefetchBlocks();
+    Array().prefetchBlocks();
     EXPECT_EQ(array[4], 4);
 }
 
@@ -42,7 +42,7 @@ TEST(CowArray, NewElementsAreZero) {
     EXPECT_EQ(array.size(), 9u);
 }
 
-TEST(CowArray, AWriteDoesNotReachACopy) {
+TEST(CowArray, WriteDoesNotAffectCopy) {
     const Array before = counting(10);
     Array after = before;
     after.edit(5) = 50;
@@ -51,7 +51,7 @@ TEST(CowArray, AWriteDoesNotReachACopy) {
     EXPECT_EQ(after[4], 4);
 }
 
-TEST(CowArray, OnlyTheWrittenBlockIsCopied) {
+TEST(CowArray, CopiesOnlyWrittenBlock) {
     const Array before = counting(10);
     Array after = before;
     after.edit(5) = 50;
@@ -61,11 +61,11 @@ TEST(CowArray, OnlyTheWrittenBlockIsCopied) {
     EXPECT_FALSE(after.sharesBlock(3, before));
 }
 
-TEST(CowArray, AnArrayWithoutCopiesWritesInPlace) {
+TEST(CowArray, WritesInPlaceWhenUnshared) {
     Array array = counting(4);
-    const int* place = &array[1];
+    const int* address = &array[1];
     array.edit(1) = 7;
-    EXPECT_EQ(place, &array[1]);
+    EXPECT_EQ(address, &array[1]);
 }
 
 }  // namespace

@@ -10,7 +10,7 @@
 namespace swimscope::base {
 namespace {
 
-TEST(Random, TheSameSeedGivesTheSameRun) {
+TEST(Random, SameSeedGivesSameSequence) {
     Random a(42);
     Random b(42);
     for (int i = 0; i < 100; ++i) {
@@ -19,14 +19,14 @@ TEST(Random, TheSameSeedGivesTheSameRun) {
     EXPECT_NE(Random(1).next(), Random(2).next());
 }
 
-TEST(Random, TheFirstNumbersArePinnedBecauseRecordedSeedsDependOnThem) {
+TEST(Random, SequenceMatchesPinnedValues) {
     Random random(1);
     EXPECT_EQ(random.next(), 0xb3f2af6d0fc710c5u);
     EXPECT_EQ(random.next(), 0x853b559647364ceau);
     EXPECT_EQ(random.below(1000), 276u);
 }
 
-TEST(Random, DrawsStayBelowTheBoundAndReachEveryValue) {
+TEST(Random, BelowCoversExactRange) {
     Random random(7);
     for (const std::uint64_t bound : {2u, 3u, 5u, 8u, 100u}) {
         std::vector<int> seen(bound);
@@ -42,7 +42,7 @@ TEST(Random, DrawsStayBelowTheBoundAndReachEveryValue) {
     EXPECT_LT(random.below(~std::uint64_t{0}), ~std::uint64_t{0});
 }
 
-TEST(Random, UnitIsInTheHalfOpenInterval) {
+TEST(Random, UnitIsInHalfOpenInterval) {
     Random random(3);
     double sum = 0;
     for (int i = 0; i < 10000; ++i) {
@@ -54,7 +54,7 @@ TEST(Random, UnitIsInTheHalfOpenInterval) {
     EXPECT_NEAR(sum / 10000, 0.5, 0.02);
 }
 
-TEST(Random, ShuffleKeepsTheItems) {
+TEST(Random, ShufflePreservesItems) {
     Random random(9);
     std::vector<int> items(50);
     std::iota(items.begin(), items.end(), 0);
@@ -65,7 +65,7 @@ TEST(Random, ShuffleKeepsTheItems) {
     EXPECT_EQ(shuffled, items);
 }
 
-TEST(Random, FillCoversEveryLength) {
+TEST(Random, FillHandlesAnyLength) {
     for (std::size_t length : {0u, 1u, 7u, 8u, 9u, 12u}) {
         std::vector<std::uint8_t> a(length);
         std::vector<std::uint8_t> b(length);

@@ -5,16 +5,16 @@
 namespace swimscope::base {
 namespace {
 
-TEST(Reuse, WhatARareCrowdNeededIsGivenBack) {
-    std::vector<int> elements(kKeptElements / 2);
+TEST(Reuse, ReleasesOversizedStorage) {
+    std::vector<int> elements(kMaxRetainedCapacity / 2);
     const int* storage = elements.data();
     clearForReuse(elements);
     EXPECT_TRUE(elements.empty());
     EXPECT_EQ(elements.data(), storage);
-    elements.resize(100 * kKeptElements);
+    elements.resize(100 * kMaxRetainedCapacity);
     clearForReuse(elements);
     EXPECT_TRUE(elements.empty());
-    EXPECT_LE(elements.capacity(), kKeptElements);
+    EXPECT_LE(elements.capacity(), kMaxRetainedCapacity);
 }
 
 }  // namespace

@@ -13,7 +13,7 @@ struct Form {
     bool literal;
 };
 
-TEST(Seed, EveryAddressFormIsRead) {
+TEST(Seed, ParsesAllAddressForms) {
     const Form forms[] = {
         {"10.0.0.1", "", "10.0.0.1", 7946, true},
         {"10.0.0.1:99", "", "10.0.0.1", 99, true},
@@ -37,7 +37,7 @@ TEST(Seed, EveryAddressFormIsRead) {
     }
 }
 
-TEST(Seed, WhereNobodyLivesIsNoAddress) {
+TEST(Seed, RejectsNetworkAndMulticastAddresses) {
     EXPECT_EQ(parseSeed("10.0.0.0/24", 7946).error(),
               "it is a whole network; name one member of it");
     EXPECT_TRUE(parseSeed("10.0.0.1/10.0.0.1", 7946)) << "a member may be called so";
@@ -45,13 +45,13 @@ TEST(Seed, WhereNobodyLivesIsNoAddress) {
     EXPECT_FALSE(parseSeed("224.0.0.1:7946", 7946));
 }
 
-TEST(Seed, WrongFormsAreRefused) {
+TEST(Seed, RejectsMalformedSeeds) {
     for (const char* text : {"", "/host", "host:", "host:0", "host:99999", "host:x", ":80", "n/"}) {
         EXPECT_FALSE(parseSeed(text, 7946)) << text;
     }
 }
 
-TEST(Seed, ColonsAreAnIpv6AddressOrAnError) {
+TEST(Seed, ColonsRequireValidIpv6) {
     EXPECT_FALSE(parseSeed("a:b:c:d:", 7946));
     EXPECT_FALSE(parseSeed("fe80::12345", 7946));
     EXPECT_TRUE(parseSeed("fd00::1", 7946));
@@ -59,7 +59,7 @@ TEST(Seed, ColonsAreAnIpv6AddressOrAnError) {
     EXPECT_EQ(parseSeed("fe80::1%1", 7946)->ip->toString(), "fe80::1%lo");
 }
 
-TEST(Seed, ALinkLocalAddressKeepsItsInterface) {
+TEST(Seed, LinkLocalAddressKeepsInterface) {
     for (const char* text : {"fe80::1%lo", "[fe80::1%lo]:7946", "n/fe80::1%lo"}) {
         const auto seed = parseSeed(text, 7946);
         ASSERT_TRUE(seed) << text;
@@ -71,21 +71,21 @@ TEST(Seed, ALinkLocalAddressKeepsItsInterface) {
     EXPECT_EQ(nowhere.error(), "this computer has no network interface \"nosuch\"");
 }
 
-TEST(Addresses, MayBeTypedOnAChineseKeyboard) {
+TEST(Addresses, AcceptsFullWidthPunctuation) {
     EXPECT_EQ(splitAddresses(std::vector<std::string>{"10.0.0.1\uff1a1\uff0c10.0.0.2\u3001h"}),
               (std::vector<std::string>{"10.0.0.1:1", "10.0.0.2", "h"}));
 }
 
-TEST(Addresses, AreSplitAtBlanksAndCommas) {
+TEST(Addresses, SplitsAtWhitespaceAndCommas) {
     const std::vector<std::string> texts{" a:1, n/b\t[::1]:2 ,", "", "fe80::1%lo"};
     EXPECT_EQ(splitAddresses(texts),
               (std::vector<std::string>{"a:1", "n/b", "[::1]:2", "", "fe80::1%lo"}));
 }
 
-TEST(IpPort, EveryFormIsReadAndFilledIn) {
-    const Endpoint standard{IpAddress::v4(0, 0, 0, 0), 7946};
+TEST(IpPort, ParsesAllFormsWithDefaults) {
+    const Endpoint defaults{IpAddress::v4(0, 0, 0, 0), 7946};
     const auto read = [&](const char* text) {
-        const auto result = parseIpPort(text, standard);
+        const auto result = parseIpPort(text, defaults);
         return result ? result->toString() : "error";
     };
     EXPECT_EQ(read(""), "0.0.0.0:7946");

@@ -7,35 +7,35 @@ namespace {
 
 using namespace std::chrono_literals;
 
-std::string namesInEnglish(const std::vector<std::string>& names, std::size_t most = 4) {
-    return listed(names, most).english();
+std::string namesInEnglish(const std::vector<std::string>& names, std::size_t limit = 4) {
+    return formatList(names, limit).english();
 }
 
-TEST(Sentence, FillsItsTemplate) {
-    const Sentence said = sentence("{1} of {0} is at {1}", std::string("b"), std::string_view("a"));
-    EXPECT_EQ(said.english(), "a of b is at a");
-    EXPECT_STREQ(said.key(), "{1} of {0} is at {1}");
-    EXPECT_EQ(sentence("it runs").english(), "it runs");
+TEST(Phrase, SubstitutesArguments) {
+    const Phrase text = phrase("{1} of {0} is at {1}", std::string("b"), std::string_view("a"));
+    EXPECT_EQ(text.english(), "a of b is at a");
+    EXPECT_STREQ(text.key(), "{1} of {0} is at {1}");
+    EXPECT_EQ(phrase("it runs").english(), "it runs");
 }
 
-TEST(Sentence, SaysNothingUntilSomethingIsSaid) {
-    EXPECT_TRUE(Sentence().empty());
-    EXPECT_EQ(Sentence().english(), "");
+TEST(Phrase, IsEmptyByDefault) {
+    EXPECT_TRUE(Phrase().empty());
+    EXPECT_EQ(Phrase().english(), "");
     EXPECT_TRUE(verbatim("").empty());
 }
 
-TEST(Sentence, HoldsOthers) {
-    const Sentence said =
-        sentence("{0}, for {1}", sentence("{0} is dead", std::string("a")), inWords(2s));
-    EXPECT_EQ(said.english(), "a is dead, for 2 s");
+TEST(Phrase, SupportsNesting) {
+    const Phrase text =
+        phrase("{0}, for {1}", phrase("{0} is dead", std::string("a")), formatDuration(2s));
+    EXPECT_EQ(text.english(), "a is dead, for 2 s");
 }
 
-TEST(Sentence, NeverReadsAnArgumentAsATemplate) {
-    EXPECT_EQ(sentence("{0} listens", std::string("{0}{1}{")).english(), "{0}{1}{ listens");
+TEST(Phrase, DoesNotExpandPlaceholdersInArguments) {
+    EXPECT_EQ(phrase("{0} listens", std::string("{0}{1}{")).english(), "{0}{1}{ listens");
     EXPECT_EQ(verbatim("{9} %1").english(), "{9} %1");
 }
 
-TEST(Sentence, CountsInOneAndMany) {
+TEST(Phrase, SelectsSingularOrPlural) {
     const auto members = [](std::uint64_t count) {
         return counted(count, "{0} member", "{0} members");
     };
@@ -46,21 +46,21 @@ TEST(Sentence, CountsInOneAndMany) {
     EXPECT_EQ(plural(1, "{0} holds it", "{0} hold it", std::string("a")).english(), "a holds it");
 }
 
-TEST(Sentence, IsEqualByWhatItSays) {
-    const auto said = [](int number) { return sentence("{0} rows", number); };
-    EXPECT_EQ(said(3), said(3));
-    EXPECT_FALSE(said(3) == said(4));
-    EXPECT_FALSE(said(3) == sentence("{0} records", 3));
-    EXPECT_EQ(Sentence(), Sentence());
-    EXPECT_FALSE(said(3) == Sentence());
+TEST(Phrase, ComparesByContent) {
+    const auto text = [](int number) { return phrase("{0} rows", number); };
+    EXPECT_EQ(text(3), text(3));
+    EXPECT_FALSE(text(3) == text(4));
+    EXPECT_FALSE(text(3) == phrase("{0} records", 3));
+    EXPECT_EQ(Phrase(), Phrase());
+    EXPECT_FALSE(text(3) == Phrase());
 }
 
-TEST(Sentence, ClipsWhatAPeerMadeEndless) {
-    const Sentence said = sentence("it says {0}", std::string(1 << 20, 'x'));
-    EXPECT_LT(said.english().size(), kMaxArgumentBytes + 32);
+TEST(Phrase, TruncatesLongArguments) {
+    const Phrase text = phrase("it says {0}", std::string(1 << 20, 'x'));
+    EXPECT_LT(text.english().size(), kMaxArgumentBytes + 32);
 }
 
-TEST(Sentence, ListsNamesAsPeopleDo) {
+TEST(Phrase, FormatsNameLists) {
     EXPECT_EQ(namesInEnglish({}), "");
     EXPECT_EQ(namesInEnglish({"a"}), "a");
     EXPECT_EQ(namesInEnglish({"a", "b"}), "a and b");
@@ -70,29 +70,29 @@ TEST(Sentence, ListsNamesAsPeopleDo) {
     EXPECT_EQ(namesInEnglish({""}), "(no name)");
 }
 
-TEST(Sentence, SaysDurationsInTheirUnit) {
-    EXPECT_EQ(inWords(400us).english(), "0.4 ms");
-    EXPECT_EQ(inWords(85ms).english(), "85 ms");
-    EXPECT_EQ(inWords(1500ms).english(), "1.5 s");
-    EXPECT_EQ(inWords(1s).english(), "1 s");
-    EXPECT_EQ(inWords(90s).english(), "90 s");
-    EXPECT_EQ(inWords(3min).english(), "3 min");
-    EXPECT_EQ(inWords(-3min).english(), "0 ms");
-    EXPECT_EQ(inMilliseconds(1250ms).english(), "1250.0 ms");
+TEST(Phrase, FormatsDurations) {
+    EXPECT_EQ(formatDuration(400us).english(), "0.4 ms");
+    EXPECT_EQ(formatDuration(85ms).english(), "85 ms");
+    EXPECT_EQ(formatDuration(1500ms).english(), "1.5 s");
+    EXPECT_EQ(formatDuration(1s).english(), "1 s");
+    EXPECT_EQ(formatDuration(90s).english(), "90 s");
+    EXPECT_EQ(formatDuration(3min).english(), "3 min");
+    EXPECT_EQ(formatDuration(-3min).english(), "0 ms");
+    EXPECT_EQ(formatMilliseconds(1250ms).english(), "1250.0 ms");
 }
 
-TEST(Sentence, LinesAreSaidOneByOne) {
-    EXPECT_EQ(english({sentence("one"), verbatim("two")}),
-              (std::vector<std::string>{"one", "two"}));
+TEST(Phrase, RendersLinesInEnglish) {
+    EXPECT_EQ(english({phrase("one"), verbatim("two")}), (std::vector<std::string>{"one", "two"}));
 }
 
-TEST(Sentence, NumbersKeepTheirSignAndAllTheirBits) {
-    EXPECT_EQ(sentence("{0} {1} {2}", std::int8_t{-3}, INT64_MIN, UINT64_MAX).english(),
+TEST(Phrase, FormatsFullIntegerRange) {
+    EXPECT_EQ(phrase("{0} {1} {2}", std::int8_t{-3}, INT64_MIN, UINT64_MAX).english(),
               "-3 -9223372036854775808 18446744073709551615");
 }
 
-TEST(Sentence, AListOfTheFirstNamesCountsAllOthers) {
-    EXPECT_EQ(listed({"a", "b", "c"}, /*most=*/2, /*of=*/100).english(), "a, b and 98 more");
+TEST(Phrase, PartialListCountsRemainder) {
+    EXPECT_EQ(formatList({"a", "b", "c"}, /*maxShown=*/2, /*total=*/100).english(),
+              "a, b and 98 more");
 }
 
 }  // namespace

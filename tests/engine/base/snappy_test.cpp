@@ -7,14 +7,14 @@
 namespace swimscope::base {
 namespace {
 
-std::string inflated(const char* hex, std::size_t most = 1000) {
+std::string inflated(const char* hex, std::size_t limit = 1000) {
     Bytes block;
     EXPECT_TRUE(fromHex(hex, block));
-    const auto bytes = snappyInflated(block, most);
+    const auto bytes = snappyDecompress(block, limit);
     return bytes ? std::string(asText(*bytes)) : "damaged";
 }
 
-TEST(Snappy, LiteralsAndCopiesAreInflated) {
+TEST(Snappy, DecompressesLiteralsAndCopies) {
     EXPECT_EQ(inflated("00"), "");
     EXPECT_EQ(inflated("03 08 616263"), "abc");
     // Four bytes from three before, in each of the three forms; the copy reaches into itself.
@@ -25,7 +25,7 @@ TEST(Snappy, LiteralsAndCopiesAreInflated) {
     EXPECT_EQ(inflated("03 f0 02 616263"), "abc");
 }
 
-TEST(Snappy, WhatIsDamagedOrTooLongIsNothing) {
+TEST(Snappy, RejectsCorruptOrOversizedInput) {
     EXPECT_EQ(inflated(""), "damaged");
     EXPECT_EQ(inflated("03"), "damaged");
     EXPECT_EQ(inflated("03 08 6162"), "damaged");

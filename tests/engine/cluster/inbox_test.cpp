@@ -10,17 +10,17 @@
 namespace swimscope::cluster {
 namespace {
 
-using Kind = Change::Kind;
+using Kind = MemberChange::Kind;
 
-Change change(Kind kind, std::string_view name) {
-    return {swim::Identity::of({name}), swim::State::Alive, kind};
+MemberChange change(Kind kind, std::string_view name) {
+    return {swim::Identity::create({name}), swim::State::Alive, kind};
 }
 
 /// Changes and notices that a program hears that asks only now, all but the changes of "crowd".
-std::vector<std::string> heard(Inbox& inbox) {
+std::vector<std::string> drainAsText(Inbox& inbox) {
     std::vector<std::string> all;
     while (const auto item = inbox.next()) {
-        const auto* change = std::get_if<Change>(&*item);
+        const auto* change = std::get_if<MemberChange>(&*item);
         if (change != nullptr && change->identity->name() != "crowd") {
             const char* kinds[] = {"join", "leave", "update"};
             all.push_back(kinds[static_cast<int>(change->kind)] +
@@ -32,18 +32,19 @@ std::vector<std::string> heard(Inbox& inbox) {
     return all;
 }
 
-TEST(Inbox, WhatCameFirstIsToldFirst) {
+TEST(Inbox, DeliversInFifoOrder) {
     Inbox inbox;
     inbox.put(change(Kind::Join, "a"));
     inbox.put(Notice{"one"});
     inbox.put(Notice{"two"});
     inbox.put(change(Kind::Leave, "a"));
     inbox.put(Notice{"three"});
-    EXPECT_EQ(heard(inbox), (std::vector<std::string>{"join a", "one", "two", "leave a", "three"}));
+    EXPECT_EQ(drainAsText(inbox),
+              (std::vector<std::string>{"join a", "one", "two", "leave a", "three"}));
     EXPECT_EQ(inbox.size(), 0u);
 }
 
-TEST(Inbox, OfChangesThatPileUpTheOutcomeIsTold) {
+TEST(Inbox, MergesAccumulatedChanges) {
     Inbox inbox;
     for (const Kind kind : {Kind::Join, Kind::Leave}) {
         inbox.put(change(kind, "came and went"));
@@ -57,18 +58,18 @@ TEST(Inbox, OfChangesThatPileUpTheOutcomeIsTold) {
     for (const Kind kind : {Kind::Update, Kind::Leave}) {
         inbox.put(change(kind, "gone"));
     }
-    const Change crowd = change(Kind::Update, "crowd");
-    for (std::size_t i = 0; i < kMaxWaitingChanges; ++i) {
-        inbox.put(crowd);
+    const MemberChange filler = change(Kind::Update, "crowd");
+    for (std::size_t i = 0; i < kMaxQueuedChanges; ++i) {
+        inbox.put(filler);
     }
-    EXPECT_LT(inbox.size(), kMaxWaitingChanges / 2);
-    EXPECT_EQ(heard(inbox),
+    EXPECT_LT(inbox.size(), kMaxQueuedChanges / 2);
+    EXPECT_EQ(drainAsText(inbox),
               (std::vector<std::string>{"join new", "update restarted", "leave gone"}));
 }
 
-TEST(Inbox, MessagesThatDoNotFitAreCounted) {
+TEST(Inbox, CountsDroppedMessages) {
     Inbox inbox;
-    const base::Bytes large(kMaxWaitingBytes / 4, 0);
+    const base::Bytes large(kMaxQueuedBytes / 4, 0);
     for (int i = 0; i < 7; ++i) {
         inbox.put(swim::MessageReceived{{}, swim::Via::Stream, large});
     }
@@ -84,19 +85,19 @@ TEST(Inbox, MessagesThatDoNotFitAreCounted) {
     EXPECT_EQ(inbox.size(), 4u);
 }
 
-TEST(Inbox, ManyWhoArriveAreToldOneByOneInTheirPlace) {
-    for (const bool somethingWaits : {false, true}) {
+TEST(Inbox, ExpandsBatchedJoinsInOrder) {
+    for (const bool hasPending : {false, true}) {
         Inbox inbox;
         std::vector<std::string> expected;
-        if (somethingWaits) {
+        if (hasPending) {
             inbox.put(change(Kind::Join, "before"));
             expected.emplace_back("join before");
         }
         for (const int first : {0, 1000}) {
-            swim::Arrived arrived;
+            swim::JoinedBatch arrived;
             for (int i = first; i < first + 1000; ++i) {
                 arrived.members.push_back(
-                    {swim::Identity::of({std::to_string(i)}), 1, swim::State::Alive, {}});
+                    {swim::Identity::create({std::to_string(i)}), 1, swim::State::Alive, {}});
                 expected.push_back("join " + std::to_string(i));
             }
             inbox.put(std::move(arrived));
@@ -107,7 +108,7 @@ TEST(Inbox, ManyWhoArriveAreToldOneByOneInTheirPlace) {
             expected.insert(expected.end(), {"then", "leave 7"});
         }
         EXPECT_EQ(inbox.size(), expected.size());
-        EXPECT_EQ(heard(inbox), expected);
+        EXPECT_EQ(drainAsText(inbox), expected);
     }
 }
 

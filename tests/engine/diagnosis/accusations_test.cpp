@@ -8,193 +8,194 @@ namespace swimscope::diagnosis {
 namespace {
 
 using namespace std::chrono_literals;
-using test::aliveNews;
-using test::death;
+using test::aliveGossip;
+using test::AnalyzerFixture;
+using test::deadGossip;
 using test::memberNames;
-using test::Story;
-using test::suspicion;
+using test::suspectGossip;
 using test::ViewBuilder;
 
-const MemberStatus& statusOf(Story& story, const std::string& name) {
-    return *story.status().find(name);
+const MemberStatus& statusOf(AnalyzerFixture& scenario, const std::string& name) {
+    return *scenario.status().find(name);
 }
 
-TEST(Accusations, TablesShowWhoNoticedFirst) {
-    Story story;
+TEST(SuspicionTracker, MemberListsShowFirstSuspecter) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(all).wait(2s);
-    story.sees(ViewBuilder("a-01").alive("a-01").alive("a-02").alive("a-03").alive("a-04"));
-    story.sees(ViewBuilder("a-02").alive("a-01").alive("a-02").alive("a-03").suspect("a-04"));
-    ASSERT_TRUE(statusOf(story, "a-04").past()->noticedFirst);
-    EXPECT_EQ(statusOf(story, "a-04").past()->noticedFirst->who, "a-02");
-    EXPECT_FALSE(statusOf(story, "a-04").past()->noticedFirst->told);
+    scenario.pollAll(all).wait(2s);
+    scenario.feedView(ViewBuilder("a-01").alive("a-01").alive("a-02").alive("a-03").alive("a-04"));
+    scenario.feedView(
+        ViewBuilder("a-02").alive("a-01").alive("a-02").alive("a-03").suspect("a-04"));
+    ASSERT_TRUE(statusOf(scenario, "a-04").history()->firstSuspicion);
+    EXPECT_EQ(statusOf(scenario, "a-04").history()->firstSuspicion->suspecter, "a-02");
+    EXPECT_FALSE(statusOf(scenario, "a-04").history()->firstSuspicion->fromGossip);
 }
 
-TEST(Accusations, NobodyKnowsWhoWasFirstWhenItWasSoBefore) {
-    Story story;
-    story.sweep(memberNames("a", 3), [](ViewBuilder& view) { view.dead("x"); });
-    EXPECT_FALSE(statusOf(story, "x").past()->noticedFirst);
+TEST(SuspicionTracker, FirstSuspecterIsUnknownForExistingFailure) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) { view.dead("x"); });
+    EXPECT_FALSE(statusOf(scenario, "x").history()->firstSuspicion);
 }
 
-TEST(Accusations, GossipNamesTheAccuserBeforeAnyTable) {
-    Story story;
-    story.sweep(memberNames("a", 4)).wait(1s);
-    story.hear(suspicion("a-02", "a-04", "a-02"));
-    story.hear(suspicion("a-03", "a-04", "a-01"));
-    EXPECT_EQ(story.text(CauseCode::Doubted),
+TEST(SuspicionTracker, GossipNamesSuspecterBeforeMemberLists) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 4)).wait(1s);
+    scenario.feed(suspectGossip("a-02", "a-04", "a-02"));
+    scenario.feed(suspectGossip("a-03", "a-04", "a-01"));
+    EXPECT_EQ(scenario.text(CauseCode::Suspected),
               "a-04 is suspected by a-02 and a-03, as gossip has it");
-    EXPECT_EQ(statusOf(story, "a-04").accusers(), (std::vector<std::string>{"a-02", "a-03"}));
+    EXPECT_EQ(statusOf(scenario, "a-04").suspectedBy(), (std::vector<std::string>{"a-02", "a-03"}));
 }
 
-TEST(Accusations, WhoBeganAnewAccusesNobodyOfWhatItSaidBefore) {
-    Story story;
+TEST(SuspicionTracker, RestartedSuspecterWithdrawsSuspicion) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(all).wait(1s);
-    story.hear(suspicion("a-02", "a-04", "a-02"));
-    story.hear(suspicion("a-03", "a-04", "a-03"));
-    ASSERT_EQ(statusOf(story, "a-04").accusers().size(), 2u);
-    story.wait(1s);
-    story.sees(ViewBuilder("a-02").alive("a-01").alive("a-02").alive("a-03").alive("a-04"));
-    EXPECT_EQ(statusOf(story, "a-04").accusers(), std::vector<std::string>{"a-03"});
-    story.sees(ViewBuilder("a-03").alive("a-01").alive("a-02").alive("a-03").alive("a-04"));
-    EXPECT_TRUE(statusOf(story, "a-04").accusers().empty());
+    scenario.pollAll(all).wait(1s);
+    scenario.feed(suspectGossip("a-02", "a-04", "a-02"));
+    scenario.feed(suspectGossip("a-03", "a-04", "a-03"));
+    ASSERT_EQ(statusOf(scenario, "a-04").suspectedBy().size(), 2u);
+    scenario.wait(1s);
+    scenario.feedView(ViewBuilder("a-02").alive("a-01").alive("a-02").alive("a-03").alive("a-04"));
+    EXPECT_EQ(statusOf(scenario, "a-04").suspectedBy(), std::vector<std::string>{"a-03"});
+    scenario.feedView(ViewBuilder("a-03").alive("a-01").alive("a-02").alive("a-03").alive("a-04"));
+    EXPECT_TRUE(statusOf(scenario, "a-04").suspectedBy().empty());
 }
 
-std::string standingText(const Accused& accused) {
-    std::string text = accused.node + ":";
-    for (const Accusation& one : accused.accusations) {
-        const char* hand = one.hand == Hand::First    ? " first"
-                           : one.hand == Hand::Retold ? " retold"
-                                                      : " second";
-        text += " " + one.accuser + hand + (one.dead ? " dead" : "");
+std::string formatSuspicions(const SuspectedNode& suspected) {
+    std::string text = suspected.node + ":";
+    for (const SuspicionRecord& item : suspected.suspicions) {
+        const char* source = item.source == SuspicionSource::Direct    ? " first"
+                             : item.source == SuspicionSource::Relayed ? " retold"
+                                                                       : " second";
+        text += " " + item.suspecter + source + (item.dead ? " dead" : "");
     }
     return text;
 }
 
-TEST(Accusations, WhatStandsIsToldWhenItChangesFirstHandFirst) {
-    Story story;
-    story.sweep(memberNames("a", 4)).wait(1s);
-    EXPECT_TRUE(story.record().takeAccused().empty());
-    story.hear(suspicion("a-03", "a-04", "a-01"));
-    story.hear(suspicion("a-02", "a-04", "a-02"));
-    auto accused = story.record().takeAccused();
-    ASSERT_EQ(accused.size(), 1u);
-    EXPECT_EQ(standingText(accused[0]), "a-04: a-02 first a-03 retold");
-    story.hear(suspicion("a-02", "a-04", "a-01"));
-    EXPECT_TRUE(story.record().takeAccused().empty());
-    story.hear(death("a-03", "a-04", "a-03"));
-    accused = story.record().takeAccused();
-    ASSERT_EQ(accused.size(), 1u);
-    EXPECT_EQ(standingText(accused[0]), "a-04: a-03 first dead a-02 first");
-    story.hear(aliveNews("a-04", "a-01", 2));
-    accused = story.record().takeAccused();
-    ASSERT_EQ(accused.size(), 1u);
-    EXPECT_EQ(standingText(accused[0]), "a-04:");
+TEST(SuspicionTracker, ReportsChangedSuspicionsDirectFirst) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 4)).wait(1s);
+    EXPECT_TRUE(scenario.analyzer().takeSuspectedNodes().empty());
+    scenario.feed(suspectGossip("a-03", "a-04", "a-01"));
+    scenario.feed(suspectGossip("a-02", "a-04", "a-02"));
+    auto suspected = scenario.analyzer().takeSuspectedNodes();
+    ASSERT_EQ(suspected.size(), 1u);
+    EXPECT_EQ(formatSuspicions(suspected[0]), "a-04: a-02 first a-03 retold");
+    scenario.feed(suspectGossip("a-02", "a-04", "a-01"));
+    EXPECT_TRUE(scenario.analyzer().takeSuspectedNodes().empty());
+    scenario.feed(deadGossip("a-03", "a-04", "a-03"));
+    suspected = scenario.analyzer().takeSuspectedNodes();
+    ASSERT_EQ(suspected.size(), 1u);
+    EXPECT_EQ(formatSuspicions(suspected[0]), "a-04: a-03 first dead a-02 first");
+    scenario.feed(aliveGossip("a-04", "a-01", 2));
+    suspected = scenario.analyzer().takeSuspectedNodes();
+    ASSERT_EQ(suspected.size(), 1u);
+    EXPECT_EQ(formatSuspicions(suspected[0]), "a-04:");
 }
 
-TEST(Accusations, OfManyWhoArriveInOneEventThoseWhoAreBackAreAccusedNoMore) {
-    Story story;
-    story.sweep(memberNames("a", 4)).wait(1s);
-    for (const char* victim : {"a-02", "a-03", "a-04"}) {
-        story.hear(death("a-01", victim, "a-01"));
+TEST(SuspicionTracker, BatchedJoinClearsSuspicionsOfRejoinedNodes) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 4)).wait(1s);
+    for (const char* target : {"a-02", "a-03", "a-04"}) {
+        scenario.feed(deadGossip("a-01", target, "a-01"));
     }
     const auto alive = [](const std::string& name, std::uint32_t incarnation) {
-        return swim::Member{swim::Identity::of({name}), incarnation, swim::State::Alive, {}};
+        return swim::Member{swim::Identity::create({name}), incarnation, swim::State::Alive, {}};
     };
-    const auto isNews = [&](swim::Event event) {
-        story.status();
-        return story.record().hear(story.now(), event);
+    const auto needsEvaluation = [&](swim::Event event) {
+        scenario.status();
+        return scenario.analyzer().handle(scenario.now(), event);
     };
-    swim::Arrived crowd;
+    swim::JoinedBatch crowd;
     for (const std::string& name : memberNames("new", 1000)) {
         crowd.members.push_back(alive(name, 1));
     }
     crowd.members.push_back(alive("a-02", 1));
-    EXPECT_FALSE(isNews(crowd));
+    EXPECT_FALSE(needsEvaluation(crowd));
     crowd.members.push_back(alive("a-03", 2));
-    EXPECT_TRUE(isNews(crowd));
-    EXPECT_TRUE(isNews(swim::Joined{alive("a-04", 2)}));
-    EXPECT_EQ(statusOf(story, "a-02").accusers(), std::vector<std::string>{"a-01"});
-    EXPECT_TRUE(statusOf(story, "a-03").accusers().empty());
-    EXPECT_TRUE(statusOf(story, "a-04").accusers().empty());
+    EXPECT_TRUE(needsEvaluation(crowd));
+    EXPECT_TRUE(needsEvaluation(swim::Joined{alive("a-04", 2)}));
+    EXPECT_EQ(statusOf(scenario, "a-02").suspectedBy(), std::vector<std::string>{"a-01"});
+    EXPECT_TRUE(statusOf(scenario, "a-03").suspectedBy().empty());
+    EXPECT_TRUE(statusOf(scenario, "a-04").suspectedBy().empty());
 }
 
-TEST(Accusations, ARefutedOneIsOver) {
-    Story story;
-    story.sweep(memberNames("a", 4)).wait(1s);
-    story.hear(suspicion("a-02", "a-04", "a-02"));
-    story.hear(aliveNews("a-04", "a-01", 2));
-    EXPECT_TRUE(story.findings().empty()) << story.all();
-    EXPECT_TRUE(statusOf(story, "a-04").accusers().empty());
-    story.hear(suspicion("a-03", "a-04", "a-03"));
-    EXPECT_TRUE(story.findings().empty()) << "it is older than the refutation";
+TEST(SuspicionTracker, RefutationEndsSuspicion) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 4)).wait(1s);
+    scenario.feed(suspectGossip("a-02", "a-04", "a-02"));
+    scenario.feed(aliveGossip("a-04", "a-01", 2));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_TRUE(statusOf(scenario, "a-04").suspectedBy().empty());
+    scenario.feed(suspectGossip("a-03", "a-04", "a-03"));
+    EXPECT_TRUE(scenario.findings().empty()) << "it is older than the refutation";
 }
 
-TEST(Accusations, TablesThatWereReadLaterKnowBetter) {
-    Story story;
+TEST(SuspicionTracker, NewerMemberListsOverrideGossip) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(all).wait(1s);
-    story.hear(suspicion("a-02", "a-04", "a-02"));
-    EXPECT_EQ(story.count(CauseCode::Doubted), 1u);
-    story.wait(10s).sweep(all);
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    scenario.pollAll(all).wait(1s);
+    scenario.feed(suspectGossip("a-02", "a-04", "a-02"));
+    EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u);
+    scenario.wait(10s).pollAll(all);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(Accusations, LeavingIsNone) {
-    Story story;
-    story.sweep(memberNames("a", 3));
-    story.hear(death("a-03", "a-03", "a-01"));
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+TEST(SuspicionTracker, LeaveIsNotASuspicion) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 3));
+    scenario.feed(deadGossip("a-03", "a-03", "a-01"));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(Accusations, OneThatAccusesManyWhoAreAliveIsTheSuspect) {
-    Story story;
+TEST(SuspicionTracker, BlamesNodeThatSuspectsManyLiveNodes) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 8);
-    story.sweep(all).wait(1s);
-    for (const char* victim : {"a-02", "a-03", "a-04"}) {
-        story.hear(suspicion("a-01", victim, "a-05"));
-        story.hear(aliveNews(victim, "a-05", 2));
+    scenario.pollAll(all).wait(1s);
+    for (const char* target : {"a-02", "a-03", "a-04"}) {
+        scenario.feed(suspectGossip("a-01", target, "a-05"));
+        scenario.feed(aliveGossip(target, "a-05", 2));
     }
-    story.hear(suspicion("a-07", "a-06", "a-05"));
-    story.hear(aliveNews("a-06", "a-05", 2));
-    EXPECT_EQ(story.text(CauseCode::FalseAccuser),
+    scenario.feed(suspectGossip("a-07", "a-06", "a-05"));
+    scenario.feed(aliveGossip("a-06", "a-05", 2));
+    EXPECT_EQ(scenario.text(CauseCode::FalseSuspicions),
               "a-01 doubts members that live: 3 members so far");
-    EXPECT_EQ(story.find(CauseCode::FalseAccuser)->nodes[0], "a-01");
+    EXPECT_EQ(scenario.find(CauseCode::FalseSuspicions)->nodes[0], "a-01");
 }
 
-TEST(Accusations, WhoAccusesTheDeadIsNoSuspect) {
-    Story story;
+TEST(SuspicionTracker, SuspectingDeadNodesIsNotFalse) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 8);
-    story.sweep(all).wait(1s);
-    for (const char* victim : {"a-02", "a-03", "a-04"}) {
-        story.hear(suspicion("a-01", victim, "a-05"));
+    scenario.pollAll(all).wait(1s);
+    for (const char* target : {"a-02", "a-03", "a-04"}) {
+        scenario.feed(suspectGossip("a-01", target, "a-05"));
     }
-    story.wait(10s);
-    for (const char* victim : {"a-02", "a-03", "a-04"}) {
-        story.silent(victim, watch::NoAnswer::Refused);
+    scenario.wait(10s);
+    for (const char* target : {"a-02", "a-03", "a-04"}) {
+        scenario.feedNoResponse(target, watch::FetchError::Refused);
     }
-    story.sweep({"a-01", "a-05", "a-06", "a-07", "a-08"},
-                [](ViewBuilder& view) { view.dead("a-02").dead("a-03").dead("a-04"); });
-    EXPECT_EQ(story.count(CauseCode::FalseAccuser), 0u) << story.all();
-    EXPECT_EQ(story.count(CauseCode::Dead), 3u);
+    scenario.pollAll({"a-01", "a-05", "a-06", "a-07", "a-08"},
+                     [](ViewBuilder& view) { view.dead("a-02").dead("a-03").dead("a-04"); });
+    EXPECT_EQ(scenario.count(CauseCode::FalseSuspicions), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 3u);
 }
 
-TEST(Accusations, WhoDoubtedSomebodyWhoWasAwayWasRight) {
-    Story story;
+TEST(SuspicionTracker, SuspectingAbsentNodeIsNotFalse) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 5);
-    story.sweep(all).wait(1s);
-    const std::vector<std::string> others{"a-01", "a-02", "a-03", "a-04"};
-    const auto doubtful = [](ViewBuilder& view) {
+    scenario.pollAll(all).wait(1s);
+    const std::vector<std::string> peers{"a-01", "a-02", "a-03", "a-04"};
+    const auto withSuspicion = [](ViewBuilder& view) {
         view.build()->observer == "a-01" ? view.suspect("a-05") : view.alive("a-05");
     };
     for (int round = 0; round < 3; ++round) {
-        story.silent("a-05", watch::NoAnswer::TimedOut);
-        story.sweep(others, doubtful).wait(5s);
-        EXPECT_TRUE(story.status().find("a-05")->past()->away);
+        scenario.feedNoResponse("a-05", watch::FetchError::TimedOut);
+        scenario.pollAll(peers, withSuspicion).wait(5s);
+        EXPECT_TRUE(scenario.status().find("a-05")->history()->currentAbsence);
     }
     for (int round = 0; round < 4; ++round) {
-        story.sweep(all, doubtful).wait(5s);
-        EXPECT_EQ(story.count(CauseCode::FalseAccuser), 0u) << story.all();
+        scenario.pollAll(all, withSuspicion).wait(5s);
+        EXPECT_EQ(scenario.count(CauseCode::FalseSuspicions), 0u) << scenario.dump();
     }
 }
 

@@ -5,16 +5,16 @@
 namespace swimscope::diagnosis {
 namespace {
 
-TEST(CauseCode, EveryNameIsItsOwnAndIsFoundAgain) {
-    for (std::size_t i = 0; i < kCauseCodes; ++i) {
+TEST(CauseCode, NamesRoundTrip) {
+    for (std::size_t i = 0; i < kCauseCodeCount; ++i) {
         const auto code = static_cast<CauseCode>(i);
         EXPECT_FALSE(std::string_view(causeName(code)).empty());
-        EXPECT_EQ(causeNamed(causeName(code)), code);
+        EXPECT_EQ(parseCauseCode(causeName(code)), code);
     }
 }
 
-TEST(CauseCode, AnUnknownNameIsNoCause) {
-    EXPECT_EQ(causeNamed("weather"), std::nullopt);
+TEST(CauseCode, RejectsUnknownName) {
+    EXPECT_EQ(parseCauseCode("weather"), std::nullopt);
 }
 
 }  // namespace

@@ -10,89 +10,89 @@
 namespace swimscope::diagnosis {
 namespace {
 
-using enum ContactSign;
+using enum EndpointSign;
 
-std::string_view causeFor(ContactSigns signs) {
-    const ContactCause* cause = causeOf(signs);
+std::string_view causeFor(EndpointSigns signs) {
+    const EndpointCause* cause = findCause(signs);
     return cause == nullptr ? "none" : causeName(cause->code);
 }
 
-TEST(ContactCauses, AContactWithoutSymptomsHasNone) {
+TEST(EndpointCauses, NoCauseWithoutSymptoms) {
     EXPECT_EQ(causeFor({}), "none");
-    EXPECT_EQ(causeFor({Table, Acks, StreamAcks, OtherPort, SharedAddress}), "none");
+    EXPECT_EQ(causeFor({MemberList, UdpAck, TcpAck, OtherPort, SharedAddress}), "none");
 }
 
-TEST(ContactCauses, EachLeadsToItselfFromWhatItNeeds) {
-    for (const ContactCause& cause : contactCauses()) {
+TEST(EndpointCauses, RequiredSignsSelectTheirCause) {
+    for (const EndpointCause& cause : endpointCauses()) {
         for (int i = 0; i <= static_cast<int>(OtherPort); ++i) {
-            ContactSigns signs = cause.needs;
-            const auto one = static_cast<ContactSign>(i);
-            if (cause.needsOneOf.none() ? i > 0 : !cause.needsOneOf.has(one)) {
+            EndpointSigns signs = cause.requiresAll;
+            const auto item = static_cast<EndpointSign>(i);
+            if (cause.requiresAny.none() ? i > 0 : !cause.requiresAny.has(item)) {
                 continue;
             }
-            signs.add(one, !cause.needsOneOf.none());
+            signs.add(item, !cause.requiresAny.none());
             EXPECT_EQ(causeFor(signs), causeName(cause.code)) << i;
         }
     }
 }
 
-TEST(ContactCauses, NoSymptomIsLeftWithoutACause) {
-    for (int i = 0; i <= static_cast<int>(VersionClash); ++i) {
-        const auto symptom = static_cast<ContactSign>(i);
+TEST(EndpointCauses, EverySymptomHasACause) {
+    for (int i = 0; i <= static_cast<int>(VersionConflict); ++i) {
+        const auto symptom = static_cast<EndpointSign>(i);
         if (symptom == NoAck) {
             continue;  // Unanswered pings always come with something that streams did.
         }
-        for (const ContactSigns& beside :
-             {ContactSigns{}, ContactSigns{NoAck}, ContactSigns{Acks}, ContactSigns{OtherPort}}) {
-            ContactSigns signs = beside;
+        for (const EndpointSigns& extra : {EndpointSigns{}, EndpointSigns{NoAck},
+                                           EndpointSigns{UdpAck}, EndpointSigns{OtherPort}}) {
+            EndpointSigns signs = extra;
             signs.add(symptom);
-            EXPECT_NE(causeOf(signs), nullptr) << i;
+            EXPECT_NE(findCause(signs), nullptr) << i;
         }
     }
 }
 
-TEST(ContactCauses, WhatTheEvidenceExcludesIsNeverNamed) {
-    const std::pair<ContactSigns, const char*> all[] = {
+TEST(EndpointCauses, NeverSelectsExcludedCause) {
+    const std::pair<EndpointSigns, const char*> all[] = {
         // A process that answers a ping does not stand still.
-        {{Unresponsive, Acks}, "out-of-handles"},
+        {{Unresponsive, UdpAck}, "out-of-handles"},
         {{Unresponsive, NoAck}, "hung"},
-        {{Unresponsive, NoAck, StreamAcks}, "stuck-callback"},
+        {{Unresponsive, NoAck, TcpAck}, "stuck-callback"},
         // A send that this computer refuses says nothing about the other end.
         {{Refused, NoAck, Forbidden}, "own-firewall"},
-        {{Table, NoAck, Forbidden}, "own-firewall"},
+        {{MemberList, NoAck, Forbidden}, "own-firewall"},
         {{Refused, NoAck}, "nothing-listens"},
-        {{Refused, Acks}, "tcp-blocked"},
-        {{NoWay, Acks}, "tcp-blocked"},
+        {{Refused, UdpAck}, "tcp-blocked"},
+        {{NoRoute, UdpAck}, "tcp-blocked"},
         // Who acknowledges a datagram has our label.
-        {{Closed, Acks}, "tcp-blocked"},
-        {{Closed, NoAck, LabelRead}, "label"},
-        {{Closed, NoAck, LabelUnread}, "not-memberlist"},
-        {{Closed, NoAck, LabelUnread, OtherPort}, "rpc-port"},
-        {{Closed, StreamAcks, NoAck}, "busy"},
+        {{Closed, UdpAck}, "tcp-blocked"},
+        {{Closed, NoAck, LabelMismatch}, "label"},
+        {{Closed, NoAck, LabelUnsupported}, "not-memberlist"},
+        {{Closed, NoAck, LabelUnsupported, OtherPort}, "rpc-port"},
+        {{Closed, TcpAck, NoAck}, "busy"},
         // With a key of ours that opens the answer, the key is not missing.
-        {{KeyRefused, NoAck, OtherKeyReads, Table}, "key-order"},
-        {{Sealed, NoAck}, "no-key"},
-        {{Table, NoAck}, "udp-blocked"},
-        {{Table, AnotherName, Swapped, Acks}, "crossed-addresses"},
-        {{Table, AnotherName, Acks}, "another-name"},
-        {{Table, Varies, NoAck}, "balanced-address"},
-        {{Table, Varies, SharedAddress, Acks}, "one-address-two-hosts"},
+        {{KeyRefused, NoAck, OtherKeyAccepted, MemberList}, "key-order"},
+        {{Encrypted, NoAck}, "no-key"},
+        {{MemberList, NoAck}, "udp-blocked"},
+        {{MemberList, UnexpectedName, Swapped, UdpAck}, "crossed-addresses"},
+        {{MemberList, UnexpectedName, UdpAck}, "another-name"},
+        {{MemberList, NameVaries, NoAck}, "balanced-address"},
+        {{MemberList, NameVaries, SharedAddress, UdpAck}, "one-address-two-hosts"},
     };
     for (const auto& [signs, name] : all) {
         EXPECT_EQ(causeFor(signs), name);
     }
 }
 
-TEST(ContactCauses, WhateverComesTheCauseFitsIt) {
+TEST(EndpointCauses, SelectedCauseMatchesRandomSigns) {
     base::Random random(1);
     for (int run = 0; run < 20000; ++run) {
-        ContactSigns signs;
+        EndpointSigns signs;
         for (int i = 0; i <= static_cast<int>(OtherPort); ++i) {
-            signs.add(static_cast<ContactSign>(i), random.below(5) == 0);
+            signs.add(static_cast<EndpointSign>(i), random.below(5) == 0);
         }
-        if (const ContactCause* cause = causeOf(signs)) {
-            EXPECT_TRUE(cause->fits(signs));
-            EXPECT_FALSE((cause->explains & contactSymptoms(signs)).none());
+        if (const EndpointCause* cause = findCause(signs)) {
+            EXPECT_TRUE(cause->matches(signs));
+            EXPECT_FALSE((cause->explains & filterSymptoms(signs)).none());
         }
     }
 }

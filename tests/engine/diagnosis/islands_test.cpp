@@ -8,152 +8,155 @@ namespace swimscope::diagnosis {
 namespace {
 
 using namespace std::chrono_literals;
+using test::AnalyzerFixture;
 using test::memberNames;
-using test::Story;
 using test::ViewBuilder;
 
-std::vector<std::string> both(std::vector<std::string> a, const std::vector<std::string>& b) {
+std::vector<std::string> concat(std::vector<std::string> a, const std::vector<std::string>& b) {
     a.insert(a.end(), b.begin(), b.end());
     return a;
 }
 
 /// Each of `mine` holds itself and its like alive and `theirs` as given.
-void side(Story& story, const std::vector<std::string>& mine,
-          const std::vector<std::string>& theirs, watch::Belief belief) {
-    for (const std::string& observer : mine) {
+void addGroupViews(AnalyzerFixture& scenario, const std::vector<std::string>& group,
+                   const std::vector<std::string>& otherGroup, watch::ReportedState state) {
+    for (const std::string& observer : group) {
         ViewBuilder view(observer);
-        for (const std::string& member : mine) {
+        for (const std::string& member : group) {
             view.alive(member);
         }
-        for (const std::string& member : theirs) {
-            view.row(member, belief, 1);
+        for (const std::string& member : otherGroup) {
+            view.row(member, state, 1);
         }
-        story.sees(view);
+        scenario.feedView(view);
     }
 }
 
-TEST(Islands, ASplitIsTwoOfThem) {
-    Story story;
+TEST(Partitions, DetectsTwoGroups) {
+    AnalyzerFixture scenario;
     const auto left = memberNames("a", 3);
     const auto right = memberNames("b", 2);
-    side(story, left, right, watch::Belief::Dead);
-    side(story, right, left, watch::Belief::Dead);
-    EXPECT_EQ(story.text(CauseCode::Split), "split in two: a-01, a-02 and a-03 | b-01 and b-02");
-    const Finding* finding = story.find(CauseCode::Split);
+    addGroupViews(scenario, left, right, watch::ReportedState::Dead);
+    addGroupViews(scenario, right, left, watch::ReportedState::Dead);
+    EXPECT_EQ(scenario.text(CauseCode::Partition),
+              "split in two: a-01, a-02 and a-03 | b-01 and b-02");
+    const Finding* finding = scenario.find(CauseCode::Partition);
     EXPECT_EQ(finding->severity, Severity::Critical);
-    EXPECT_EQ(finding->nodes, both(right, left));
+    EXPECT_EQ(finding->nodes, concat(right, left));
     EXPECT_EQ(finding->evidence[0].english(), "a-01, a-02 and a-03 say of the others: dead (6)");
     // What the split explains is not told member by member.
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(Islands, ASplitOfManyHundredsIsOneFindingToo) {
-    Story story;
+TEST(Partitions, LargePartitionIsOneFinding) {
+    AnalyzerFixture scenario;
     const auto left = memberNames("a", 300);
     const auto right = memberNames("b", 300);
-    side(story, left, right, watch::Belief::Dead);
-    side(story, right, left, watch::Belief::Dead);
-    EXPECT_EQ(story.count(CauseCode::Split), 1u);
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    addGroupViews(scenario, left, right, watch::ReportedState::Dead);
+    addGroupViews(scenario, right, left, watch::ReportedState::Dead);
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 1u);
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(Islands, SuspicionIsEnoughWhenBothSidesHaveIt) {
-    Story story;
-    side(story, memberNames("a", 2), memberNames("b", 2), watch::Belief::Suspect);
-    side(story, memberNames("b", 2), memberNames("a", 2), watch::Belief::Suspect);
-    EXPECT_EQ(story.count(CauseCode::Split), 1u);
+TEST(Partitions, MutualSuspicionIsEnough) {
+    AnalyzerFixture scenario;
+    addGroupViews(scenario, memberNames("a", 2), memberNames("b", 2),
+                  watch::ReportedState::Suspect);
+    addGroupViews(scenario, memberNames("b", 2), memberNames("a", 2),
+                  watch::ReportedState::Suspect);
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 1u);
 }
 
-TEST(Islands, ADeadMemberIsNone) {
-    Story story;
+TEST(Partitions, DeadMemberIsNotAGroup) {
+    AnalyzerFixture scenario;
     auto all = memberNames("a", 4);
-    story.sweep(all);
+    scenario.pollAll(all);
     // Its last answer still holds everybody alive, and it does not answer any more.
     const auto rest = memberNames("a", 3);
-    story.wait(5s).silent("a-04", watch::NoAnswer::TimedOut);
-    story.sweep(rest, [](ViewBuilder& view) { view.dead("a-04"); });
-    EXPECT_EQ(story.count(CauseCode::Split), 0u) << story.all();
-    EXPECT_EQ(story.count(CauseCode::Dead), 1u);
+    scenario.wait(5s).feedNoResponse("a-04", watch::FetchError::TimedOut);
+    scenario.pollAll(rest, [](ViewBuilder& view) { view.dead("a-04"); });
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u);
 }
 
-TEST(Islands, WhoIsOnlySuspectedIsNone) {
-    Story story;
+TEST(Partitions, SuspectedMemberIsNotAGroup) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(all, [](ViewBuilder& view) {
+    scenario.pollAll(all, [](ViewBuilder& view) {
         if (view.build()->observer != "a-04") {
             view.suspect("a-04");
         }
     });
-    EXPECT_EQ(story.count(CauseCode::Split), 0u) << story.all();
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
 }
 
-TEST(Islands, WhoHasJustJoinedIsNone) {
-    Story story;
+TEST(Partitions, NewMemberIsNotAGroup) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(memberNames("a", 3));
+    scenario.pollAll(memberNames("a", 3));
     ViewBuilder newcomer("a-04");
     for (const std::string& member : all) {
         newcomer.alive(member);
     }
-    story.sees(newcomer);
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    scenario.feedView(newcomer);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(Islands, AMemberThatAllLostAndThatLostAllIsAlone) {
-    Story story;
+TEST(Partitions, SingleNodeGroupIsReportedAsIsolated) {
+    AnalyzerFixture scenario;
     const auto rest = memberNames("a", 3);
-    side(story, rest, {"z"}, watch::Belief::Dead);
-    side(story, {"z"}, rest, watch::Belief::Dead);
-    EXPECT_EQ(story.text(CauseCode::CutOff),
+    addGroupViews(scenario, rest, {"z"}, watch::ReportedState::Dead);
+    addGroupViews(scenario, {"z"}, rest, watch::ReportedState::Dead);
+    EXPECT_EQ(scenario.text(CauseCode::Isolated),
               "z is cut off: it and the 3 other observers do not hold each other alive, though all "
               "of them answer us");
 }
 
-TEST(Islands, ClustersThatDoNotKnowEachOther) {
-    Story story;
-    story.sweep(memberNames("a", 2)).sweep(memberNames("b", 2));
-    EXPECT_EQ(story.text(CauseCode::Split), "split in two: a-01 and a-02 | b-01 and b-02");
+TEST(Partitions, ReportsDisjointMemberLists) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 2)).pollAll(memberNames("b", 2));
+    EXPECT_EQ(scenario.text(CauseCode::Partition), "split in two: a-01 and a-02 | b-01 and b-02");
 }
 
 /// As side(), but of the others the first is still held alive.
-void lateSide(Story& story, const std::vector<std::string>& mine,
-              const std::vector<std::string>& theirs) {
-    for (const std::string& observer : mine) {
+void addLaggingGroupViews(AnalyzerFixture& scenario, const std::vector<std::string>& group,
+                          const std::vector<std::string>& otherGroup) {
+    for (const std::string& observer : group) {
         ViewBuilder view(observer);
-        for (const std::string& member : mine) {
+        for (const std::string& member : group) {
             view.alive(member);
         }
-        for (const std::string& member : theirs) {
-            const bool late = member == theirs.front();
-            view.row(member, late ? watch::Belief::Alive : watch::Belief::Dead, 1);
+        for (const std::string& member : otherGroup) {
+            const bool late = member == otherGroup.front();
+            view.row(member, late ? watch::ReportedState::Alive : watch::ReportedState::Dead, 1);
         }
-        story.sees(view);
+        scenario.feedView(view);
     }
 }
 
-TEST(Islands, AFewLateWordsDoNotHideASplit) {
-    Story story;
-    side(story, memberNames("a", 5), memberNames("b", 5), watch::Belief::Dead);
-    lateSide(story, memberNames("b", 5), memberNames("a", 5));
-    EXPECT_EQ(story.count(CauseCode::Split), 1u) << story.all();
+TEST(Partitions, FewStaleEntriesDoNotHidePartition) {
+    AnalyzerFixture scenario;
+    addGroupViews(scenario, memberNames("a", 5), memberNames("b", 5), watch::ReportedState::Dead);
+    addLaggingGroupViews(scenario, memberNames("b", 5), memberNames("a", 5));
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 1u) << scenario.dump();
 }
 
-TEST(Islands, ASplitIsToldByItsSidesWhileOneOfThemIsStillLearningOfIt) {
-    Story story;
-    side(story, memberNames("a", 4), memberNames("b", 3), watch::Belief::Dead);
-    lateSide(story, memberNames("b", 3), memberNames("a", 4));
-    EXPECT_EQ(story.text(CauseCode::Split),
+TEST(Partitions, DetectsPartitionWhileOneSideLags) {
+    AnalyzerFixture scenario;
+    addGroupViews(scenario, memberNames("a", 4), memberNames("b", 3), watch::ReportedState::Dead);
+    addLaggingGroupViews(scenario, memberNames("b", 3), memberNames("a", 4));
+    EXPECT_EQ(scenario.text(CauseCode::Partition),
               "split in two: a-01, a-02, a-03 and a-04 | b-01, b-02 and b-03");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(Islands, EndWithTheSplit) {
-    Story story;
-    side(story, memberNames("a", 2), memberNames("b", 2), watch::Belief::Dead);
-    side(story, memberNames("b", 2), memberNames("a", 2), watch::Belief::Dead);
-    EXPECT_EQ(story.count(CauseCode::Split), 1u);
-    story.wait(5s).sweep(both(memberNames("a", 2), memberNames("b", 2)));
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+TEST(Partitions, ResolvesWhenPartitionHeals) {
+    AnalyzerFixture scenario;
+    addGroupViews(scenario, memberNames("a", 2), memberNames("b", 2), watch::ReportedState::Dead);
+    addGroupViews(scenario, memberNames("b", 2), memberNames("a", 2), watch::ReportedState::Dead);
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 1u);
+    scenario.wait(5s).pollAll(concat(memberNames("a", 2), memberNames("b", 2)));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
 }  // namespace

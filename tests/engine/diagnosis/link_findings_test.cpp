@@ -8,216 +8,219 @@ namespace swimscope::diagnosis {
 namespace {
 
 using namespace std::chrono_literals;
-using test::between;
-using test::link;
+using test::AnalyzerFixture;
+using test::isBetween;
+using test::makeLinkResult;
 using test::memberNames;
-using test::round;
-using test::Story;
+using test::probeAllLinks;
 using test::ViewBuilder;
 
-void fail(watch::LinkProbed& probed) {
-    probed.verdict = watch::LinkProbed::Verdict::DoesNot;
-    probed.rtt.reset();
+void fail(watch::LinkProbed& probe) {
+    probe.verdict = watch::LinkProbed::Verdict::Unreachable;
+    probe.rtt.reset();
 }
 
-TEST(LinkFindings, OneFailureIsNone) {
-    Story story;
+TEST(LinkFindings, IgnoresSingleFailure) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(all);
-    round(story, all, [](watch::LinkProbed& probed) {
-        if (probed.from == "a-01" && probed.to == "a-02") {
-            fail(probed);
+    scenario.pollAll(all);
+    probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        if (probe.from == "a-01" && probe.to == "a-02") {
+            fail(probe);
         }
     });
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(LinkFindings, AFailureWhereBothDirectionsDeliverIsBadLuckForLonger) {
-    Story story;
+TEST(LinkFindings, RequiresMoreFailuresIfOneWayTestPasses) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
-    story.sweep(all);
-    const auto unlucky = [](watch::LinkProbed& probed) {
-        if (probed.from == "a-01" && probed.to == "a-02") {
-            fail(probed);
+    scenario.pollAll(all);
+    const auto unlucky = [](watch::LinkProbed& probe) {
+        if (probe.from == "a-01" && probe.to == "a-02") {
+            fail(probe);
         }
     };
     for (int i = 0; i < 3; ++i) {
-        EXPECT_TRUE(story.findings().empty()) << story.all();
-        round(story, all, unlucky);
-        watch::LinkProbed direction = link("a-01", "a-02", /*reaches=*/false);
-        direction.delivers = true;
-        story.hear(direction);
+        EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+        probeAllLinks(scenario, all, unlucky);
+        watch::LinkProbed direction = makeLinkResult("a-01", "a-02", /*reaches=*/false);
+        direction.oneWayDelivered = true;
+        scenario.feed(direction);
     }
-    EXPECT_EQ(story.text(CauseCode::LinkOneWay), "a-01 cannot reach a-02, a-02 reaches a-01");
+    EXPECT_EQ(scenario.text(CauseCode::LinkOneWay), "a-01 cannot reach a-02, a-02 reaches a-01");
 }
 
-TEST(LinkFindings, LinksTellASplitThatSomebodyBridges) {
-    Story story;
+TEST(LinkFindings, DetectsPartitionMissingFromMemberLists) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 7);
     const auto left = [](const std::string& name) { return name <= "a-04"; };
-    story.round(all);
+    scenario.pollRound(all);
     for (int i = 0; i < 2; ++i) {
-        round(story, all, [&](watch::LinkProbed& probed) {
-            if (left(probed.from) != left(probed.to)) {
-                fail(probed);
+        probeAllLinks(scenario, all, [&](watch::LinkProbed& probe) {
+            if (left(probe.from) != left(probe.to)) {
+                fail(probe);
             }
         });
     }
-    EXPECT_EQ(story.text(CauseCode::Split),
+    EXPECT_EQ(scenario.text(CauseCode::Partition),
               "split in two: a-01, a-02, a-03 and a-04 | a-05, a-06 and a-07");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(LinkFindings, ASplitIsOneThoughAMemberReachesBothSides) {
-    Story story;
+TEST(LinkFindings, DetectsPartitionBridgedByOneMember) {
+    AnalyzerFixture scenario;
     std::vector<std::string> all = memberNames("a", 7);
     all.push_back("monitor");
     const auto side = [](const std::string& name) {
         return name == "monitor" ? 0 : name <= "a-04" ? 1 : 2;
     };
-    story.round(all);
+    scenario.pollRound(all);
     for (int i = 0; i < 2; ++i) {
-        round(story, all, [&](watch::LinkProbed& probed) {
-            if (side(probed.from) * side(probed.to) == 2) {
-                fail(probed);
+        probeAllLinks(scenario, all, [&](watch::LinkProbed& probe) {
+            if (side(probe.from) * side(probe.to) == 2) {
+                fail(probe);
             }
         });
     }
-    EXPECT_EQ(story.text(CauseCode::Split),
+    EXPECT_EQ(scenario.text(CauseCode::Partition),
               "split in two: a-01, a-02, a-03 and a-04 | a-05, a-06 and a-07");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(LinkFindings, OneWayIsNamedWithItsDirection) {
-    Story story;
+TEST(LinkFindings, ReportsDirectionOfOneWayLink) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 2; ++i) {
-        round(story, all, [](watch::LinkProbed& probed) {
-            if (probed.from == "a-03" && probed.to == "a-01") {
-                fail(probed);
+        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+            if (probe.from == "a-03" && probe.to == "a-01") {
+                fail(probe);
             }
         });
     }
-    EXPECT_EQ(story.text(CauseCode::LinkOneWay), "a-03 cannot reach a-01, a-01 reaches a-03");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
-    round(story, all);
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    EXPECT_EQ(scenario.text(CauseCode::LinkOneWay), "a-03 cannot reach a-01, a-01 reaches a-03");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    probeAllLinks(scenario, all);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(LinkFindings, AOneWayCutBesideTwoLostPingsIsNoLossyMember) {
-    Story story;
+TEST(LinkFindings, OneWayLinkWithTwoLostPingsIsNotPacketLoss) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 8);
-    story.sweep(all);
-    round(story, all, [](watch::LinkProbed& probed) {
-        if (between(probed, "a-01", "a-02")) {
-            fail(probed);
-            probed.delivers = probed.from == "a-01";
-        } else if (probed.from == "a-01" && (probed.to == "a-03" || probed.to == "a-04")) {
-            fail(probed);
+    scenario.pollAll(all);
+    probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        if (isBetween(probe, "a-01", "a-02")) {
+            fail(probe);
+            probe.oneWayDelivered = probe.from == "a-01";
+        } else if (probe.from == "a-01" && (probe.to == "a-03" || probe.to == "a-04")) {
+            fail(probe);
         }
     });
-    EXPECT_EQ(story.count(CauseCode::Lossy), 0u) << story.all();
-    EXPECT_EQ(story.count(CauseCode::LinkOneWay), 1u) << story.all();
+    EXPECT_EQ(scenario.count(CauseCode::PacketLoss), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::LinkOneWay), 1u) << scenario.dump();
 }
 
-TEST(LinkFindings, AOneWayDropFailsBothPairsAndDeliveryTellsTheDirection) {
-    Story story;
+TEST(LinkFindings, OneWayTestFindsFailingDirection) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 2; ++i) {
-        round(story, all, [](watch::LinkProbed& probed) {
-            if (between(probed, "a-01", "a-02")) {
-                fail(probed);
-                probed.delivers = probed.from == "a-01";
+        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+            if (isBetween(probe, "a-01", "a-02")) {
+                fail(probe);
+                probe.oneWayDelivered = probe.from == "a-01";
             }
         });
     }
-    EXPECT_EQ(story.text(CauseCode::LinkOneWay),
+    EXPECT_EQ(scenario.text(CauseCode::LinkOneWay),
               "packets of a-02 do not arrive at a-01; packets of a-01 arrive at a-02");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(LinkFindings, ACutPairIsOneFinding) {
-    Story story;
+TEST(LinkFindings, BrokenLinkIsOneFinding) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(all);
-    round(story, all);
+    scenario.pollAll(all);
+    probeAllLinks(scenario, all);
     for (int i = 0; i < 2; ++i) {
-        round(story, all, [](watch::LinkProbed& probed) {
-            if (between(probed, "a-01", "a-02")) {
-                fail(probed);
+        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+            if (isBetween(probe, "a-01", "a-02")) {
+                fail(probe);
             }
         });
     }
-    EXPECT_EQ(story.text(CauseCode::LinkBroken), "a-01 and a-02 do not reach each other");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.text(CauseCode::LinkBroken), "a-01 and a-02 do not reach each other");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(LinkFindings, WhatWasGoodBeforeSaysNothingAboutTheWayBack) {
-    Story story;
+TEST(LinkFindings, IgnoresOutdatedReverseResult) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
-    story.sweep(all);
-    round(story, all);
-    story.wait(1s).hear(link("a-01", "a-02", false)).wait(1s).hear(link("a-01", "a-02", false));
-    EXPECT_EQ(story.count(CauseCode::LinkOneWay), 0u);
-    EXPECT_EQ(story.text(CauseCode::LinkBroken),
+    scenario.pollAll(all);
+    probeAllLinks(scenario, all);
+    scenario.wait(1s)
+        .feed(makeLinkResult("a-01", "a-02", false))
+        .wait(1s)
+        .feed(makeLinkResult("a-01", "a-02", false));
+    EXPECT_EQ(scenario.count(CauseCode::LinkOneWay), 0u);
+    EXPECT_EQ(scenario.text(CauseCode::LinkBroken),
               "a-01 cannot reach a-02; the way back is not measured yet");
 }
 
-TEST(LinkFindings, WhoReachesNobodyIsOneFinding) {
-    Story story;
+TEST(LinkFindings, IsolatedNodeIsOneFinding) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 5);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 2; ++i) {
-        round(story, all, [](watch::LinkProbed& probed) {
-            if (probed.from == "a-04" || probed.to == "a-04") {
-                fail(probed);
+        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+            if (probe.from == "a-04" || probe.to == "a-04") {
+                fail(probe);
             }
         });
     }
-    EXPECT_EQ(story.text(CauseCode::CutOff),
+    EXPECT_EQ(scenario.text(CauseCode::Isolated),
               "a-04 reaches none of 4 members, and none of them reaches it");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(LinkFindings, WhomNoPingReachesAndWhoseTableComesHasBlockedUdp) {
+TEST(LinkFindings, UnpingableNodeWithWorkingTcpHasBlockedUdp) {
     for (const std::size_t members : {3, 5}) {
-        Story story;
+        AnalyzerFixture scenario;
         const auto all = memberNames("a", members);
-        story.sweep(all);
-        round(story, all, [](watch::LinkProbed& probed) {
-            if (probed.from == "a-02" || probed.to == "a-02") {
-                fail(probed);
+        scenario.pollAll(all);
+        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+            if (probe.from == "a-02" || probe.to == "a-02") {
+                fail(probe);
             }
             // It does not even hear what it is asked.
-            if (probed.from == "a-02") {
-                probed.verdict = watch::LinkProbed::Verdict::HelperUnresponsive;
+            if (probe.from == "a-02") {
+                probe.verdict = watch::LinkProbed::Verdict::HelperUnresponsive;
             }
         });
-        EXPECT_EQ(story.text(CauseCode::UdpBlocked),
+        EXPECT_EQ(scenario.text(CauseCode::UdpBlocked),
                   "a-02 answers over TCP, but no ping reaches it: UDP is blocked");
-        EXPECT_EQ(story.findings().size(), 1u) << story.all();
+        EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     }
 }
 
-TEST(LinkFindings, TheDeadNeedNotBeReached) {
-    Story story;
+TEST(LinkFindings, IgnoresLinksToDeadNodes) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep({"a-01", "a-02", "a-03"}, [](ViewBuilder& view) { view.dead("a-04"); });
+    scenario.pollAll({"a-01", "a-02", "a-03"}, [](ViewBuilder& view) { view.dead("a-04"); });
     for (int i = 0; i < 2; ++i) {
-        story.wait(1s).hear(link("a-01", "a-04", false));
+        scenario.wait(1s).feed(makeLinkResult("a-01", "a-04", false));
     }
-    EXPECT_EQ(story.count(CauseCode::LinkBroken), 0u) << story.all();
+    EXPECT_EQ(scenario.count(CauseCode::LinkBroken), 0u) << scenario.dump();
 }
 
-TEST(LinkFindings, AMuteHelperSaysNothing) {
-    Story story;
-    story.sweep(memberNames("a", 3));
-    watch::LinkProbed mute = link("a-01", "a-02", false);
+TEST(LinkFindings, IgnoresUnresponsiveHelper) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 3));
+    watch::LinkProbed mute = makeLinkResult("a-01", "a-02", false);
     mute.verdict = watch::LinkProbed::Verdict::HelperUnresponsive;
-    story.hear(mute).hear(mute).hear(mute);
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    scenario.feed(mute).feed(mute).feed(mute);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
 }  // namespace

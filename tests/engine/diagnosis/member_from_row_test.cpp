@@ -5,14 +5,15 @@
 namespace swimscope::diagnosis {
 namespace {
 
-watch::Row rowOf(base::Bytes versions) {
-    auto record = wire::Identity::of("web-1", {base::IpAddress::v4(10, 0, 0, 1), 7946},
-                                     base::Bytes{1, 2}, versions);
-    return {std::move(record), 7, watch::Belief::Alive};
+watch::ViewRow makeRow(base::Bytes versions) {
+    auto record = wire::Identity::create("web-1", {base::IpAddress::v4(10, 0, 0, 1), 7946},
+                                         base::Bytes{1, 2}, versions);
+    return {std::move(record), 7, watch::ReportedState::Alive};
 }
 
-TEST(MemberFromRow, ARowBecomesAMemberInTheStateAskedFor) {
-    const swim::Member member = memberOf(rowOf({1, 5, 2, 2, 5, 4}), watch::Belief::Suspect);
+TEST(MemberConversion, ConvertsRowWithGivenState) {
+    const swim::Member member =
+        toMember(makeRow({1, 5, 2, 2, 5, 4}), watch::ReportedState::Suspect);
     EXPECT_EQ(member.name(), "web-1");
     EXPECT_EQ(member.incarnation, 7u);
     EXPECT_EQ(member.state, swim::State::Suspect);
@@ -22,16 +23,16 @@ TEST(MemberFromRow, ARowBecomesAMemberInTheStateAskedFor) {
     EXPECT_EQ(member.identity->versions().dCur, 4);
 }
 
-TEST(MemberFromRow, VersionsOfAnotherLengthAreNone) {
-    const swim::Member member = memberOf(rowOf({1, 5}), watch::Belief::Left);
+TEST(MemberConversion, IgnoresVersionsOfWrongLength) {
+    const swim::Member member = toMember(makeRow({1, 5}), watch::ReportedState::Left);
     EXPECT_EQ(member.identity->versions().pMax, 0);
     EXPECT_EQ(member.state, swim::State::Left);
 }
 
-TEST(MemberFromRow, WhatNobodyKnowsCountsAsDead) {
-    EXPECT_EQ(stateOf(watch::Belief::Alive), swim::State::Alive);
-    EXPECT_EQ(stateOf(watch::Belief::Dead), swim::State::Dead);
-    EXPECT_EQ(stateOf(watch::Belief::Unknown), swim::State::Dead);
+TEST(MemberConversion, UnknownStateBecomesDead) {
+    EXPECT_EQ(toState(watch::ReportedState::Alive), swim::State::Alive);
+    EXPECT_EQ(toState(watch::ReportedState::Dead), swim::State::Dead);
+    EXPECT_EQ(toState(watch::ReportedState::Unknown), swim::State::Dead);
 }
 
 }  // namespace

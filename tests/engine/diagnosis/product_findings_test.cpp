@@ -7,21 +7,21 @@
 namespace swimscope::diagnosis {
 namespace {
 
+using test::AnalyzerFixture;
 using test::memberNames;
-using test::Story;
 using test::ViewBuilder;
 
-TEST(ProductFindings, MembersOfAnotherProduct) {
-    Story story;
-    story.sweep(memberNames("c", 3), [](ViewBuilder& view) {
+TEST(ProductFindings, ReportsMembersOfDifferentProduct) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("c", 3), [](ViewBuilder& view) {
         view.alive("c-01").tags({{"role", "consul"}, {"dc", "fra"}});
         view.alive("c-02").tags({{"role", "node"}, {"dc", "fra"}});
         view.alive("c-03").tags({{"role", "nomad"}, {"region", "eu"}});
         view.alive("us").tags({{"swimscope", "0.1.0"}});
     });
-    EXPECT_EQ(story.text(CauseCode::Merged),
+    EXPECT_EQ(scenario.text(CauseCode::Merged),
               "c-03 runs Nomad among 2 Consul members: two clusters have merged");
-    EXPECT_EQ(story.find(CauseCode::Merged)->nodes, std::vector<std::string>{"c-03"});
+    EXPECT_EQ(scenario.find(CauseCode::Merged)->nodes, std::vector<std::string>{"c-03"});
 }
 
 }  // namespace

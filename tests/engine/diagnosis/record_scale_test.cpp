@@ -14,13 +14,13 @@ namespace {
 using namespace std::chrono_literals;
 
 /// A watcher that only sweeps, and a record that hears it.
-class SweptCluster {
+class PolledAnalysis {
 public:
-    explicit SweptCluster(sim::ClusterOptions options) : watched(std::move(options)) {
-        watched.keeps = false;
-        watched.hear = [this](const watch::Event& event) {
-            record.hear(watched.cluster.now(), event);
-            const auto* progress = std::get_if<watch::SweepProgress>(&event);
+    explicit PolledAnalysis(sim::ClusterOptions options) : simulation(std::move(options)) {
+        simulation.recordsEvents = false;
+        simulation.onEvent = [this](const watch::PollerEvent& event) {
+            analyzer.handle(simulation.cluster.now(), event);
+            const auto* progress = std::get_if<watch::PollProgress>(&event);
             if (progress != nullptr && progress->done) {
                 ++rounds;
                 last = *progress;
@@ -28,13 +28,13 @@ public:
         };
     }
 
-    bool sweepUntilRound(std::size_t wanted) {
-        return watched.cluster.runUntil([&] { return rounds >= wanted; }, 300s);
+    bool pollUntilRound(std::size_t target) {
+        return simulation.cluster.runUntil([&] { return rounds >= target; }, 300s);
     }
-    const ClusterStatus& status() { return *record.conclude(watched.cluster.now()); }
+    const ClusterStatus& status() { return *analyzer.evaluate(simulation.cluster.now()); }
     const std::vector<Finding>& findings() { return status().findings; }
-    bool names(const std::vector<CauseCode>& kinds, sim::HostId host) {
-        const std::string& name = watched.cluster.host(host).name();
+    bool hasFindingFor(const std::vector<CauseCode>& kinds, sim::HostId host) {
+        const std::string& name = simulation.cluster.host(host).name();
         return std::any_of(findings().begin(), findings().end(), [&](const Finding& finding) {
             return std::find(kinds.begin(), kinds.end(), finding.cause) != kinds.end() &&
                    std::find(finding.nodes.begin(), finding.nodes.end(), name) !=
@@ -49,60 +49,68 @@ public:
         return all;
     }
 
-    test::WatchedCluster watched;
-    ClusterRecord record;
+    test::PolledCluster simulation;
+    Analyzer analyzer;
     std::size_t rounds = 0;
-    watch::SweepProgress last;
+    watch::PollProgress last;
 };
 
-TEST(RecordOfAThousand, AllAreSweptAndAllTheirFaultsAreFound) {
-    const std::vector<CauseCode> kGone = {CauseCode::Dead, CauseCode::Doubted,    CauseCode::Unread,
-                                          CauseCode::Hung, CauseCode::Restarting, CauseCode::Split};
+TEST(AnalyzerScale, FindsAllFaultsAmongThousandMembers) {
+    const std::vector<CauseCode> kFailureCauses = {CauseCode::Dead,        CauseCode::Suspected,
+                                                   CauseCode::Unreachable, CauseCode::Hung,
+                                                   CauseCode::Restarting,  CauseCode::Partition};
     auto options = test::convergedCluster(1000);
     const std::vector<sim::HostId> narrow = {77, 78};
     for (const sim::HostId host : narrow) {
-        options.nodeOf[host] = options.node;
-        options.nodeOf[host].versions.pMax = 4;
+        options.nodeOverrides[host] = options.node;
+        options.nodeOverrides[host].versions.pMax = 4;
     }
-    const std::vector<sim::HostId> gone = {3, 40, 250, 600, 999};
-    SweptCluster swept(options);
-    for (std::size_t i = 0; i < gone.size(); ++i) {
-        ASSERT_TRUE(i % 2 == 0 ? swept.watched.cluster.apply(sim::Kill{gone[i]})
-                               : swept.watched.cluster.apply(sim::Pause{gone[i]}));
+    const std::vector<sim::HostId> stopped = {3, 40, 250, 600, 999};
+    PolledAnalysis polled(options);
+    for (std::size_t i = 0; i < stopped.size(); ++i) {
+        ASSERT_TRUE(i % 2 == 0 ? polled.simulation.cluster.apply(sim::Kill{stopped[i]})
+                               : polled.simulation.cluster.apply(sim::Pause{stopped[i]}));
     }
-    swept.watched.cluster.runFor(5s);
-    swept.watched.command(watch::Sweep{{swept.watched.addressOf(500)}, 5s});
+    polled.simulation.cluster.runFor(5s);
+    polled.simulation.command(watch::PollCluster{{polled.simulation.addressOf(500)}, 5s});
     // So long that nobody is taken for one that is about to return.
-    ASSERT_TRUE(swept.sweepUntilRound(6));
+    ASSERT_TRUE(polled.pollUntilRound(6));
 
-    EXPECT_EQ(swept.status().opinions.members().size(), 1000u);
-    EXPECT_EQ(swept.status().opinions.observers().size(), 1000u - gone.size());
-    for (std::size_t i = 0; i < gone.size(); ++i) {
+    EXPECT_EQ(polled.status().matrix.members().size(), 1000u);
+    EXPECT_EQ(polled.status().matrix.observers().size(), 1000u - stopped.size());
+    for (std::size_t i = 0; i < stopped.size(); ++i) {
         const CauseCode cause = i % 2 == 0 ? CauseCode::Dead : CauseCode::Hung;
-        EXPECT_TRUE(swept.names({cause}, gone[i])) << gone[i] << "\n" << swept.text();
+        EXPECT_TRUE(polled.hasFindingFor({cause}, stopped[i])) << stopped[i] << "\n"
+                                                               << polled.text();
     }
     for (const sim::HostId host : narrow) {
-        EXPECT_TRUE(swept.names({CauseCode::VersionDiffers}, host)) << swept.text();
+        EXPECT_TRUE(polled.hasFindingFor({CauseCode::VersionDiffers}, host)) << polled.text();
     }
     // Nobody else is said to be gone.
-    for (const Finding& finding : swept.findings()) {
-        const bool says = std::find(kGone.begin(), kGone.end(), finding.cause) != kGone.end() &&
-                          !finding.nodes.empty();
-        EXPECT_TRUE(!says || std::any_of(gone.begin(), gone.end(), [&](sim::HostId host) {
-            return swept.watched.cluster.host(host).name() == finding.nodes.front();
-        })) << finding.text.english();
+    for (const Finding& finding : polled.findings()) {
+        const bool reportsFailure = std::find(kFailureCauses.begin(), kFailureCauses.end(),
+                                              finding.cause) != kFailureCauses.end() &&
+                                    !finding.nodes.empty();
+        EXPECT_TRUE(!reportsFailure ||
+                    std::any_of(stopped.begin(), stopped.end(),
+                                [&](sim::HostId host) {
+                                    return polled.simulation.cluster.host(host).name() ==
+                                           finding.nodes.front();
+                                }))
+            << finding.text.english();
     }
 }
 
-TEST(RecordOfAThousand, UnderKeyAndLabelAHealthyClusterHasNoFindingEither) {
+TEST(AnalyzerScale, HealthyClusterWithKeyAndLabelHasNoFindings) {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         auto options = test::convergedCluster(12, seed);
         options.secrets.keys = {base::Bytes(32, static_cast<std::uint8_t>(seed))};
         options.secrets.label = "lab";
-        test::WatchedRecord look(options);
-        EXPECT_TRUE(look.run(30s, [&] { return !look.seen.empty(); })) << "seed " << seed << "\n"
-                                                                       << look.all();
-        EXPECT_EQ(look.status().opinions.observers().size(), 12u);
+        test::AnalyzedCluster analysis(options);
+        EXPECT_TRUE(analysis.run(30s, [&] { return !analysis.history.empty(); }))
+            << "seed " << seed << "\n"
+            << analysis.dump();
+        EXPECT_EQ(analysis.status().matrix.observers().size(), 12u);
     }
 }
 

@@ -9,33 +9,33 @@ using namespace std::chrono_literals;
 
 /// Hundreds of members that cannot be reached make a round long, and whoever answered at its
 /// beginning is still there.
-TEST(Rhythm, ARoundThatTakesLongerIsWaitedFor) {
-    Rhythm rhythm;
-    watch::SweepProgress progress;
-    progress.every = 5s;
-    progress.took = 100ms;
+TEST(PollCadence, SlowRoundExtendsStaleTimeout) {
+    PollCadence cadence;
+    watch::PollProgress progress;
+    progress.interval = 5s;
+    progress.elapsed = 100ms;
     progress.done = true;
-    rhythm.progress(progress);
-    EXPECT_LT(*rhythm.patience(), 60s);
+    cadence.handleProgress(progress);
+    EXPECT_LT(*cadence.staleAfter(), 60s);
     progress.done = false;
-    progress.took = 60s;
-    rhythm.progress(progress);
-    EXPECT_GT(*rhythm.patience(), 60s);
+    progress.elapsed = 60s;
+    cadence.handleProgress(progress);
+    EXPECT_GT(*cadence.staleAfter(), 60s);
 }
 
-TEST(Rhythm, WhatWasReadBeforeARestCountsUntilItIsReadAgain) {
-    Rhythm rhythm;
-    watch::SweepProgress progress;
-    progress.every = 30s;
+TEST(PollCadence, KeepsIdleTimeoutUntilNextRoundCompletes) {
+    PollCadence cadence;
+    watch::PollProgress progress;
+    progress.interval = 30s;
     progress.done = true;
-    rhythm.progress(progress);
-    progress.every = 5s;
+    cadence.handleProgress(progress);
+    progress.interval = 5s;
     progress.done = false;
-    rhythm.progress(progress);
-    EXPECT_GT(*rhythm.patience(), 36s);
+    cadence.handleProgress(progress);
+    EXPECT_GT(*cadence.staleAfter(), 36s);
     progress.done = true;
-    rhythm.progress(progress);
-    EXPECT_LT(*rhythm.patience(), 30s);
+    cadence.handleProgress(progress);
+    EXPECT_LT(*cadence.staleAfter(), 30s);
 }
 
 }  // namespace

@@ -12,23 +12,25 @@ using dialect::Tags;
 using test::RingBuilder;
 using test::ViewBuilder;
 
-TEST(RingPlaces, AnInstanceIsTheMemberOfItsNameOrElseOfItsAddress) {
-    const watch::ViewRef view = ViewBuilder("querier")
-                                    .alive("querier")
-                                    .alive("ingester-0")
-                                    .alive("ingester-1-0a1b2c3d")
-                                    .build();
-    const std::string there = test::addressOf("querier").ip.toString() + ":9095";
-    const RingPlaces places(*view, dialect::readPeekState(RingBuilder("collectors/ring")
-                                                              .instance("ingester-0", there, 0, "a")
-                                                              .instance("ingester-1", there, 1, "")
-                                                              .instance("other", there, 3, "b")
-                                                              .instance("gone", "10.9.9.9:1", 4, "")
-                                                              .build()));
-    EXPECT_EQ(places.of("ingester-0"), (Tags{{"collectors/ring", "ACTIVE"}, {"zone", "a"}}));
-    EXPECT_EQ(places.of("ingester-1-0a1b2c3d"), (Tags{{"collectors/ring", "LEAVING"}}));
-    EXPECT_EQ(places.of("querier"), (Tags{{"collectors/ring", "JOINING"}, {"zone", "b"}}));
-    EXPECT_TRUE(places.of("gone").empty());
+TEST(RingMembership, MatchesInstanceByNameThenAddress) {
+    const watch::MemberViewRef view = ViewBuilder("querier")
+                                          .alive("querier")
+                                          .alive("ingester-0")
+                                          .alive("ingester-1-0a1b2c3d")
+                                          .build();
+    const std::string there = test::addressForName("querier").ip.toString() + ":9095";
+    const RingMembership membership(
+        *view, dialect::decodeUserState(RingBuilder("collectors/ring")
+                                            .instance("ingester-0", there, 0, "a")
+                                            .instance("ingester-1", there, 1, "")
+                                            .instance("other", there, 3, "b")
+                                            .instance("gone", "10.9.9.9:1", 4, "")
+                                            .build()));
+    EXPECT_EQ(membership.tagsFor("ingester-0"),
+              (Tags{{"collectors/ring", "ACTIVE"}, {"zone", "a"}}));
+    EXPECT_EQ(membership.tagsFor("ingester-1-0a1b2c3d"), (Tags{{"collectors/ring", "LEAVING"}}));
+    EXPECT_EQ(membership.tagsFor("querier"), (Tags{{"collectors/ring", "JOINING"}, {"zone", "b"}}));
+    EXPECT_TRUE(membership.tagsFor("gone").empty());
 }
 
 }  // namespace

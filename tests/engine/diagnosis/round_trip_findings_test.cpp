@@ -8,124 +8,124 @@ namespace swimscope::diagnosis {
 namespace {
 
 using namespace std::chrono_literals;
-using test::between;
+using test::AnalyzerFixture;
+using test::isBetween;
 using test::memberNames;
-using test::round;
-using test::Story;
+using test::probeAllLinks;
 
-TEST(RoundTripFindings, ASlowPairStandsOutOfItsGroup) {
-    Story story;
+TEST(RoundTripFindings, ReportsSlowLink) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
-        round(story, all, [](watch::LinkProbed& probed) {
-            if (between(probed, "a-01", "a-02")) {
-                probed.rtt = 85ms;
+        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+            if (isBetween(probe, "a-01", "a-02")) {
+                probe.rtt = 85ms;
             }
         });
     }
-    EXPECT_EQ(story.text(CauseCode::SlowLink),
+    EXPECT_EQ(scenario.text(CauseCode::SlowLink),
               "between a-01 and a-02 a round trip takes 85 ms, where 1 ms is usual for the slower "
               "of the two");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(RoundTripFindings, OneQuickMeasurementClearsAPair) {
-    Story story;
+TEST(RoundTripFindings, OneFastSampleClearsLink) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
-        round(story, all, [i](watch::LinkProbed& probed) {
-            if (between(probed, "a-01", "a-02")) {
-                probed.rtt = i == 1 ? 2ms : 85ms;
+        probeAllLinks(scenario, all, [i](watch::LinkProbed& probe) {
+            if (isBetween(probe, "a-01", "a-02")) {
+                probe.rtt = i == 1 ? 2ms : 85ms;
             }
         });
     }
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(RoundTripFindings, APairThatIsQuickFromOneEndIsNotSlow) {
-    Story story;
+TEST(RoundTripFindings, LinkFastFromOneEndIsNotSlow) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
-        round(story, all, [](watch::LinkProbed& probed) {
-            if (probed.from == "a-01" && probed.to == "a-02") {
-                probed.rtt = 85ms;
+        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+            if (probe.from == "a-01" && probe.to == "a-02") {
+                probe.rtt = 85ms;
             }
         });
     }
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(RoundTripFindings, ADistantSiteIsNoOddity) {
-    Story story;
+TEST(RoundTripFindings, RemoteSiteIsNotAnOutlier) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 9);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
-        round(story, all, [](watch::LinkProbed& probed) {
-            const bool there = probed.from >= "a-06";
-            const bool here = probed.to < "a-06";
-            probed.rtt = there == here ? 40ms : 1ms;
+        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+            const bool there = probe.from >= "a-06";
+            const bool here = probe.to < "a-06";
+            probe.rtt = there == here ? 40ms : 1ms;
         });
     }
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(RoundTripFindings, ASlowMemberIsOneFinding) {
-    Story story;
+TEST(RoundTripFindings, SlowMemberIsOneFinding) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
-        round(story, all, [](watch::LinkProbed& probed) {
-            if (probed.from == "a-03" || probed.to == "a-03") {
-                probed.rtt = 300ms;
+        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+            if (probe.from == "a-03" || probe.to == "a-03") {
+                probe.rtt = 300ms;
             }
         });
     }
-    EXPECT_EQ(story.text(CauseCode::SlowLink),
+    EXPECT_EQ(scenario.text(CauseCode::SlowLink),
               "every round trip of a-03 takes about 300 ms, the others' about 1 ms");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(RoundTripFindings, OurPingsShowASlowMemberToo) {
-    Story story;
+TEST(RoundTripFindings, LocalPingsDetectSlowMember) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 5);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
         for (const std::string& name : all) {
-            watch::Pinged pinged;
+            watch::PingCompleted pinged;
             pinged.node = name;
             pinged.rtt = name == "a-05" ? 400ms : 2ms;
-            story.hear(pinged);
+            scenario.feed(pinged);
         }
     }
-    EXPECT_EQ(story.text(CauseCode::SlowLink),
+    EXPECT_EQ(scenario.text(CauseCode::SlowLink),
               "a-05 answers our pings in 400 ms, the others in about 2 ms");
 }
 
-TEST(RoundTripFindings, SerfsEstimateIsComparedWithTheMeasurement) {
-    Story story;
+TEST(RoundTripFindings, ComparesSerfEstimateWithMeasurement) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (const std::string& name : all) {
         dialect::Coordinate coordinate;
         coordinate.error = 0.1;
         coordinate.vec[0] = name == "a-01" ? 0.5 : 0.0;
-        watch::Pinged pinged;
+        watch::PingCompleted pinged;
         pinged.node = name;
         pinged.rtt = 1ms;
         pinged.payload = dialect::encodeAckPayload(coordinate);
-        story.hear(pinged);
+        scenario.feed(pinged);
     }
     for (int i = 0; i < 3; ++i) {
-        round(story, all);
+        probeAllLinks(scenario, all);
     }
-    EXPECT_EQ(story.count(CauseCode::SlowLink), 5u) << story.all();
-    EXPECT_EQ(story.text(CauseCode::SlowLink),
+    EXPECT_EQ(scenario.count(CauseCode::SlowLink), 5u) << scenario.dump();
+    EXPECT_EQ(scenario.text(CauseCode::SlowLink),
               "between a-01 and a-02 a round trip takes 1 ms, where Serf's coordinates promise 500 "
               "ms");
-    EXPECT_EQ(story.find(CauseCode::SlowLink)->severity, Severity::Info);
+    EXPECT_EQ(scenario.find(CauseCode::SlowLink)->severity, Severity::Info);
 }
 
 }  // namespace

@@ -9,12 +9,12 @@ namespace swimscope::diagnosis {
 namespace {
 
 using namespace std::chrono_literals;
+using test::AnalyzerFixture;
 using test::memberNames;
-using test::Story;
-using test::sweeps;
+using test::pollWithUserState;
 
-base::Bytes serf(std::uint64_t eventClock, std::vector<std::string> left = {},
-                 std::vector<std::string> known = {}) {
+base::Bytes makeSerfState(std::uint64_t eventClock, std::vector<std::string> left = {},
+                          std::vector<std::string> known = {}) {
     dialect::SerfPushPull state;
     state.ltime = 10;
     state.eventLTime = eventClock;
@@ -29,161 +29,169 @@ base::Bytes serf(std::uint64_t eventClock, std::vector<std::string> left = {},
     return encode(state);
 }
 
-TEST(SerfFindings, AClockThatLags) {
-    Story story;
-    sweeps(story, memberNames("s", 3), 4,
-           [](const std::string& observer) { return serf(observer == "s-02" ? 40 : 100); });
-    EXPECT_EQ(story.text(CauseCode::StateBehind),
+TEST(SerfFindings, ReportsLaggingClock) {
+    AnalyzerFixture scenario;
+    pollWithUserState(scenario, memberNames("s", 3), 4, [](const std::string& observer) {
+        return makeSerfState(observer == "s-02" ? 40 : 100);
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
               "s-02's event clock is 60 behind what s-01 had before: it misses user events");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(SerfFindings, AClockLagsStillWhenItsAgentMissesARound) {
-    Story story;
+TEST(SerfFindings, LagPersistsWhenAgentMissesRound) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
     const auto state = [](const std::string& observer) {
-        return serf(observer == "s-02" ? 40 : 100);
+        return makeSerfState(observer == "s-02" ? 40 : 100);
     };
-    sweeps(story, all, 4, state);
+    pollWithUserState(scenario, all, 4, state);
     for (int i = 0; i < 5; ++i) {
-        sweeps(story, {"s-01", "s-03"}, 1, state);
-        EXPECT_EQ(story.count(CauseCode::StateBehind), 1u) << i << story.all();
+        pollWithUserState(scenario, {"s-01", "s-03"}, 1, state);
+        EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 1u) << i << scenario.dump();
     }
 }
 
-TEST(SerfFindings, AClockLagsForWhoeverLooksSeldom) {
-    Story story;
+TEST(SerfFindings, DetectsLagWithInfrequentPolling) {
+    AnalyzerFixture scenario;
     for (int i = 0; i < 4; ++i) {
-        sweeps(story.wait(5min), memberNames("s", 3), 1,
-               [](const std::string& observer) { return serf(observer == "s-02" ? 40 : 100); });
+        pollWithUserState(scenario.wait(5min), memberNames("s", 3), 1,
+                          [](const std::string& observer) {
+                              return makeSerfState(observer == "s-02" ? 40 : 100);
+                          });
     }
-    EXPECT_EQ(story.count(CauseCode::StateBehind), 1u) << story.all();
+    EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 1u) << scenario.dump();
 }
 
-TEST(SerfFindings, ClocksThatRunWhileWeAskDoNotLag) {
-    Story story;
+TEST(SerfFindings, AdvancingClocksDoNotLag) {
+    AnalyzerFixture scenario;
     std::uint64_t clock = 100;
-    sweeps(story, memberNames("s", 3), 6, [&](const std::string&) { return serf(clock += 500); });
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    pollWithUserState(scenario, memberNames("s", 3), 6,
+                      [&](const std::string&) { return makeSerfState(clock += 500); });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(SerfFindings, AClusterThatBeganAnewHasOtherClocks) {
-    Story story;
+TEST(SerfFindings, IgnoresClockResetAfterClusterRestart) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
-    sweeps(story, all, 4, [](const std::string&) { return serf(160); });
-    sweeps(story, all, 4, [](const std::string&) { return serf(5); });
-    EXPECT_EQ(story.count(CauseCode::StateBehind), 0u) << story.all();
+    pollWithUserState(scenario, all, 4, [](const std::string&) { return makeSerfState(160); });
+    pollWithUserState(scenario, all, 4, [](const std::string&) { return makeSerfState(5); });
+    EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 0u) << scenario.dump();
 }
 
-TEST(SerfFindings, WhoIsRememberedByNobodyIsNoMoreTrouble) {
-    Story story;
+TEST(SerfFindings, RemovesDeadNodeOnceSerfReapsIt) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
     const auto rounds = [&](int count, const std::vector<std::string>& failed) {
         for (int i = 0; i < count; ++i) {
-            story.wait(5s).round(all,
-                                 [&](test::ViewBuilder& view) { view.state(serf(5, {}, failed)); });
-            story.status();
+            scenario.wait(5s).pollRound(
+                all, [&](test::ViewBuilder& view) { view.state(makeSerfState(5, {}, failed)); });
+            scenario.status();
         }
-        return story.count(CauseCode::Dead);
+        return scenario.count(CauseCode::Dead);
     };
-    EXPECT_EQ(rounds(20, {"db-3"}), 1u) << story.all();
-    EXPECT_EQ(rounds(2, {}), 1u) << "it may be heard of again: " << story.all();
-    EXPECT_EQ(rounds(20, {}), 0u) << story.all();
-    EXPECT_EQ(story.status().find("db-3"), nullptr);
-    EXPECT_TRUE(story.status().headline.healthy) << story.status().headline.text.english();
+    EXPECT_EQ(rounds(20, {"db-3"}), 1u) << scenario.dump();
+    EXPECT_EQ(rounds(2, {}), 1u) << "it may be heard of again: " << scenario.dump();
+    EXPECT_EQ(rounds(20, {}), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.status().find("db-3"), nullptr);
+    EXPECT_TRUE(scenario.status().headline.healthy) << scenario.status().headline.text.english();
 }
 
 TEST(SerfFindings, AcknowledgedNodeStaysDeadUntilItReturns) {
-    Story story;
+    AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
     const auto rounds = [&](int count) {
         for (int i = 0; i < count; ++i) {
-            story.wait(5s).round(
-                all, [](test::ViewBuilder& view) { view.state(serf(5, {}, {"db-3"})); });
-            story.status();
+            scenario.wait(5s).pollRound(
+                all, [](test::ViewBuilder& view) { view.state(makeSerfState(5, {}, {"db-3"})); });
+            scenario.status();
         }
-        return story.count(CauseCode::Dead);
+        return scenario.count(CauseCode::Dead);
     };
-    ASSERT_EQ(rounds(10), 1u) << story.all();
-    const auto saved = story.record().save().size();
-    ASSERT_TRUE(story.record().acknowledge("db-3", true));
-    EXPECT_EQ(rounds(10), 1u) << story.all();
-    EXPECT_EQ(story.status().find("db-3")->verdict(), Verdict::Dead);
-    EXPECT_EQ(story.status().counts.left, 0u);
-    EXPECT_FALSE(story.status().headline.healthy);
-    EXPECT_TRUE(story.status().headline.text.english().starts_with("Acknowledged: db-3 is dead"));
-    EXPECT_EQ(story.record().save().size(), saved - 1);
-    ASSERT_TRUE(story.record().acknowledge("db-3", false));
-    EXPECT_EQ(story.status().headline.severity, Severity::Critical);
-    EXPECT_FALSE(story.record().acknowledge("db-3", false));
-    ASSERT_TRUE(story.record().acknowledge("db-3", true));
+    ASSERT_EQ(rounds(10), 1u) << scenario.dump();
+    const auto saved = scenario.analyzer().save().size();
+    ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", true));
+    EXPECT_EQ(rounds(10), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.status().find("db-3")->verdict(), Verdict::Dead);
+    EXPECT_EQ(scenario.status().counts.left, 0u);
+    EXPECT_FALSE(scenario.status().headline.healthy);
+    EXPECT_TRUE(
+        scenario.status().headline.text.english().starts_with("Acknowledged: db-3 is dead"));
+    EXPECT_EQ(scenario.analyzer().save().size(), saved - 1);
+    ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", false));
+    EXPECT_EQ(scenario.status().headline.severity, Severity::Critical);
+    EXPECT_FALSE(scenario.analyzer().acknowledge("db-3", false));
+    ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", true));
     // It is a member again, and is missed when it dies anew.
     const std::vector<std::string> four{"db-3", "s-01", "s-02", "s-03"};
     for (int i = 0; i < 3; ++i) {
-        story.wait(5s).round(four).status();
+        scenario.wait(5s).pollRound(four).status();
     }
     for (int i = 0; i < 10; ++i) {
-        story.wait(5s).silent("db-3", watch::NoAnswer::Refused);
-        story.round(all, [](test::ViewBuilder& view) { view.dead("db-3", 2); }).status();
+        scenario.wait(5s).feedNoResponse("db-3", watch::FetchError::Refused);
+        scenario.pollRound(all, [](test::ViewBuilder& view) { view.dead("db-3", 2); }).status();
     }
-    EXPECT_FALSE(story.status().find("db-3")->acknowledged());
-    EXPECT_EQ(story.count(CauseCode::Dead), 1u) << story.all();
+    EXPECT_FALSE(scenario.status().find("db-3")->acknowledged());
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
 }
 
-TEST(SerfFindings, AForceLeftMemberThatOneAgentStillListsAsFailed) {
-    Story story;
+TEST(SerfFindings, ReportsForceLeftMemberStillListedAsFailed) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("s", 4);
     const auto state = [](const std::string& observer) {
-        return observer == "s-03" ? serf(5, {}, {"db-3"}) : serf(5, {"db-3"});
+        return observer == "s-03" ? makeSerfState(5, {}, {"db-3"}) : makeSerfState(5, {"db-3"});
     };
-    sweeps(story, all, 1, state);
-    EXPECT_TRUE(story.findings().empty()) << "the intent may be on its way: " << story.all();
-    sweeps(story, all, 2, state);
-    EXPECT_EQ(story.text(CauseCode::Ghost),
+    pollWithUserState(scenario, all, 1, state);
+    EXPECT_TRUE(scenario.findings().empty()) << "the intent may be on its way: " << scenario.dump();
+    pollWithUserState(scenario, all, 2, state);
+    EXPECT_EQ(scenario.text(CauseCode::StaleMember),
               "db-3 has left for 3 agents; s-03 still lists it as failed");
-    EXPECT_EQ(story.find(CauseCode::Ghost)->nodes, (std::vector<std::string>{"db-3", "s-03"}));
-    EXPECT_EQ(story.find(CauseCode::Ghost)->advice.english(),
+    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->nodes,
+              (std::vector<std::string>{"db-3", "s-03"}));
+    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->advice.english(),
               "Check that db-3 is permanently gone. If it is, run force-leave for it on s-03.");
 }
 
-TEST(SerfFindings, WhoWasMadeToLeaveIsHeldByTheTablesForAWhile) {
-    Story story;
+TEST(SerfFindings, ReportsForceLeftMemberUntilReaped) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
-    story.sweep(all,
-                [](test::ViewBuilder& view) { view.dead("db-3", 2).state(serf(5, {"db-3"})); });
-    EXPECT_EQ(story.text(CauseCode::Ghost),
+    scenario.pollAll(all, [](test::ViewBuilder& view) {
+        view.dead("db-3", 2).state(makeSerfState(5, {"db-3"}));
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StaleMember),
               "db-3 was made to leave; s-01, s-02 and s-03 still have it in the table as dead");
-    EXPECT_EQ(story.find(CauseCode::Ghost)->severity, Severity::Info);
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
-    story.wait(5s).sweep(all, [](test::ViewBuilder& view) { view.state(serf(5, {"db-3"})); });
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->severity, Severity::Info);
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    scenario.wait(5s).pollAll(
+        all, [](test::ViewBuilder& view) { view.state(makeSerfState(5, {"db-3"})); });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(SerfFindings, WhatIsLeftOfOurOwnNodeIsNobodysDeath) {
+TEST(SerfFindings, StaleSelfEntryIsNotADeadNode) {
     const auto all = memberNames("s", 2);
-    const auto state = [](const std::string&) { return serf(5, {}, {"laptop"}); };
+    const auto state = [](const std::string&) { return makeSerfState(5, {}, {"laptop"}); };
     const auto at = [](const std::string& name, Verdict verdict) {
-        return SavedMember{name, test::addressOf(name), verdict, {}, {}};
+        return SavedMember{name, test::addressForName(name), verdict, {}, {}};
     };
     const std::chrono::system_clock::time_point wall(1h);
-    UnheardNode laptop{at("laptop", Verdict::Dead), {at("s-02", Verdict::Alive)}};
+    UnconfirmedLeave laptop{at("laptop", Verdict::Dead), {at("s-02", Verdict::Alive)}};
     laptop.node.since = wall - 10min;
-    Story story;
-    story.record().wall(story.now(), wall);
-    story.record().endedUnheard({laptop});
-    sweeps(story, all, 2, state);
-    const Finding* found = story.find(CauseCode::OwnRemains);
-    ASSERT_TRUE(found) << story.all();
+    AnalyzerFixture scenario;
+    scenario.analyzer().syncWallClock(scenario.now(), wall);
+    scenario.analyzer().setUnconfirmedLeaves({laptop});
+    pollWithUserState(scenario, all, 2, state);
+    const Finding* found = scenario.find(CauseCode::StaleSelfEntry);
+    ASSERT_TRUE(found) << scenario.dump();
     EXPECT_EQ(found->severity, Severity::Info);
     EXPECT_EQ(found->since, base::Instant{} + 100s - 10min);
     EXPECT_EQ(found->advice.english().find("Join once as laptop, and it says its goodbye"), 0u);
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
-    EXPECT_TRUE(story.status().headline.healthy);
-    Story elsewhere;
-    laptop.company = {at("db-1", Verdict::Alive)};
-    elsewhere.record().endedUnheard({laptop});
-    sweeps(elsewhere, all, 2, state);
-    EXPECT_EQ(elsewhere.count(CauseCode::Dead), 1u) << elsewhere.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_TRUE(scenario.status().headline.healthy);
+    AnalyzerFixture elsewhere;
+    laptop.peers = {at("db-1", Verdict::Alive)};
+    elsewhere.analyzer().setUnconfirmedLeaves({laptop});
+    pollWithUserState(elsewhere, all, 2, state);
+    EXPECT_EQ(elsewhere.count(CauseCode::Dead), 1u) << elsewhere.dump();
 }
 
 }  // namespace

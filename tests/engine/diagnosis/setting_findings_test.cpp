@@ -8,171 +8,171 @@ namespace swimscope::diagnosis {
 namespace {
 
 using namespace std::chrono_literals;
-using test::link;
+using test::AnalyzerFixture;
+using test::makeLinkResult;
 using test::memberNames;
-using test::Story;
 using test::ViewBuilder;
 
-watch::LinkProbed nack(const std::string& from, base::Duration probeTimeout) {
-    watch::LinkProbed probed = link(from, "nobody", /*reaches=*/false);
-    probed.probeTimeout = probeTimeout;
-    return probed;
+watch::LinkProbed makeNack(const std::string& from, base::Duration probeTimeout) {
+    watch::LinkProbed probe = makeLinkResult(from, "nobody", /*reaches=*/false);
+    probe.probeTimeout = probeTimeout;
+    return probe;
 }
 
 /// A pulse every 5 s.
-watch::PulseTaken pulse(const std::string& node, double probes) {
-    watch::PulseTaken pulse;
-    pulse.node = pulse.claimedName = node;
-    pulse.claimedAddress = pulse.source = test::addressOf(node);
-    pulse.probed = watch::ProbeCount{probes, 5s};
-    return pulse;
+watch::ReverseProbeReceived makeReverseProbe(const std::string& node, double probes) {
+    watch::ReverseProbeReceived probe;
+    probe.node = probe.advertisedName = node;
+    probe.advertisedAddress = probe.source = test::addressForName(node);
+    probe.probeCount = watch::ProbeCount{probes, 5s};
+    return probe;
 }
 
-TEST(SettingFindings, ProfilesAreToldApartByTheProbeTimeout) {
-    EXPECT_EQ(profileOf(205ms), Profile::Local);
-    EXPECT_EQ(profileOf(501ms), Profile::Lan);
-    EXPECT_EQ(profileOf(3040ms), Profile::Wan);
-    EXPECT_STREQ(profileName(Profile::Local), "local");
-    EXPECT_STREQ(profileName(Profile::Lan), "LAN");
-    EXPECT_STREQ(profileName(Profile::Wan), "WAN");
+TEST(SettingFindings, ClassifiesProfileByProbeTimeout) {
+    EXPECT_EQ(classifyProfile(205ms), TimingProfile::Local);
+    EXPECT_EQ(classifyProfile(501ms), TimingProfile::Lan);
+    EXPECT_EQ(classifyProfile(3040ms), TimingProfile::Wan);
+    EXPECT_STREQ(profileName(TimingProfile::Local), "local");
+    EXPECT_STREQ(profileName(TimingProfile::Lan), "LAN");
+    EXPECT_STREQ(profileName(TimingProfile::Wan), "WAN");
 }
 
-TEST(SettingFindings, TheMemberWithAnotherProfile) {
-    Story story;
+TEST(SettingFindings, ReportsMemberWithDifferentProfile) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 8);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 2; ++i) {
         for (const std::string& name : all) {
-            story.hear(nack(name, name == "a-03" ? 3010ms : 502ms));
+            scenario.feed(makeNack(name, name == "a-03" ? 3010ms : 502ms));
         }
     }
-    EXPECT_EQ(story.text(CauseCode::SettingDiffers),
+    EXPECT_EQ(scenario.text(CauseCode::SettingDiffers),
               "a-03 waits 3 s for an answer to its probes, which is WAN timing; 7 other members "
               "have LAN timing");
-    EXPECT_EQ(story.findings().size(), 1u) << story.all();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(SettingFindings, OneNackIsTooFew) {
-    Story story;
+TEST(SettingFindings, IgnoresSingleNack) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (const std::string& name : all) {
-        story.hear(nack(name, name == "a-03" ? 3010ms : 502ms));
+        scenario.feed(makeNack(name, name == "a-03" ? 3010ms : 502ms));
     }
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(SettingFindings, WhoProbesSeldom) {
-    Story story;
+TEST(SettingFindings, ReportsLowProbeRate) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 5; ++i) {
         for (const std::string& name : all) {
-            story.hear(pulse(name, name == "a-02" ? 1 : 5));
+            scenario.feed(makeReverseProbe(name, name == "a-02" ? 1 : 5));
         }
     }
-    EXPECT_EQ(story.text(CauseCode::SettingDiffers),
+    EXPECT_EQ(scenario.text(CauseCode::SettingDiffers),
               "a-02 probes every 5 s, the others about every 1 s");
 }
 
 /// Members ping for each other as long as one of them is not reached, and not all equally often.
-TEST(SettingFindings, PingsForOthersAreNoRate) {
+TEST(SettingFindings, IgnoresRatesDistortedByIndirectPings) {
     for (const double probes : {1.0, 8.75}) {
-        Story story;
+        AnalyzerFixture scenario;
         const auto all = memberNames("a", 5);
         for (int i = 0; i < 40; ++i) {
             for (const std::string& name : all) {
-                story.hear(pulse(name, name == "a-02" ? probes / 2.3 : probes));
+                scenario.feed(makeReverseProbe(name, name == "a-02" ? probes / 2.3 : probes));
             }
-            story.hear(watch::Pinged{"a-04", test::addressOf("a-04"), {}, {}});
-            story.wait(5s).round(all);
-            EXPECT_EQ(story.count(CauseCode::SettingDiffers), 0u) << i << story.all();
+            scenario.feed(watch::PingCompleted{"a-04", test::addressForName("a-04"), {}, {}});
+            scenario.wait(5s).pollRound(all);
+            EXPECT_EQ(scenario.count(CauseCode::SettingDiffers), 0u) << i << scenario.dump();
         }
     }
 }
 
 /// A member that probes every 10 s has pinged once or not at all since the last pulse, and more
 /// often when others ask it to ping for them.
-TEST(SettingFindings, ARateIsReadOverManyPulses) {
-    Story story;
+TEST(SettingFindings, AveragesRateOverManySamples) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
-    story.sweep(all);
+    scenario.pollAll(all);
     for (int i = 0; i < 60; ++i) {
         for (const std::string& name : all) {
-            const int forOthers = i % 12 == 5 ? 2 : 0;
-            story.hear(pulse(name, (name == "a-02" ? i % 2 : 1) + forOthers));
+            const int indirectPings = i % 12 == 5 ? 2 : 0;
+            scenario.feed(makeReverseProbe(name, (name == "a-02" ? i % 2 : 1) + indirectPings));
         }
         if (i > 12) {
-            EXPECT_EQ(story.count(CauseCode::SettingDiffers), 1u) << i << story.all();
+            EXPECT_EQ(scenario.count(CauseCode::SettingDiffers), 1u) << i << scenario.dump();
         }
     }
 }
 
-TEST(SettingFindings, OneLostPingBetweenOthersHidesNoRate) {
-    Story story;
+TEST(SettingFindings, SingleLinkFailureDoesNotHideLowRate) {
+    AnalyzerFixture scenario;
     const auto all = memberNames("a", 9);
-    story.sweep(all);
-    story.hear(link("a-03", "a-04", /*reaches=*/false));
+    scenario.pollAll(all);
+    scenario.feed(makeLinkResult("a-03", "a-04", /*reaches=*/false));
     for (int i = 0; i < 5; ++i) {
         for (const std::string& name : all) {
-            story.hear(pulse(name, name == "a-02" ? 1 : 5));
+            scenario.feed(makeReverseProbe(name, name == "a-02" ? 1 : 5));
         }
     }
-    EXPECT_EQ(story.count(CauseCode::SettingDiffers), 1u) << story.all();
+    EXPECT_EQ(scenario.count(CauseCode::SettingDiffers), 1u) << scenario.dump();
 }
 
-TEST(SettingFindings, EncryptionThatNotAllHave) {
-    Story story;
-    story.sweep(memberNames("a", 3), [](ViewBuilder& view) {
+TEST(SettingFindings, ReportsPartialEncryption) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
         if (view.build()->observer != "a-02") {
             view.encrypted();
         }
     });
-    EXPECT_EQ(story.text(CauseCode::PartlyEncrypted),
+    EXPECT_EQ(scenario.text(CauseCode::PartlyEncrypted),
               "a-02 answers in the clear, 2 other members answer encrypted");
 }
 
-TEST(SettingFindings, WhoStillEncryptsWithTheOldKey) {
-    Story story;
-    story.sweep(memberNames("a", 3), [](ViewBuilder& view) {
+TEST(SettingFindings, ReportsNodeUsingOldKey) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
         view.encrypted(view.build()->observer == "a-03" ? 1 : 0);
     });
-    EXPECT_EQ(story.text(CauseCode::KeyBehind),
+    EXPECT_EQ(scenario.text(CauseCode::KeyMismatch),
               "a-03 still encrypts with the old key, 2 other members with the new one");
-    EXPECT_EQ(story.find(CauseCode::KeyBehind)->severity, Severity::Info);
+    EXPECT_EQ(scenario.find(CauseCode::KeyMismatch)->severity, Severity::Info);
 }
 
-TEST(SettingFindings, OurNodeThatEncryptsWithAnotherKeyThanAll) {
-    const auto sweep = [](std::size_t ours) {
-        Story story;
-        story.sweep(memberNames("a", 3), [ours](ViewBuilder& view) {
+TEST(SettingFindings, ReportsWrongLocalKeyOrder) {
+    const auto poll = [](std::size_t local) {
+        AnalyzerFixture scenario;
+        scenario.pollAll(memberNames("a", 3), [local](ViewBuilder& view) {
             view.alive("a-03").tags({{"swimscope", "0.1.0"}});
-            view.encrypted(view.build()->observer == "a-03" ? ours : 1);
+            view.encrypted(view.build()->observer == "a-03" ? local : 1);
         });
-        return story.text(CauseCode::KeyOrder);
+        return scenario.text(CauseCode::KeyOrder);
     };
-    EXPECT_EQ(sweep(0),
+    EXPECT_EQ(poll(0),
               "a-03 encrypts with the first of our keys, and 2 other members with number 2");
-    EXPECT_EQ(sweep(1), "");
+    EXPECT_EQ(poll(1), "");
 }
 
-TEST(SettingFindings, VersionsThatAFewSpeak) {
-    Story story;
-    story.sweep(memberNames("a", 4), [](ViewBuilder& view) {
+TEST(SettingFindings, ReportsMinorityVersions) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
         view.alive("a-04").versions({1, 5, 2, 2, 5, 5});
     });
-    EXPECT_EQ(story.text(CauseCode::VersionDiffers),
+    EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
               "a-04 speaks protocol 2 (takes 1 to 5), delegate 5 (takes 2 to 5); 3 other members "
               "speak protocol 2 (takes 1 to 5), delegate 4 (takes 2 to 5)");
-    EXPECT_EQ(story.find(CauseCode::VersionDiffers)->severity, Severity::Info);
+    EXPECT_EQ(scenario.find(CauseCode::VersionDiffers)->severity, Severity::Info);
 }
 
-TEST(SettingFindings, AGuestThatTakesAllVersionsIsNoOddity) {
-    Story story;
-    story.sweep(memberNames("a", 4), [](ViewBuilder& view) {
+TEST(SettingFindings, IgnoresNodeThatAcceptsAllVersions) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
         view.alive("a-04").versions({1, 5, 2, 0, 255, 4});
     });
-    EXPECT_TRUE(story.findings().empty()) << story.all();
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
 }  // namespace

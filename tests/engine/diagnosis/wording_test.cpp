@@ -5,22 +5,24 @@
 namespace swimscope::diagnosis {
 namespace {
 
-TEST(Wording, NamesEveryBeliefAsScriptsReadIt) {
-    for (const auto belief : {watch::Belief::Alive, watch::Belief::Suspect, watch::Belief::Dead,
-                              watch::Belief::Left, watch::Belief::Unknown}) {
-        EXPECT_EQ(beliefWord(belief).english(), watch::beliefName(belief));
+TEST(DiagnosisFormatting, StateTextMatchesScriptNames) {
+    for (const auto state :
+         {watch::ReportedState::Alive, watch::ReportedState::Suspect, watch::ReportedState::Dead,
+          watch::ReportedState::Left, watch::ReportedState::Unknown}) {
+        EXPECT_EQ(formatReportedState(state).english(), watch::reportedStateName(state));
     }
 }
 
-TEST(Wording, SaysWhoHoldsAMemberHow) {
-    EXPECT_EQ(heldAt({"a"}, watch::Belief::Dead, 3).english(), "a holds it dead at incarnation 3");
-    EXPECT_EQ(heldAt({"a", "b"}, watch::Belief::Alive, 4).english(),
+TEST(DiagnosisFormatting, FormatsReportedState) {
+    EXPECT_EQ(formatReport({"a"}, watch::ReportedState::Dead, 3).english(),
+              "a holds it dead at incarnation 3");
+    EXPECT_EQ(formatReport({"a", "b"}, watch::ReportedState::Alive, 4).english(),
               "a and b hold it alive at incarnation 4");
 }
 
-TEST(Wording, PutsNamesBehindWhatTheyShare) {
-    EXPECT_EQ(ofWhom(sentence("left"), {"a", "b"}).english(), "left: a and b");
-    EXPECT_EQ(observers(1).english(), "1 observer");
+TEST(DiagnosisFormatting, FormatsLabeledNamesAndCounts) {
+    EXPECT_EQ(formatLabeledNames(phrase("left"), {"a", "b"}).english(), "left: a and b");
+    EXPECT_EQ(formatObserverCount(1).english(), "1 observer");
 }
 
 }  // namespace

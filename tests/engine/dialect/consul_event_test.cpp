@@ -48,20 +48,20 @@ TEST(ConsulEvent, LeavesOtherAndTruncatedEventsUnchanged) {
 TEST(ConsulEvent, IsDecodedFromGossipAndFromPushPullState) {
     const SerfSlotEvent sent = encodeConsulEvent("i", "deploy", base::asBytes("v1"));
     const base::Bytes message = encode(SerfUserEvent{5, sent.name, sent.payload, false});
-    Agent first;
-    Agent second;
-    const auto gossiped = only<UserEvent>(first.heard(message));
+    TestAgent first;
+    TestAgent second;
+    const auto gossiped = filterEvents<UserEvent>(first.receive(message));
     EXPECT_EQ(first.gossip(), std::vector<base::Bytes>{message});
     SerfPushPull remote;
     remote.events.push_back(SerfEventSlot{5, {sent}});
     const base::Bytes state = encode(remote);
     second.serf.mergeRemoteState(state, /*join=*/true);
-    for (const auto& events : {gossiped, only<UserEvent>(second.expire())}) {
+    for (const auto& events : {gossiped, filterEvents<UserEvent>(second.expire())}) {
         ASSERT_EQ(events.size(), 1U);
         EXPECT_EQ(events[0].name, "deploy");
         EXPECT_EQ(base::asText(events[0].payload), "v1");
     }
-    const auto polled = recentEvents(std::get<SerfPushPull>(readPeekState(state)));
+    const auto polled = recentEvents(std::get<SerfPushPull>(decodeUserState(state)));
     EXPECT_EQ(polled.at(0).events.at(0).name, "deploy");
 }
 

@@ -7,12 +7,12 @@
 namespace swimscope::dialect {
 namespace {
 
-Coordinate read(const nlohmann::json& json) {
+Coordinate coordinateFromJson(const nlohmann::json& json) {
     return {json["Vec"].get<std::vector<double>>(), json["Error"], json["Adjustment"],
             json["Height"]};
 }
 
-TEST(Coordinate, AckPayloadsAreReadAndWrittenAsAgentsDo) {
+TEST(Coordinate, AckPayloadMatchesSerf) {
     for (const char* generation : {"head", "v0.2.2"}) {
         auto vectors = serfVectors(generation);
         EXPECT_EQ(encodeAckPayload(Coordinate{}), vectors["ack-payload-fresh"]);
@@ -24,7 +24,7 @@ TEST(Coordinate, AckPayloadsAreReadAndWrittenAsAgentsDo) {
     }
 }
 
-TEST(Coordinate, OtherPayloadsAreNone) {
+TEST(Coordinate, RejectsInvalidPayloads) {
     EXPECT_FALSE(decodeAckPayload({}));
     EXPECT_FALSE(decodeAckPayload(base::Bytes{2, 0x80}));
     base::Bytes cut = encodeAckPayload(Coordinate{});
@@ -35,32 +35,34 @@ TEST(Coordinate, OtherPayloadsAreNone) {
     EXPECT_FALSE(decodeAckPayload(encodeAckPayload(endless)));
 }
 
-TEST(Coordinate, TooManyDimensionsAreRefused) {
+TEST(Coordinate, RejectsTooManyDimensions) {
     Coordinate wide;
     wide.vec.resize(9);
     EXPECT_FALSE(decodeAckPayload(encodeAckPayload(wide)));
 }
 
-TEST(Vivaldi, FollowsTheGoldenSteps) {
+TEST(Vivaldi, MatchesGoldenVectors) {
     for (const char* generation : {"head", "v0.2.2"}) {
         const auto golden = vectorFile(std::string(generation) + "/serf.json")["vivaldi"];
-        CoordinateClient client(/*seed=*/1, read(golden["start"]));
-        const Coordinate peer = read(golden["peer"]);
+        CoordinateClient client(/*seed=*/1, coordinateFromJson(golden["start"]));
+        const Coordinate peer = coordinateFromJson(golden["peer"]);
         for (const auto& step : golden["updates"]) {
             ASSERT_TRUE(client.update("peer", peer, base::Duration(step["rtt_ns"])));
-            const Coordinate want = read(step);
-            EXPECT_NEAR(client.own().error, want.error, 1e-12);
-            EXPECT_NEAR(client.own().adjustment, want.adjustment, 1e-12);
-            EXPECT_NEAR(client.own().height, want.height, 1e-12);
-            for (std::size_t i = 0; i < want.vec.size(); ++i) {
-                EXPECT_NEAR(client.own().vec[i], want.vec[i], 1e-12) << step["step"] << " " << i;
+            const Coordinate expected = coordinateFromJson(step);
+            EXPECT_NEAR(client.coordinate().error, expected.error, 1e-12);
+            EXPECT_NEAR(client.coordinate().adjustment, expected.adjustment, 1e-12);
+            EXPECT_NEAR(client.coordinate().height, expected.height, 1e-12);
+            for (std::size_t i = 0; i < expected.vec.size(); ++i) {
+                EXPECT_NEAR(client.coordinate().vec[i], expected.vec[i], 1e-12)
+                    << step["step"] << " " << i;
             }
-            EXPECT_EQ(distance(client.own(), peer).count(), step["dist_ns"].get<std::int64_t>());
+            EXPECT_EQ(distance(client.coordinate(), peer).count(),
+                      step["dist_ns"].get<std::int64_t>());
         }
     }
 }
 
-TEST(Vivaldi, RefusesWhatNoMeasurementGives) {
+TEST(Vivaldi, RejectsInvalidSamples) {
     CoordinateClient client(/*seed=*/1);
     EXPECT_FALSE(client.update("x", Coordinate{}, std::chrono::seconds(-1)));
     EXPECT_FALSE(client.update("x", Coordinate{}, std::chrono::seconds(11)));
@@ -72,11 +74,11 @@ TEST(Vivaldi, RefusesWhatNoMeasurementGives) {
     EXPECT_FALSE(client.update("x", broken, std::chrono::milliseconds(1)));
 }
 
-TEST(Vivaldi, TwoAtTheSamePlaceMoveApart) {
+TEST(Vivaldi, SeparatesCoincidentCoordinates) {
     CoordinateClient client(/*seed=*/1);
     ASSERT_TRUE(client.update("x", Coordinate{}, std::chrono::milliseconds(20)));
-    EXPECT_GT(distance(client.own(), Coordinate{}), std::chrono::milliseconds(1));
-    client.forget("x");
+    EXPECT_GT(distance(client.coordinate(), Coordinate{}), std::chrono::milliseconds(1));
+    client.forgetNode("x");
     EXPECT_TRUE(client.update("x", Coordinate{}, std::chrono::milliseconds(20)));
 }
 

@@ -14,171 +14,176 @@ base::Bytes text(std::string_view text) {
     return base::toBytes(text);
 }
 
-std::string statusAt(Voice& voice, std::string_view name) {
-    const auto status = dynamic_cast<Serf&>(voice.dialectNode->dialect()).members().status(name);
+std::string statusAt(TestAppNode& testNode, std::string_view name) {
+    const auto status =
+        dynamic_cast<SerfProtocol&>(testNode.appNode->protocol()).members().status(name);
     return status ? serfStatusName(*status) : "unknown";
 }
 
-TEST(DialectNode, AnnouncesTheDelegateVersionOfItsDialect) {
-    DialectNetwork room;
-    EXPECT_EQ(room.add("a", "plain").dialectNode->node().options().versions.dCur, 0);
-    EXPECT_EQ(room.add("b", "serf").dialectNode->node().options().versions.dCur, 4);
+TEST(AppNode, AdvertisesProtocolDelegateVersion) {
+    AppNetwork network;
+    EXPECT_EQ(network.add("a", "plain").appNode->node().options().versions.dCur, 0);
+    EXPECT_EQ(network.add("b", "serf").appNode->node().options().versions.dCur, 4);
 }
 
-TEST(DialectNode, AMessageArrivesOpenedAndOnce) {
-    DialectNetwork room;
-    Voice& a = room.add("a", "plain");
-    Voice& b = room.add("b", "plain");
-    room.join(b, a);
-    const auto bytes = b.dialectNode->dialect().wrap(text("hi"), "text/plain", {});
-    room.submit(b, swim::SendReliable{"a", *bytes});
-    room.submit(b, swim::SendBestEffort{"a", *bytes});
-    ASSERT_TRUE(room.runUntil([&] { return !a.heard<Message>().empty(); }));
-    room.run(1s);
-    ASSERT_EQ(a.heard<Message>().size(), 1u);
-    EXPECT_EQ(a.heard<Message>()[0].sender, "b");
-    EXPECT_EQ(a.heard<Message>()[0].bytes, text("hi"));
-    EXPECT_TRUE(a.heard<swim::MessageReceived>().empty());
+TEST(AppNode, DeliversDecodedMessageOnce) {
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "plain");
+    TestAppNode& b = network.add("b", "plain");
+    network.join(b, a);
+    const auto bytes = b.appNode->protocol().wrap(text("hi"), "text/plain", {});
+    network.submit(b, swim::SendReliable{"a", *bytes});
+    network.submit(b, swim::SendBestEffort{"a", *bytes});
+    ASSERT_TRUE(network.runUntil([&] { return !a.eventsOfType<AppMessage>().empty(); }));
+    network.run(1s);
+    ASSERT_EQ(a.eventsOfType<AppMessage>().size(), 1u);
+    EXPECT_EQ(a.eventsOfType<AppMessage>()[0].sender, "b");
+    EXPECT_EQ(a.eventsOfType<AppMessage>()[0].bytes, text("hi"));
+    EXPECT_TRUE(a.eventsOfType<swim::MessageReceived>().empty());
 }
 
-TEST(DialectNode, ABroadcastReachesEverybodyOnceAndItsRetellingIsNotTold) {
-    DialectNetwork room;
-    Voice& a = room.add("a", "plain");
-    std::vector<Voice*> others;
+TEST(AppNode, BroadcastReachesEachPeerOnce) {
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "plain");
+    std::vector<TestAppNode*> peers;
     for (const char* name : {"b", "c", "d", "e", "f"}) {
-        others.push_back(&room.add(name, "plain"));
-        room.join(*others.back(), a);
+        peers.push_back(&network.add(name, "plain"));
+        network.join(*peers.back(), a);
     }
-    const auto broadcast = a.dialectNode->dialect().wrapBroadcast(text("all"), "text/plain", {});
-    const auto id = room.submit(a, *broadcast);
-    ASSERT_TRUE(room.runUntil([&] {
-        return a.answered(id) && std::all_of(others.begin(), others.end(), [](const Voice* voice) {
-                   return !voice->heard<Message>().empty();
+    const auto broadcast = a.appNode->protocol().wrapBroadcast(text("all"), "text/plain", {});
+    const auto id = network.submit(a, *broadcast);
+    ASSERT_TRUE(network.runUntil([&] {
+        return a.isCompleted(id) &&
+               std::all_of(peers.begin(), peers.end(), [](const TestAppNode* testNode) {
+                   return !testNode->eventsOfType<AppMessage>().empty();
                });
     }));
-    room.run(5s);
-    EXPECT_TRUE(a.heard<Message>().empty());
-    for (const Voice* voice : others) {
-        EXPECT_EQ(voice->heard<Message>().size(), 1u);
-        for (const auto& outcome : voice->heard<swim::Outcome>()) {
-            EXPECT_NE(outcome.id, 0u);
+    network.run(5s);
+    EXPECT_TRUE(a.eventsOfType<AppMessage>().empty());
+    for (const TestAppNode* testNode : peers) {
+        EXPECT_EQ(testNode->eventsOfType<AppMessage>().size(), 1u);
+        for (const auto& result : testNode->eventsOfType<swim::CommandResult>()) {
+            EXPECT_NE(result.id, 0u);
         }
     }
 }
 
-TEST(DialectNode, ALeaveInPlainIsImmediate) {
-    DialectNetwork room;
-    Voice& a = room.add("a", "plain");
-    Voice& b = room.add("b", "plain");
-    room.join(b, a);
-    const auto id = room.submit(b, swim::Leave{});
-    EXPECT_TRUE(b.dialectNode->node().hasLeft());
-    EXPECT_TRUE(room.runUntil([&] { return b.answered(id) && !a.heard<swim::Left>().empty(); }));
+TEST(AppNode, PlainLeaveIsImmediate) {
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "plain");
+    TestAppNode& b = network.add("b", "plain");
+    network.join(b, a);
+    const auto id = network.submit(b, swim::Leave{});
+    EXPECT_TRUE(b.appNode->node().hasLeft());
+    EXPECT_TRUE(network.runUntil(
+        [&] { return b.isCompleted(id) && !a.eventsOfType<swim::Left>().empty(); }));
 }
 
-TEST(DialectNode, ALeaveInSerfIsSeenAsLeftAndNotFailed) {
-    DialectNetwork room;
-    Voice& a = room.add("a", "serf");
-    Voice& b = room.add("b", "serf");
-    Voice& c = room.add("c", "serf");
-    room.join(b, a);
-    room.join(c, a);
-    room.run(2s);
-    const auto before = room.now();
-    const auto id = room.submit(b, swim::Leave{});
-    EXPECT_FALSE(b.dialectNode->node().hasLeft());
-    const auto second = room.submit(b, swim::Leave{});
-    EXPECT_TRUE(b.answered(second));
-    ASSERT_TRUE(room.runUntil([&] { return b.answered(id); }));
-    EXPECT_TRUE(b.dialectNode->node().hasLeft());
-    EXPECT_GE(room.now() - before, 1s);
-    EXPECT_LE(room.now() - before, 6s);
+TEST(AppNode, SerfLeaveIsSeenAsLeft) {
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "serf");
+    TestAppNode& b = network.add("b", "serf");
+    TestAppNode& c = network.add("c", "serf");
+    network.join(b, a);
+    network.join(c, a);
+    network.run(2s);
+    const auto before = network.now();
+    const auto id = network.submit(b, swim::Leave{});
+    EXPECT_FALSE(b.appNode->node().hasLeft());
+    const auto second = network.submit(b, swim::Leave{});
+    EXPECT_TRUE(b.isCompleted(second));
+    ASSERT_TRUE(network.runUntil([&] { return b.isCompleted(id); }));
+    EXPECT_TRUE(b.appNode->node().hasLeft());
+    EXPECT_GE(network.now() - before, 1s);
+    EXPECT_LE(network.now() - before, 6s);
     ASSERT_TRUE(
-        room.runUntil([&] { return statusAt(a, "b") == "left" && statusAt(c, "b") == "left"; }));
+        network.runUntil([&] { return statusAt(a, "b") == "left" && statusAt(c, "b") == "left"; }));
 }
 
-TEST(DialectNode, ALeaveInSerfWithNobodyElseIsImmediate) {
-    DialectNetwork room;
-    Voice& a = room.add("a", "serf");
-    room.submit(a, swim::Leave{});
-    EXPECT_TRUE(a.dialectNode->node().hasLeft());
+TEST(AppNode, SerfLeaveWithoutPeersIsImmediate) {
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "serf");
+    network.submit(a, swim::Leave{});
+    EXPECT_TRUE(a.appNode->node().hasLeft());
 }
 
-TEST(DialectNode, WhoseNameBelongsToAnotherLeavesWithoutAWord) {
-    DialectNetwork room;
-    Voice& a = room.add("a", "serf");
-    Voice& b = room.add("b", "serf");
-    room.join(b, a);
-    room.run(2s);
-    Voice& impostor = room.add("b", "serf");
-    room.submit(impostor, swim::Join{{a.address.toString()}});
-    ASSERT_TRUE(room.runUntil([&] { return !impostor.heard<swim::NameTaken>().empty(); }));
-    const auto id = room.submit(impostor, swim::Leave{});
-    ASSERT_TRUE(room.runUntil([&] { return impostor.answered(id); }));
-    room.run(10s);
+TEST(AppNode, SendsNoLeaveIntentDuringNameConflict) {
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "serf");
+    TestAppNode& b = network.add("b", "serf");
+    network.join(b, a);
+    network.run(2s);
+    TestAppNode& impostor = network.add("b", "serf");
+    network.submit(impostor, swim::Join{{a.address.toString()}});
+    ASSERT_TRUE(
+        network.runUntil([&] { return !impostor.eventsOfType<swim::NameTaken>().empty(); }));
+    const auto id = network.submit(impostor, swim::Leave{});
+    ASSERT_TRUE(network.runUntil([&] { return impostor.isCompleted(id); }));
+    network.run(10s);
     EXPECT_EQ(statusAt(a, "b"), "alive");
 }
 
-TEST(DialectNode, ASilentLeaveSendsNoLeaveIntent) {
-    DialectNetwork room;
-    Voice& a = room.add("a", "serf");
-    Voice& b = room.add("b", "serf");
-    room.join(b, a);
-    room.run(2s);
-    EXPECT_TRUE(b.answered(room.submit(b, swim::Leave{.silent = true})));
-    room.run(2s);
+TEST(AppNode, SilentLeaveSendsNoLeaveIntent) {
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "serf");
+    TestAppNode& b = network.add("b", "serf");
+    network.join(b, a);
+    network.run(2s);
+    EXPECT_TRUE(b.isCompleted(network.submit(b, swim::Leave{.silent = true})));
+    network.run(2s);
     EXPECT_EQ(statusAt(a, "b"), "alive");
 }
 
-TEST(DialectNode, JoiningSerfAnnouncesUsByAnIntent) {
-    DialectNetwork room;
-    Voice& a = room.add("a", "serf");
-    Voice& b = room.add("b", "serf");
-    room.join(b, a);
-    EXPECT_TRUE(room.runUntil([&] {
-        return dynamic_cast<Serf&>(a.dialectNode->dialect()).members().statusLTime("b") > 0;
+TEST(AppNode, SerfJoinBroadcastsJoinIntent) {
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "serf");
+    TestAppNode& b = network.add("b", "serf");
+    network.join(b, a);
+    EXPECT_TRUE(network.runUntil([&] {
+        return dynamic_cast<SerfProtocol&>(a.appNode->protocol()).members().statusLTime("b") > 0;
     }));
 }
 
-TEST(DialectNode, UserEventsReachEverybodyOnce) {
-    DialectNetwork room;
-    Voice& a = room.add("a", "serf");
-    Voice& b = room.add("b", "serf");
-    Voice& c = room.add("c", "serf");
-    room.join(b, a);
-    room.join(c, a);
-    const auto event = a.dialectNode->dialect().wrapEvent("deploy", text("v1"), false);
+TEST(AppNode, UserEventReachesEachPeerOnce) {
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "serf");
+    TestAppNode& b = network.add("b", "serf");
+    TestAppNode& c = network.add("c", "serf");
+    network.join(b, a);
+    network.join(c, a);
+    const auto event = a.appNode->protocol().wrapEvent("deploy", text("v1"), false);
     ASSERT_TRUE(event);
-    room.submit(a, *event);
-    ASSERT_TRUE(room.runUntil(
-        [&] { return !b.heard<UserEvent>().empty() && !c.heard<UserEvent>().empty(); }));
-    room.run(20s);
-    EXPECT_TRUE(a.heard<UserEvent>().empty());
-    ASSERT_EQ(b.heard<UserEvent>().size(), 1u);
-    EXPECT_EQ(b.heard<UserEvent>()[0].name, "deploy");
-    EXPECT_EQ(c.heard<UserEvent>().size(), 1u);
+    network.submit(a, *event);
+    ASSERT_TRUE(network.runUntil([&] {
+        return !b.eventsOfType<UserEvent>().empty() && !c.eventsOfType<UserEvent>().empty();
+    }));
+    network.run(20s);
+    EXPECT_TRUE(a.eventsOfType<UserEvent>().empty());
+    ASSERT_EQ(b.eventsOfType<UserEvent>().size(), 1u);
+    EXPECT_EQ(b.eventsOfType<UserEvent>()[0].name, "deploy");
+    EXPECT_EQ(c.eventsOfType<UserEvent>().size(), 1u);
 }
 
-TEST(DialectNode, NotEverythingAFloodCausesIsDoneInOneInput) {
+TEST(AppNode, HandlesMessageFlood) {
     // A node that is told to broadcast by each of many messages still answers at once.
-    DialectNetwork room;
-    Voice& a = room.add("a", "plain");
-    Voice& b = room.add("b", "plain");
-    room.join(b, a);
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "plain");
+    TestAppNode& b = network.add("b", "plain");
+    network.join(b, a);
     for (int i = 0; i < 200; ++i) {
-        const auto spread = b.dialectNode->dialect().wrapBroadcast(text("x"), "text/plain", {});
-        room.submit(b, swim::SendBestEffort{"a", spread->bytes});
+        const auto broadcast = b.appNode->protocol().wrapBroadcast(text("x"), "text/plain", {});
+        network.submit(b, swim::SendBestEffort{"a", broadcast->bytes});
     }
-    EXPECT_TRUE(room.runUntil([&] { return a.heard<Message>().size() == 200; }));
+    EXPECT_TRUE(network.runUntil([&] { return a.eventsOfType<AppMessage>().size() == 200; }));
 }
 
-TEST(DialectNode, FollowsAKeyQuery) {
+TEST(AppNode, AppliesKeyQuery) {
     const base::Bytes first(16, 1);
     const base::Bytes second(16, 2);
-    DialectNetwork room;
-    Voice& a = room.add("a", "serf", {first});
-    Voice& b = room.add("b", "serf", {first});
-    room.join(b, a);
+    AppNetwork network;
+    TestAppNode& a = network.add("a", "serf", {first});
+    TestAppNode& b = network.add("b", "serf", {first});
+    network.join(b, a);
     SerfQuery query;
     query.ltime = 3;
     query.id = 77;
@@ -186,12 +191,12 @@ TEST(DialectNode, FollowsAKeyQuery) {
     query.port = a.address.port;
     query.name = "_serf_install-key";
     query.payload = encode(SerfKeyRequest{second});
-    room.submit(a, swim::SendBestEffort{"b", encode(query)});
+    network.submit(a, swim::SendBestEffort{"b", encode(query)});
     EXPECT_TRUE(
-        room.runUntil([&] { return b.dialectNode->node().security().keyring.keys().size() == 2; }));
-    const auto heard = b.heard<Query>();
-    ASSERT_EQ(heard.size(), 1u);
-    EXPECT_EQ(heard[0].summary, "key operation, key hidden");
+        network.runUntil([&] { return b.appNode->node().security().keyring.keys().size() == 2; }));
+    const auto received = b.eventsOfType<QueryReceived>();
+    ASSERT_EQ(received.size(), 1u);
+    EXPECT_EQ(received[0].summary, "key operation, key hidden");
 }
 
 }  // namespace

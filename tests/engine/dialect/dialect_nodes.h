@@ -15,75 +15,75 @@ namespace swimscope::dialect {
 
 using namespace std::chrono_literals;
 
-struct Voice {
-    std::unique_ptr<DialectNode> dialectNode;
+struct TestAppNode {
+    std::unique_ptr<AppNode> appNode;
     base::Endpoint address;
-    std::vector<DialectNode::AnyEvent> log;
+    std::vector<AppNode::AnyEvent> log;
 
     template <typename T>
-    std::vector<T> heard() const {
+    std::vector<T> eventsOfType() const {
         std::vector<T> found;
         for (const auto& any : log) {
-            std::visit([&](const auto& event) { keep(event, found); }, any);
+            std::visit([&](const auto& event) { collect(event, found); }, any);
         }
         return found;
     }
     template <typename T, typename Variant>
-    static void keep(const Variant& event, std::vector<T>& found) {
+    static void collect(const Variant& event, std::vector<T>& found) {
         std::visit(
-            [&](const auto& what) {
-                if constexpr (std::is_same_v<std::decay_t<decltype(what)>, T>) {
-                    found.push_back(what);
+            [&](const auto& value) {
+                if constexpr (std::is_same_v<std::decay_t<decltype(value)>, T>) {
+                    found.push_back(value);
                 }
             },
             event);
     }
-    bool answered(swim::CommandId id) const {
-        const auto outcomes = heard<swim::Outcome>();
-        return std::any_of(outcomes.begin(), outcomes.end(),
+    bool isCompleted(swim::CommandId id) const {
+        const auto results = eventsOfType<swim::CommandResult>();
+        return std::any_of(results.begin(), results.end(),
                            [id](const auto& o) { return o.id == id && o.final; });
     }
 };
 
 /// Which dialect the others speak is nobody's business here: it is the caller's.
-class DialectNetwork {
+class AppNetwork {
 public:
-    Voice& add(const std::string& name, std::string_view dialect,
-               std::vector<base::Bytes> keys = {}) {
-        auto voice = std::make_unique<Voice>();
-        const auto number = static_cast<std::uint8_t>(m_voices.size() + 1);
-        voice->address = {base::IpAddress::v4(10, 0, 0, number), 7946};
-        swim::Options options = swim::Options::of(swim::Timing::Local);
+    TestAppNode& add(const std::string& name, std::string_view protocol,
+                     std::vector<base::Bytes> keys = {}) {
+        auto testNode = std::make_unique<TestAppNode>();
+        const auto number = static_cast<std::uint8_t>(m_nodes.size() + 1);
+        testNode->address = {base::IpAddress::v4(10, 0, 0, number), 7946};
+        swim::Options options = swim::Options::preset(swim::Timing::Local);
         options.name = name;
-        options.advertise = voice->address;
-        DialectOptions speech;
-        speech.nodeName = name;
-        speech.seed = number;
+        options.advertise = testNode->address;
+        AppOptions appOptions;
+        appOptions.nodeName = name;
+        appOptions.seed = number;
         wire::Security security;
         if (!keys.empty()) {
             security.keyring = *wire::Keyring::create(keys, keys.front());
         }
-        voice->dialectNode = std::make_unique<DialectNode>(options, std::move(security),
-                                                           makeDialect(dialect, speech),
-                                                           /*seed=*/number);
-        m_voices.push_back(std::move(voice));
-        Voice& added = *m_voices.back();
-        added.dialectNode->start(m_now);
+        testNode->appNode = std::make_unique<AppNode>(options, std::move(security),
+                                                      makeAppProtocol(protocol, appOptions),
+                                                      /*seed=*/number);
+        m_nodes.push_back(std::move(testNode));
+        TestAppNode& added = *m_nodes.back();
+        added.appNode->start(m_now);
         drain(added);
         return added;
     }
 
-    swim::CommandId submit(Voice& voice, swim::Command command) {
-        voice.dialectNode->command(m_now, ++m_lastId, std::move(command));
-        drain(voice);
+    swim::CommandId submit(TestAppNode& testNode, swim::Command command) {
+        testNode.appNode->command(m_now, ++m_lastId, std::move(command));
+        drain(testNode);
         return m_lastId;
     }
-    void join(Voice& voice, const Voice& seed) {
-        const auto id = submit(voice, swim::Join{{seed.address.toString()}});
-        runUntil([&] { return voice.answered(id); });
+    void join(TestAppNode& testNode, const TestAppNode& seed) {
+        const auto id = submit(testNode, swim::Join{{seed.address.toString()}});
+        runUntil([&] { return testNode.isCompleted(id); });
     }
-    bool runUntil(const std::function<bool()>& done, base::Duration ceiling = 60s) {
-        const base::Instant end = m_now + ceiling;
+    bool runUntil(const std::function<bool()>& done, base::Duration timeout = 60s) {
+        const base::Instant end = m_now + timeout;
         while (!done() && m_now < end) {
             step();
         }
@@ -95,61 +95,61 @@ public:
     base::Instant now() const { return m_now; }
 
 private:
-    using StreamKey = std::pair<Voice*, machine::ExchangeId>;
+    using StreamKey = std::pair<TestAppNode*, machine::ExchangeId>;
 
     void step() {
         if (!m_queue.empty()) {
-            const auto what = std::move(m_queue.front());
+            const auto value = std::move(m_queue.front());
             m_queue.pop_front();
-            what();
+            value();
             return;
         }
         m_now += 1ms;
-        for (const auto& voice : m_voices) {
-            const auto deadline = voice->dialectNode->deadline();
+        for (const auto& testNode : m_nodes) {
+            const auto deadline = testNode->appNode->deadline();
             if (deadline && *deadline <= m_now) {
-                voice->dialectNode->expire(m_now);
-                drain(*voice);
+                testNode->appNode->expire(m_now);
+                drain(*testNode);
             }
         }
     }
-    void drain(Voice& voice) {
+    void drain(TestAppNode& testNode) {
         std::vector<machine::Action> actions;
-        voice.dialectNode->takeActions(actions);
+        testNode.appNode->takeActions(actions);
         for (auto& action : actions) {
-            std::visit([&](auto& one) { perform(voice, one); }, action);
+            std::visit([&](auto& entry) { perform(testNode, entry); }, action);
         }
-        std::vector<DialectNode::AnyEvent> events;
-        voice.dialectNode->takeEvents(events);
-        std::move(events.begin(), events.end(), std::back_inserter(voice.log));
+        std::vector<AppNode::AnyEvent> events;
+        testNode.appNode->takeEvents(events);
+        std::move(events.begin(), events.end(), std::back_inserter(testNode.log));
     }
-    Voice* at(const base::Endpoint& address) {
-        for (const auto& voice : m_voices) {
-            if (voice->address.reaches(address)) {
-                return voice.get();
+    TestAppNode* findNode(const base::Endpoint& address) {
+        for (const auto& testNode : m_nodes) {
+            if (testNode->address.isSameAddress(address)) {
+                return testNode.get();
             }
         }
         return nullptr;
     }
-    void later(Voice& voice, std::function<void(DialectNode&)> what) {
-        m_queue.push_back([this, &voice, what = std::move(what)] {
-            what(*voice.dialectNode);
-            drain(voice);
+    void post(TestAppNode& testNode, std::function<void(AppNode&)> value) {
+        m_queue.push_back([this, &testNode, value = std::move(value)] {
+            value(*testNode.appNode);
+            drain(testNode);
         });
     }
 
-    void perform(Voice& from, machine::SendDatagram& send) {
-        if (Voice* to = at(send.to)) {
-            later(*to, [this, source = from.address, bytes = send.bytes](DialectNode& dialectNode) {
-                dialectNode.datagram(m_now, source, bytes);
+    void perform(TestAppNode& from, machine::SendDatagram& send) {
+        if (TestAppNode* to = findNode(send.to)) {
+            post(*to, [this, source = from.address, bytes = send.bytes](AppNode& appNode) {
+                appNode.datagram(m_now, source, bytes);
             });
         }
     }
-    void perform(Voice& from, machine::OpenStream& open) {
-        Voice* to = at(open.to);
+    void perform(TestAppNode& from, machine::OpenStream& open) {
+        TestAppNode* to = findNode(open.to);
         if (to == nullptr) {
-            later(from, [this, id = open.id](DialectNode& dialectNode) {
-                dialectNode.streamFailed(
+            post(from, [this, id = open.id](AppNode& appNode) {
+                appNode.streamFailed(
                     m_now, id, {machine::Failure::Refused, base::verbatim("connection refused")});
             });
             return;
@@ -157,33 +157,29 @@ private:
         const machine::ExchangeId accepted{m_lastAccepted += 2};
         m_peers[{&from, open.id}] = {to, accepted};
         m_peers[{to, accepted}] = {&from, open.id};
-        later(*to, [this, accepted, source = from.address](DialectNode& dialectNode) {
-            dialectNode.streamAccepted(m_now, accepted, source);
+        post(*to, [this, accepted, source = from.address](AppNode& appNode) {
+            appNode.streamAccepted(m_now, accepted, source);
         });
-        later(from, [this, id = open.id](DialectNode& dialectNode) {
-            dialectNode.streamOpened(m_now, id);
-        });
+        post(from, [this, id = open.id](AppNode& appNode) { appNode.streamOpened(m_now, id); });
     }
-    void perform(Voice& from, machine::SendOnStream& send) {
+    void perform(TestAppNode& from, machine::SendOnStream& send) {
         const auto [to, id] = m_peers[{&from, send.id}];
         if (to != nullptr) {
-            later(*to, [this, peer = id, bytes = send.bytes](DialectNode& dialectNode) {
-                dialectNode.streamData(m_now, peer, bytes);
+            post(*to, [this, peer = id, bytes = send.bytes](AppNode& appNode) {
+                appNode.streamData(m_now, peer, bytes);
             });
         }
     }
-    void perform(Voice& from, machine::CloseStream& close) {
+    void perform(TestAppNode& from, machine::CloseStream& close) {
         const auto [to, id] = m_peers[{&from, close.id}];
         if (to != nullptr) {
-            later(*to, [this, peer = id](DialectNode& dialectNode) {
-                dialectNode.streamEnded(m_now, peer);
-            });
+            post(*to, [this, peer = id](AppNode& appNode) { appNode.streamEnded(m_now, peer); });
         }
     }
-    void perform(Voice&, machine::Resolve&) {}
+    void perform(TestAppNode&, machine::Resolve&) {}
 
     base::Instant m_now{};
-    std::vector<std::unique_ptr<Voice>> m_voices;
+    std::vector<std::unique_ptr<TestAppNode>> m_nodes;
     std::deque<std::function<void()>> m_queue;
     std::map<StreamKey, StreamKey> m_peers;
     std::uint64_t m_lastAccepted = 0;

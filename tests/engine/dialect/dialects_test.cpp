@@ -7,64 +7,65 @@
 namespace swimscope::dialect {
 namespace {
 
-TEST(Dialects, AreMadeByName) {
-    DialectOptions options;
+TEST(AppProtocols, CreatesProtocolByName) {
+    AppOptions options;
     options.nodeName = "us";
-    const auto plain = makeDialect("plain", options);
+    const auto plain = makeAppProtocol("plain", options);
     ASSERT_TRUE(plain);
     EXPECT_EQ(plain->name(), "plain");
-    const auto serf = makeDialect("serf", options);
+    const auto serf = makeAppProtocol("serf", options);
     ASSERT_TRUE(serf);
     EXPECT_EQ(serf->name(), "serf");
     EXPECT_EQ(serf->delegateVersion(), 4);
-    EXPECT_FALSE(makeDialect("klingon", options));
+    EXPECT_FALSE(makeAppProtocol("klingon", options));
 }
 
 class Announcement : public testing::TestWithParam<const char*> {
 protected:
     base::Bytes metaWith(Tags tags, std::size_t limit = kMaxMetaBytes) const {
-        DialectOptions options;
+        AppOptions options;
         options.tags = std::move(tags);
         options.swimscopeVersion = "0.1.0";
-        return makeDialect(GetParam(), std::move(options))->nodeMeta(limit);
+        return makeAppProtocol(GetParam(), std::move(options))->nodeMeta(limit);
     }
 };
 
-TEST_P(Announcement, OurNodesSayWhatTheyAre) {
+TEST_P(Announcement, AdvertisesSwimscopeTag) {
     EXPECT_TRUE(isSwimscope(metaWith({})));
     EXPECT_EQ(readTags(metaWith({{"role", "web"}})),
               (Tags{{"role", "web"}, {"swimscope", "0.1.0"}}));
 }
 
-TEST_P(Announcement, APersonsOwnWordGoesFirst) {
+TEST_P(Announcement, UserTagOverridesSwimscopeTag) {
     EXPECT_EQ(readTags(metaWith({{"swimscope", "night-shift"}})),
               (Tags{{"swimscope", "night-shift"}}));
 }
 
-TEST_P(Announcement, TagsThatFillTheMetadataStayWhole) {
+TEST_P(Announcement, OmitsSwimscopeTagIfItDoesNotFit) {
     const Tags full{{"a", std::string(480, 'x')}};
     EXPECT_EQ(readTags(metaWith(full, /*limit=*/490)), full);
 }
 
-TEST_P(Announcement, OnlyThoseWhoAreToldTo) {
-    DialectOptions options;
+TEST_P(Announcement, OmitsSwimscopeTagWithoutVersion) {
+    AppOptions options;
     options.tags = {{"role", "web"}};
-    EXPECT_FALSE(isSwimscope(makeDialect(GetParam(), options)->nodeMeta(kMaxMetaBytes)));
+    EXPECT_FALSE(isSwimscope(makeAppProtocol(GetParam(), options)->nodeMeta(kMaxMetaBytes)));
 }
 
 TEST_P(Announcement, GivenMetadataIsSentUnchanged) {
     for (const std::string_view meta : {"", "free text", "b=2  a=1"}) {
-        DialectOptions options;
+        AppOptions options;
         options.meta = base::toBytes(meta);
         options.swimscopeVersion = "0.1.0";
-        EXPECT_EQ(makeDialect(GetParam(), options)->nodeMeta(kMaxMetaBytes), base::toBytes(meta));
+        EXPECT_EQ(makeAppProtocol(GetParam(), options)->nodeMeta(kMaxMetaBytes),
+                  base::toBytes(meta));
     }
 }
 
 INSTANTIATE_TEST_SUITE_P(Dialects, Announcement, testing::Values("plain", "serf"));
 
-TEST(PlainAnnouncement, RawMetadataIsLeftAsItIs) {
-    DialectOptions options;
+TEST(PlainAnnouncement, LeavesRawMetadataUnchanged) {
+    AppOptions options;
     options.meta = base::toBytes("role=web");
     options.swimscopeVersion = "0.1.0";
     const auto plain = makePlain(options);

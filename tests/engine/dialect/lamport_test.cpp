@@ -5,14 +5,14 @@
 namespace swimscope::dialect {
 namespace {
 
-TEST(LamportClock, StartsAtOneAndStampsBeforeMoving) {
+TEST(LamportClock, StartsAtOneAndIncrementsAfterStamp) {
     LamportClock clock;
     EXPECT_EQ(clock.now(), 1u);
     EXPECT_EQ(clock.stamp(), 1u);
     EXPECT_EQ(clock.now(), 2u);
 }
 
-TEST(LamportClock, MovesPastWhatItHears) {
+TEST(LamportClock, AdvancesPastWitnessedTime) {
     LamportClock clock;
     clock.witness(10);
     EXPECT_EQ(clock.now(), 11u);
@@ -22,7 +22,7 @@ TEST(LamportClock, MovesPastWhatItHears) {
     EXPECT_EQ(clock.now(), 12u);
 }
 
-TEST(LamportClock, TheLastNumberIsNotBelieved) {
+TEST(LamportClock, IgnoresMaximumTime) {
     LamportClock clock;
     clock.witness(UINT64_MAX);
     EXPECT_EQ(clock.now(), 1u);

@@ -7,18 +7,18 @@
 namespace swimscope::dialect {
 namespace {
 
-MemberRole described(const Tags& tags) {
+MemberRole roleFromTags(const Tags& tags) {
     return describeMember(encodeTagMap(tags));
 }
 
-TEST(MemberRole, AConsulServerSaysWhatConsulMembersShows) {
-    const MemberRole server = described({{"role", "consul"},
-                                         {"dc", "fra"},
-                                         {"segment", ""},
-                                         {"ap", "default"},
-                                         {"build", "1.15.4:85caa7b0"},
-                                         {"id", "1ad2"},
-                                         {"expect", "3"}});
+TEST(MemberRole, DescribesConsulServer) {
+    const MemberRole server = roleFromTags({{"role", "consul"},
+                                            {"dc", "fra"},
+                                            {"segment", ""},
+                                            {"ap", "default"},
+                                            {"build", "1.15.4:85caa7b0"},
+                                            {"id", "1ad2"},
+                                            {"expect", "3"}});
     MemberRole expected;
     expected.product = "Consul";
     expected.role = "server";
@@ -30,15 +30,15 @@ TEST(MemberRole, AConsulServerSaysWhatConsulMembersShows) {
     EXPECT_EQ(server, expected);
 }
 
-TEST(MemberRole, AConsulClientMayHaveASegment) {
-    const MemberRole client = described({{"role", "node"}, {"dc", "fra"}, {"segment", "alpha"}});
+TEST(MemberRole, DescribesConsulClientWithSegment) {
+    const MemberRole client = roleFromTags({{"role", "node"}, {"dc", "fra"}, {"segment", "alpha"}});
     EXPECT_EQ(client.product, "Consul");
     EXPECT_EQ(client.role, "client");
     EXPECT_EQ(client.segment, "alpha");
 }
 
-TEST(MemberRole, ANomadServerHasARegion) {
-    const MemberRole server = described(
+TEST(MemberRole, DescribesNomadServer) {
+    const MemberRole server = roleFromTags(
         {{"role", "nomad"}, {"region", "eu"}, {"dc", "fra"}, {"build", "1.6.0"}, {"id", "77"}});
     EXPECT_EQ(server.product, "Nomad");
     EXPECT_EQ(server.role, "server");
@@ -48,48 +48,48 @@ TEST(MemberRole, ANomadServerHasARegion) {
     EXPECT_EQ(server.nodeId, "77");
 }
 
-TEST(MemberRole, NomadsServersAndConsulsWanPoolAdmitOnlyServers) {
+TEST(MemberRole, DetectsServerOnlyPools) {
     MemberRole consul;
     consul.product = "Consul";
     consul.role = "server";
     consul.datacenter = "dc1";
-    EXPECT_TRUE(isOfServerPool(consul, "db-1.dc1"));
-    EXPECT_FALSE(isOfServerPool(consul, "db-1"));
+    EXPECT_TRUE(isInServerPool(consul, "db-1.dc1"));
+    EXPECT_FALSE(isInServerPool(consul, "db-1"));
     consul.role = "client";
-    EXPECT_FALSE(isOfServerPool(consul, "db-1.dc1"));
+    EXPECT_FALSE(isInServerPool(consul, "db-1.dc1"));
     MemberRole nomad;
     nomad.product = "Nomad";
-    EXPECT_TRUE(isOfServerPool(nomad, "db-1.global"));
-    EXPECT_FALSE(isOfServerPool({}, "db-1.dc1"));
+    EXPECT_TRUE(isInServerPool(nomad, "db-1.global"));
+    EXPECT_FALSE(isInServerPool({}, "db-1.dc1"));
 }
 
-TEST(MemberRole, AnyOtherTagsAreSerfs) {
-    EXPECT_EQ(described({{"role", "web"}}).product, "Serf");
-    EXPECT_EQ(described({{"role", "web"}}).role, "web");
-    EXPECT_EQ(described({}).product, "Serf");
+TEST(MemberRole, DefaultsToSerfForOtherTags) {
+    EXPECT_EQ(roleFromTags({{"role", "web"}}).product, "Serf");
+    EXPECT_EQ(roleFromTags({{"role", "web"}}).role, "web");
+    EXPECT_EQ(roleFromTags({}).product, "Serf");
 }
 
-TEST(MemberRole, WithoutTagsNothingIsKnown) {
+TEST(MemberRole, IsEmptyWithoutTags) {
     EXPECT_EQ(describeMember({}), MemberRole{});
     EXPECT_EQ(describeMember(base::asBytes("hello")), MemberRole{});
 }
 
-TEST(MemberRole, OursAreKnownWhateverElseTheySay) {
+TEST(MemberRole, SwimscopeTagTakesPrecedence) {
     const Tags tags{{"swimscope", "0.1.0"}, {"role", "consul"}, {"dc", "fra"}};
     EXPECT_TRUE(isSwimscope(encodeTagMap(tags)));
-    EXPECT_EQ(described(tags).product, "Swimscope");
-    EXPECT_EQ(described(tags).version, "0.1.0");
+    EXPECT_EQ(roleFromTags(tags).product, "Swimscope");
+    EXPECT_EQ(roleFromTags(tags).version, "0.1.0");
     EXPECT_TRUE(isSwimscope(base::asBytes("role=web swimscope=0.1.0")));
 }
 
-TEST(MemberRole, TheWordAloneMakesNobodyOurs) {
+TEST(MemberRole, RequiresNonEmptySwimscopeTag) {
     EXPECT_FALSE(isSwimscope({}));
     EXPECT_FALSE(isSwimscope(encodeTagMap({{"watched-by", "swimscope"}})));
     EXPECT_FALSE(isSwimscope(encodeTagMap({{"swimscope", ""}})));
     EXPECT_FALSE(isSwimscope(base::asBytes("the swimscope host")));
 }
 
-TEST(ProductCommand, EachProductHasItsOwn) {
+TEST(ProductCommand, MatchesProduct) {
     EXPECT_EQ(forceLeaveCommand("Consul", "db-1"), "consul force-leave db-1");
     EXPECT_EQ(forceLeaveCommand("Nomad", "db-1.eu"), "nomad server force-leave db-1.eu");
     EXPECT_EQ(forceLeaveCommand("Serf", "db-1"), "serf force-leave db-1");
@@ -98,20 +98,20 @@ TEST(ProductCommand, EachProductHasItsOwn) {
     EXPECT_EQ(joinCommand("Serf", "10.0.0.1"), "serf join 10.0.0.1");
 }
 
-TEST(ProductCommand, ProductsWithoutOneHaveNone) {
+TEST(ProductCommand, IsEmptyForUnsupportedProducts) {
     for (const char* product : {"", "Alertmanager", "Grafana", "Swimscope"}) {
         EXPECT_EQ(forceLeaveCommand(product, "db-1"), "");
         EXPECT_EQ(joinCommand(product, "10.0.0.1"), "");
     }
 }
 
-TEST(ProductCommand, ConsulsWanPoolIsNamed) {
+TEST(ProductCommand, AddsWanFlagForConsulWanPool) {
     EXPECT_EQ(forceLeaveCommand("Consul", "db-1.fra", "fra"), "consul force-leave -wan db-1.fra");
     EXPECT_EQ(forceLeaveCommand("Consul", "infra", "fra"), "consul force-leave infra");
     EXPECT_EQ(joinCommand("Consul", "10.0.0.1:8302"), "consul join -wan 10.0.0.1:8302");
 }
 
-TEST(ProductCommand, AHostileNameStaysOneWord) {
+TEST(ProductCommand, QuotesUntrustedNames) {
     EXPECT_EQ(forceLeaveCommand("Serf", "a b; rm -rf $HOME"),
               "serf force-leave 'a b; rm -rf $HOME'");
     EXPECT_EQ(forceLeaveCommand("Serf", "it's"), "serf force-leave 'it'\\''s'");

@@ -8,47 +8,47 @@
 namespace swimscope::dialect {
 namespace {
 
-TEST(MessageKind, OursByContentType) {
-    EXPECT_EQ(kindOfContent("text/plain"), "text");
-    EXPECT_EQ(kindOfContent("application/json"), "JSON");
-    EXPECT_EQ(kindOfContent(""), "bytes");
-    EXPECT_EQ(kindOfContent("image/png"), "image/png");
+TEST(MessageKind, DescribesContentTypes) {
+    EXPECT_EQ(describeContentType("text/plain"), "text");
+    EXPECT_EQ(describeContentType("application/json"), "JSON");
+    EXPECT_EQ(describeContentType(""), "bytes");
+    EXPECT_EQ(describeContentType("image/png"), "image/png");
 }
 
-TEST(MessageKind, RecognisesOtherPrograms) {
+TEST(MessageKind, RecognizesKnownApplications) {
     const auto contents = vectorFile("captures_alertmanager.json");
     for (const auto& vector : contents["vectors"]) {
         if (vector["name"] == "part-silence") {
-            EXPECT_EQ(kindOfForeign(bytesOf(vector["part_hex"])), "Alertmanager silence");
+            EXPECT_EQ(describeRawMessage(bytesFromHex(vector["part_hex"])), "Alertmanager silence");
         }
     }
-    EXPECT_EQ(kindOfForeign(bytesOf("0a036e666c")), "Alertmanager notification log");
-    EXPECT_EQ(kindOfForeign(proto::encode(proto::AlertmanagerPart{"silences:1", {}})),
+    EXPECT_EQ(describeRawMessage(bytesFromHex("0a036e666c")), "Alertmanager notification log");
+    EXPECT_EQ(describeRawMessage(proto::encode(proto::AlertmanagerPart{"silences:1", {}})),
               "Grafana silence");
     auto serf = serfVectors("head");
-    EXPECT_EQ(kindOfForeign(serf["query"]), "Serf query");
-    EXPECT_EQ(kindOfForeign(serf["join-intent"]), "Serf join intent");
-    EXPECT_EQ(kindOfForeign(serf["relay"]), "Serf relay");
+    EXPECT_EQ(describeRawMessage(serf["query"]), "Serf query");
+    EXPECT_EQ(describeRawMessage(serf["join-intent"]), "Serf join intent");
+    EXPECT_EQ(describeRawMessage(serf["relay"]), "Serf relay");
 }
 
-TEST(MessageKind, EverythingElseIsTextOrBytes) {
-    EXPECT_EQ(kindOfForeign(base::asBytes("hello")), "text");
-    EXPECT_EQ(kindOfForeign(base::Bytes{0x00, 0x80 + 1}), "bytes");
-    EXPECT_EQ(kindOfForeign(base::Bytes{0xff, 0xfe}), "bytes");
+TEST(MessageKind, FallsBackToTextOrBytes) {
+    EXPECT_EQ(describeRawMessage(base::asBytes("hello")), "text");
+    EXPECT_EQ(describeRawMessage(base::Bytes{0x00, 0x80 + 1}), "bytes");
+    EXPECT_EQ(describeRawMessage(base::Bytes{0xff, 0xfe}), "bytes");
 }
 
-TEST(MessageKind, KnowsWhichMessagesHoldKeys) {
+TEST(MessageKind, DetectsMessagesWithKeys) {
     SerfQuery query;
     query.name = "_serf_use-key";
-    EXPECT_TRUE(holdsKeys(encode(query)));
+    EXPECT_TRUE(containsKeys(encode(query)));
     query.name = "uptime";
-    EXPECT_FALSE(holdsKeys(encode(query)));
+    EXPECT_FALSE(containsKeys(encode(query)));
     SerfQueryResponse response;
     response.payload = encode(SerfKeyResponse{true, "", {"a"}, "a"});
-    EXPECT_TRUE(holdsKeys(encode(response)));
-    EXPECT_TRUE(holdsKeys(encode(SerfRelay{{10, 0, 0, 1}, 1, "", "n", encode(response)})));
-    EXPECT_FALSE(holdsKeys(base::asBytes("hello")));
-    EXPECT_FALSE(holdsKeys({}));
+    EXPECT_TRUE(containsKeys(encode(response)));
+    EXPECT_TRUE(containsKeys(encode(SerfRelay{{10, 0, 0, 1}, 1, "", "n", encode(response)})));
+    EXPECT_FALSE(containsKeys(base::asBytes("hello")));
+    EXPECT_FALSE(containsKeys({}));
 }
 
 }  // namespace

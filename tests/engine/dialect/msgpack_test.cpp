@@ -12,7 +12,7 @@ std::string packed(const std::function<void(Packer&)>& write) {
     return base::toHex(out);
 }
 
-TEST(Packer, WritesTheFormsOfOurEncoder) {
+TEST(Packer, MatchesWireEncoding) {
     EXPECT_EQ(packed([](Packer& p) { p.map(2); }), "82");
     EXPECT_EQ(packed([](Packer& p) { p.map(16); }), "de0010");
     EXPECT_EQ(packed([](Packer& p) { p.array(512); }), "dc0200");
@@ -23,7 +23,7 @@ TEST(Packer, WritesTheFormsOfOurEncoder) {
     EXPECT_EQ(packed([](Packer& p) { p.signedNumber(-1); }), "ff");
 }
 
-TEST(Unpacker, ReadsBackWhatWasWritten) {
+TEST(Unpacker, RoundTrips) {
     base::Bytes bytes;
     Packer packer(bytes);
     packer.map(3);
@@ -41,9 +41,9 @@ TEST(Unpacker, ReadsBackWhatWasWritten) {
     Unpacker reader(bytes);
     EXPECT_TRUE(reader.map([&](std::string_view key) {
         if (key == "a") {
-            return reader.array([&] { return reader.into(numbers.emplace_back()); });
+            return reader.array([&] { return reader.read(numbers.emplace_back()); });
         }
-        return key == "b" ? reader.into(real) : reader.into(flag);
+        return key == "b" ? reader.read(real) : reader.read(flag);
     }));
     EXPECT_EQ(numbers, (std::vector<std::uint32_t>{300, 1}));
     EXPECT_EQ(real, -0.25);
@@ -54,15 +54,15 @@ TEST(Unpacker, ReadsBackWhatWasWritten) {
 TEST(Unpacker, ReadsFloatsOfBothWidths) {
     double real = 0;
     const base::Bytes narrow{0xca, 0x3f, 0xc0, 0, 0};
-    EXPECT_TRUE(Unpacker(narrow).into(real));
+    EXPECT_TRUE(Unpacker(narrow).read(real));
     EXPECT_EQ(real, 1.5);
     const base::Bytes integer{0x01};
-    EXPECT_FALSE(Unpacker(integer).into(real));
+    EXPECT_FALSE(Unpacker(integer).read(real));
     const base::Bytes cut{0xcb, 0, 0};
-    EXPECT_FALSE(Unpacker(cut).into(real));
+    EXPECT_FALSE(Unpacker(cut).read(real));
 }
 
-TEST(Unpacker, ACountThatCannotBeTrueIsRefusedAtOnce) {
+TEST(Unpacker, RejectsImpossibleCount) {
     const base::Bytes bytes{0xdd, 0xff, 0xff, 0xff, 0xff, 0x00};
     int items = 0;
     Unpacker reader(bytes);
@@ -73,7 +73,7 @@ TEST(Unpacker, ACountThatCannotBeTrueIsRefusedAtOnce) {
     EXPECT_EQ(items, 0);
 }
 
-TEST(Unpacker, NilIsAnEmptyCollection) {
+TEST(Unpacker, ReadsNilAsEmptyCollection) {
     const base::Bytes bytes{0xc0, 0xc0, 0x07};
     Unpacker reader(bytes);
     EXPECT_TRUE(reader.map([](std::string_view) { return false; }));

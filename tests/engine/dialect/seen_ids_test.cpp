@@ -5,22 +5,22 @@
 namespace swimscope::dialect {
 namespace {
 
-TEST(SeenIds, AnIdIsNewOnce) {
+TEST(SeenIds, DetectsDuplicates) {
     SeenIds seen;
-    EXPECT_TRUE(seen.note({1}));
-    EXPECT_FALSE(seen.note({1}));
-    EXPECT_TRUE(seen.note({2}));
+    EXPECT_TRUE(seen.insert({1}));
+    EXPECT_FALSE(seen.insert({1}));
+    EXPECT_TRUE(seen.insert({2}));
 }
 
-TEST(SeenIds, ForgetTheOldestFirst) {
+TEST(SeenIds, EvictsOldestFirst) {
     SeenIds seen(/*capacity=*/2);
-    seen.note({1});
-    seen.note({2});
-    seen.note({3});
+    seen.insert({1});
+    seen.insert({2});
+    seen.insert({3});
     EXPECT_EQ(seen.size(), 2u);
-    EXPECT_FALSE(seen.note({3}));
-    EXPECT_FALSE(seen.note({2}));
-    EXPECT_TRUE(seen.note({1}));
+    EXPECT_FALSE(seen.insert({3}));
+    EXPECT_FALSE(seen.insert({2}));
+    EXPECT_TRUE(seen.insert({1}));
 }
 
 }  // namespace

@@ -11,35 +11,35 @@ namespace swimscope::dialect {
 
 using namespace std::chrono_literals;
 
-inline const base::Endpoint kAsker{base::IpAddress::v4(10, 0, 0, 1), 7946};
+inline const base::Endpoint kQuerySource{base::IpAddress::v4(10, 0, 0, 1), 7946};
 
 /// The dialect alone, with what it was told and what it wanted.
-struct Agent {
-    Serf serf;
+struct TestAgent {
+    SerfProtocol serf;
     base::Instant now{};
 
     static swim::Member member(const std::string& name) {
-        return {swim::Identity::of({name}), 1, swim::State::Alive, {}};
+        return {swim::Identity::create({name}), 1, swim::State::Alive, {}};
     }
-    static DialectOptions ourselves(Tags tags) {
-        DialectOptions options;
+    static AppOptions localOptions(Tags tags) {
+        AppOptions options;
         options.nodeName = "us";
         options.tags = std::move(tags);
         options.seed = 7;
         return options;
     }
 
-    explicit Agent(Tags tags = {}) : serf(ourselves(std::move(tags))) {
-        told(swim::Joined{member("us")});
-        told(swim::Joined{member("x")});
+    explicit TestAgent(Tags tags = {}) : serf(localOptions(std::move(tags))) {
+        handle(swim::Joined{member("us")});
+        handle(swim::Joined{member("x")});
     }
-    Outbox told(swim::Event event) {
-        Outbox out;
-        serf.observe(now, event, out);
+    AppOutput handle(swim::Event event) {
+        AppOutput out;
+        serf.handleEvent(now, event, out);
         return out;
     }
-    Outbox heard(const base::Bytes& message) {
-        return told(swim::MessageReceived{kAsker, swim::Via::Packet, message});
+    AppOutput receive(const base::Bytes& message) {
+        return handle(swim::MessageReceived{kQuerySource, swim::Via::Packet, message});
     }
     /// One draw of everything that waits to be gossiped.
     std::vector<base::Bytes> gossip() {
@@ -47,8 +47,8 @@ struct Agent {
         serf.broadcasts(/*overhead=*/3, /*limit=*/100'000, out);
         return out;
     }
-    Outbox expire() {
-        Outbox out;
+    AppOutput expire() {
+        AppOutput out;
         serf.expire(now, out);
         return out;
     }
@@ -59,9 +59,9 @@ struct Agent {
 };
 
 template <typename T>
-std::vector<T> only(const Outbox& out) {
+std::vector<T> filterEvents(const AppOutput& out) {
     std::vector<T> found;
-    for (const Event& event : out.events) {
+    for (const AppEvent& event : out.events) {
         if (const T* match = std::get_if<T>(&event)) {
             found.push_back(*match);
         }

@@ -27,7 +27,7 @@ protected:
     base::Bytes vector(const std::string& name) { return serfVectors(GetParam())[name]; }
     /// Signed numbers above 127 are the one thing that the generations write differently; we write
     /// them as the older one does.
-    bool writesAsWeDo() const { return GetParam() == std::string("v0.2.2"); }
+    bool hasSameEncoding() const { return GetParam() == std::string("v0.2.2"); }
 };
 INSTANTIATE_TEST_SUITE_P(BothGenerations, SerfCodec, ::testing::Values("head", "v0.2.2"),
                          [](const auto& generation) {
@@ -38,11 +38,11 @@ TEST_P(SerfCodec, Intents) {
     EXPECT_EQ(encode(SerfJoin{17, "node-a"}), vector("join-intent"));
     EXPECT_EQ(encode(SerfLeave{300, "node-a", false}), vector("leave-intent"));
     EXPECT_EQ(encode(SerfLeave{300, "node-a", true}), vector("leave-intent-prune"));
-    const auto join = decodeSerfJoin(bodyOf(vector("join-intent")));
+    const auto join = decodeSerfJoin(messageBody(vector("join-intent")));
     ASSERT_TRUE(join);
     EXPECT_EQ(join->ltime, 17u);
     EXPECT_EQ(join->node, "node-a");
-    const auto leave = decodeSerfLeave(bodyOf(vector("leave-intent-prune")));
+    const auto leave = decodeSerfLeave(messageBody(vector("leave-intent-prune")));
     ASSERT_TRUE(leave);
     EXPECT_EQ(leave->ltime, 300u);
     EXPECT_TRUE(leave->prune);
@@ -53,7 +53,7 @@ TEST_P(SerfCodec, UserEvents) {
               vector("user-event"));
     EXPECT_EQ(encode(SerfUserEvent{1099511627776, "x", {}, false}),
               vector("user-event-nil-payload"));
-    const auto event = decodeSerfUserEvent(bodyOf(vector("user-event")));
+    const auto event = decodeSerfUserEvent(messageBody(vector("user-event")));
     ASSERT_TRUE(event);
     EXPECT_EQ(event->name, "deploy");
     EXPECT_EQ(base::asText(event->payload), "v1.2.3");
@@ -63,45 +63,45 @@ TEST_P(SerfCodec, UserEvents) {
 TEST_P(SerfCodec, Queries) {
     EXPECT_EQ(encodeNodeFilter({"node-a", "node-b"}), vector("filter-node"));
     EXPECT_EQ(encodeTagFilter("^web$", "role"), vector("filter-tag"));
-    if (writesAsWeDo()) {
+    if (hasSameEncoding()) {
         EXPECT_EQ(encode(uptimeQuery()), vector("query"));
     }
-    const auto query = decodeSerfQuery(bodyOf(vector("query")));
+    const auto query = decodeSerfQuery(messageBody(vector("query")));
     ASSERT_TRUE(query) << query.error();
     EXPECT_EQ(query->id, 3000000000u);
     EXPECT_EQ(query->timeoutNs, 15'000'000'000);
     EXPECT_EQ(encode(*query), encode(uptimeQuery()));
-    const auto ping = decodeSerfQuery(bodyOf(vector("query-internal-ping")));
+    const auto ping = decodeSerfQuery(messageBody(vector("query-internal-ping")));
     ASSERT_TRUE(ping);
     EXPECT_EQ(ping->name, "_serf_ping");
     EXPECT_TRUE(ping->filters.empty());
 }
 
 TEST_P(SerfCodec, Responses) {
-    const SerfQueryResponse answer{9, 3000000000, "node-b", 0,
+    const SerfQueryResponse result{9, 3000000000, "node-b", 0,
                                    base::toBytes(std::string_view("42s"))};
-    EXPECT_EQ(encode(answer), vector("query-response"));
+    EXPECT_EQ(encode(result), vector("query-response"));
     EXPECT_EQ(encode(SerfQueryResponse{9, 3000000000, "node-b", kSerfFlagAck, {}}),
               vector("query-ack"));
-    const auto ack = decodeSerfQueryResponse(bodyOf(vector("query-ack")));
+    const auto ack = decodeSerfQueryResponse(messageBody(vector("query-ack")));
     ASSERT_TRUE(ack);
     EXPECT_EQ(ack->flags, kSerfFlagAck);
     EXPECT_EQ(ack->from, "node-b");
 }
 
 TEST_P(SerfCodec, Relays) {
-    const auto relay = decodeSerfRelay(bodyOf(vector("relay")));
+    const auto relay = decodeSerfRelay(messageBody(vector("relay")));
     ASSERT_TRUE(relay);
     EXPECT_EQ(relay->destAddr, (base::Bytes{10, 0, 0, 1}));
     EXPECT_EQ(relay->destPort, 7946);
     EXPECT_EQ(relay->destName, "node-a");
     EXPECT_EQ(relay->inner, vector("query-ack"));
-    if (writesAsWeDo()) {
+    if (hasSameEncoding()) {
         EXPECT_EQ(encode(*relay), vector("relay"));
     }
 }
 
-TEST_P(SerfCodec, NoCutMessageIsRead) {
+TEST_P(SerfCodec, RejectsTruncatedMessages) {
     for (const char* name : {"join-intent", "leave-intent", "user-event", "query", "query-ack"}) {
         const base::Bytes whole = vector(name);
         for (std::size_t size = 1; size < whole.size(); ++size) {
@@ -117,7 +117,7 @@ TEST_P(SerfCodec, NoCutMessageIsRead) {
 
 /// The user messages a live agent gossiped, from the peeled packets of a capture file: each message
 /// is 08 and a Serf message, alone or as the last part of a compound.
-std::vector<base::Bytes> captured(const std::string& file) {
+std::vector<base::Bytes> capturedSerfMessages(const std::string& file) {
     std::vector<base::Bytes> messages;
     const auto contents = vectorFile(file);
     for (const auto& capture : contents["captures"]) {
@@ -126,7 +126,7 @@ std::vector<base::Bytes> captured(const std::string& file) {
         }
         const auto& peeled = capture["peeled_hex"];
         for (const auto& hex : peeled.is_array() ? peeled : nlohmann::json::array({peeled})) {
-            const base::Bytes message = bytesOf(hex);
+            const base::Bytes message = bytesFromHex(hex);
             if (!message.empty() && message[0] == 8) {
                 messages.emplace_back(message.begin() + 1, message.end());
             }
@@ -135,36 +135,36 @@ std::vector<base::Bytes> captured(const std::string& file) {
     return messages;
 }
 
-TEST(SerfCaptures, CapturedMessagesAreReadAndWrittenBackUnchanged) {
+TEST(SerfCaptures, CapturedMessagesRoundTrip) {
     std::map<std::uint8_t, int> seen;
     for (const char* file : {"captures_serf.json", "captures_serf_encrypted.json"}) {
-        for (const base::Bytes& message : captured(file)) {
+        for (const base::Bytes& message : capturedSerfMessages(file)) {
             ++seen[message[0]];
-            const auto body = bodyOf(message);
-            base::Bytes again;
+            const auto body = messageBody(message);
+            base::Bytes reencoded;
             switch (static_cast<SerfType>(message[0])) {
                 case SerfType::Leave:
-                    again = encode(*decodeSerfLeave(body));
+                    reencoded = encode(*decodeSerfLeave(body));
                     break;
                 case SerfType::Join:
-                    again = encode(*decodeSerfJoin(body));
+                    reencoded = encode(*decodeSerfJoin(body));
                     break;
                 case SerfType::UserEvent:
-                    again = encode(*decodeSerfUserEvent(body));
+                    reencoded = encode(*decodeSerfUserEvent(body));
                     break;
                 case SerfType::Query:
-                    again = encode(*decodeSerfQuery(body));
+                    reencoded = encode(*decodeSerfQuery(body));
                     break;
                 case SerfType::QueryResponse:
-                    again = encode(*decodeSerfQueryResponse(body));
+                    reencoded = encode(*decodeSerfQueryResponse(body));
                     break;
                 case SerfType::Relay:
-                    again = encode(*decodeSerfRelay(body));
+                    reencoded = encode(*decodeSerfRelay(body));
                     break;
                 default:
                     FAIL() << int(message[0]);
             }
-            EXPECT_EQ(base::toHex(again), base::toHex(message));
+            EXPECT_EQ(base::toHex(reencoded), base::toHex(message));
         }
     }
     for (const SerfType type : {SerfType::Leave, SerfType::Join, SerfType::UserEvent,

@@ -30,11 +30,11 @@ TEST(SerfKeyCodec, Responses) {
     EXPECT_EQ(encode(*bad), serfVectors("head")["key-response-error"]);
 }
 
-TEST(SerfKeyCodec, NeedsItsTypeByte) {
+TEST(SerfKeyCodec, RequiresTypeByte) {
     EXPECT_FALSE(decodeSerfKeyRequest({}));
-    EXPECT_FALSE(decodeSerfKeyRequest(bytesOf("0881a34b6579a0")));
-    EXPECT_FALSE(decodeSerfKeyResponse(bytesOf("0781a34b6579a0")));
-    EXPECT_FALSE(decodeSerfKeyRequest(bytesOf("0781a34b6579")));
+    EXPECT_FALSE(decodeSerfKeyRequest(bytesFromHex("0881a34b6579a0")));
+    EXPECT_FALSE(decodeSerfKeyResponse(bytesFromHex("0781a34b6579a0")));
+    EXPECT_FALSE(decodeSerfKeyRequest(bytesFromHex("0781a34b6579")));
 }
 
 }  // namespace

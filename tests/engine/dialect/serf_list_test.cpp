@@ -5,15 +5,15 @@
 namespace swimscope::dialect {
 namespace {
 
-SerfPushPull stateOf(std::map<std::string, std::uint64_t> times,
-                     std::vector<std::string> left = {}) {
+SerfPushPull makeSerfState(std::map<std::string, std::uint64_t> times,
+                           std::vector<std::string> left = {}) {
     SerfPushPull state;
     state.statusLTimes = std::move(times);
     state.leftMembers = std::move(left);
     return state;
 }
 
-std::function<bool(std::string_view)> living(std::vector<std::string> names) {
+std::function<bool(std::string_view)> livePredicate(std::vector<std::string> names) {
     return [names = std::move(names)](std::string_view name) {
         return std::find(names.begin(), names.end(), name) != names.end();
     };
@@ -21,36 +21,37 @@ std::function<bool(std::string_view)> living(std::vector<std::string> names) {
 
 // The states are those of live agents n1 to n5, of which n5 left and n4 was killed.
 
-TEST(SerfList, WhomTheTableHasForgottenIsStillListed) {
+TEST(SerfMemberList, ListsReapedMembers) {
     const SerfPushPull state =
-        stateOf({{"n1", 0}, {"n2", 1}, {"n3", 2}, {"n4", 3}, {"n5", 8}}, {"n5"});
-    EXPECT_EQ(serfList(state, living({"n1", "n2", "n3"})),
-              (std::vector<SerfListed>{{"n1", SerfStatus::Alive, 0},
-                                       {"n2", SerfStatus::Alive, 1},
-                                       {"n3", SerfStatus::Alive, 2},
-                                       {"n4", SerfStatus::Failed, 3},
-                                       {"n5", SerfStatus::Left, 8}}));
+        makeSerfState({{"n1", 0}, {"n2", 1}, {"n3", 2}, {"n4", 3}, {"n5", 8}}, {"n5"});
+    EXPECT_EQ(buildSerfMemberList(state, livePredicate({"n1", "n2", "n3"})),
+              (std::vector<SerfListEntry>{{"n1", SerfStatus::Alive, 0},
+                                          {"n2", SerfStatus::Alive, 1},
+                                          {"n3", SerfStatus::Alive, 2},
+                                          {"n4", SerfStatus::Failed, 3},
+                                          {"n5", SerfStatus::Left, 8}}));
 }
 
-TEST(SerfList, WhoWasMadeToLeaveHasLeft) {
-    const SerfPushPull state = stateOf({{"n1", 0}, {"n4", 9}, {"n5", 8}}, {"n5", "n4"});
-    const auto list = serfList(state, living({"n1"}));
+TEST(SerfMemberList, ForceLeftMemberIsLeft) {
+    const SerfPushPull state = makeSerfState({{"n1", 0}, {"n4", 9}, {"n5", 8}}, {"n5", "n4"});
+    const auto list = buildSerfMemberList(state, livePredicate({"n1"}));
     ASSERT_EQ(list.size(), 3u);
-    EXPECT_EQ(list[1], (SerfListed{"n4", SerfStatus::Left, 9}));
+    EXPECT_EQ(list[1], (SerfListEntry{"n4", SerfStatus::Left, 9}));
 }
 
-TEST(SerfList, AnOldOrderToLeaveShowsInTheStatusTimes) {
-    const SerfPushPull agent = stateOf({{"n1", 0}, {"n2", 3}, {"n3", 2}});
-    EXPECT_TRUE(heldAsLeaving(agent, stateOf({{"n1", 0}, {"n2", 1}, {"n3", 2}}), "n2"));
+TEST(SerfMemberList, DetectsStaleLeaveIntent) {
+    const SerfPushPull agent = makeSerfState({{"n1", 0}, {"n2", 3}, {"n3", 2}});
+    EXPECT_TRUE(hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}, {"n2", 1}, {"n3", 2}}), "n2"));
     // It heard of the order, and said that it lives.
-    EXPECT_FALSE(heldAsLeaving(agent, stateOf({{"n1", 0}, {"n2", 5}, {"n3", 2}}), "n2"));
-    EXPECT_FALSE(heldAsLeaving(agent, stateOf({{"n1", 0}}), "n2"));
-    EXPECT_FALSE(heldAsLeaving(agent, agent, "n9"));
+    EXPECT_FALSE(
+        hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}, {"n2", 5}, {"n3", 2}}), "n2"));
+    EXPECT_FALSE(hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}}), "n2"));
+    EXPECT_FALSE(hasStaleLeaveIntent(agent, agent, "n9"));
 }
 
-TEST(SerfList, WhomAnAgentHoldsForLeftIsNotLeavingThere) {
-    const SerfPushPull agent = stateOf({{"n1", 0}, {"n2", 3}}, {"n2"});
-    EXPECT_FALSE(heldAsLeaving(agent, stateOf({{"n2", 1}}), "n2"));
+TEST(SerfMemberList, LeftMemberHasNoStaleLeaveIntent) {
+    const SerfPushPull agent = makeSerfState({{"n1", 0}, {"n2", 3}}, {"n2"});
+    EXPECT_FALSE(hasStaleLeaveIntent(agent, makeSerfState({{"n2", 1}}), "n2"));
 }
 
 }  // namespace

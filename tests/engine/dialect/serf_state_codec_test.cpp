@@ -5,7 +5,7 @@
 namespace swimscope::dialect {
 namespace {
 
-TEST(SerfState, IsReadAndWrittenAsAgentsDo) {
+TEST(SerfState, MatchesSerfEncoding) {
     for (const char* generation : {"head", "v0.2.2"}) {
         const base::Bytes bytes = serfVectors(generation)["push-pull"];
         const auto state = decodeSerfPushPull(bytes);
@@ -24,7 +24,7 @@ TEST(SerfState, IsReadAndWrittenAsAgentsDo) {
     }
 }
 
-TEST(SerfState, AnEmptyOneIsReadAndWritten) {
+TEST(SerfState, EmptyStateRoundTrips) {
     const base::Bytes bytes = serfVectors("head")["push-pull-empty"];
     const auto state = decodeSerfPushPull(bytes);
     ASSERT_TRUE(state);
@@ -32,9 +32,9 @@ TEST(SerfState, AnEmptyOneIsReadAndWritten) {
     EXPECT_EQ(encode(*state), bytes);
 }
 
-TEST(SerfState, NothingElseIsOne) {
+TEST(SerfState, RejectsInvalidState) {
     EXPECT_FALSE(decodeSerfPushPull({}));
-    EXPECT_FALSE(decodeSerfPushPull(bytesOf("0a050a036e666c0a050a0373696c")));
+    EXPECT_FALSE(decodeSerfPushPull(bytesFromHex("0a050a036e666c0a050a0373696c")));
     base::Bytes cut = serfVectors("head")["push-pull"];
     while (cut.size() > 1) {
         cut.pop_back();

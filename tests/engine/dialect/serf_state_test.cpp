@@ -8,10 +8,10 @@
 namespace swimscope::dialect {
 namespace {
 
-TEST(Serf, LocalStateTellsOurClocks) {
-    Agent agent;
-    agent.heard(encode(SerfJoin{20, "x"}));
-    agent.heard(encode(SerfUserEvent{30, "e", {}, false}));
+TEST(SerfProtocol, LocalStateIncludesClocks) {
+    TestAgent agent;
+    agent.receive(encode(SerfJoin{20, "x"}));
+    agent.receive(encode(SerfUserEvent{30, "e", {}, false}));
     const auto state = decodeSerfPushPull(agent.serf.localState(/*join=*/false));
     ASSERT_TRUE(state);
     EXPECT_EQ(state->ltime, 21u);
@@ -19,24 +19,24 @@ TEST(Serf, LocalStateTellsOurClocks) {
     EXPECT_EQ(state->queryLTime, 1u);
 }
 
-TEST(Serf, RemoteStateMovesClocksStatusesAndEvents) {
-    Agent agent;
+TEST(SerfProtocol, MergeUpdatesClocksStatusesAndEvents) {
+    TestAgent agent;
     agent.serf.mergeRemoteState(serfVectors("head")["push-pull"], /*join=*/true);
-    const Outbox out = agent.told(swim::PushPullDone{kAsker, false, false, 2, 0});
-    ASSERT_EQ(only<UserEvent>(out).size(), 2u);
-    EXPECT_EQ(only<UserEvent>(out)[0].name, "deploy");
-    EXPECT_TRUE(only<UserEvent>(out)[0].past);
+    const AppOutput out = agent.handle(swim::PushPullDone{kQuerySource, false, false, 2, 0});
+    ASSERT_EQ(filterEvents<UserEvent>(out).size(), 2u);
+    EXPECT_EQ(filterEvents<UserEvent>(out)[0].name, "deploy");
+    EXPECT_TRUE(filterEvents<UserEvent>(out)[0].historical);
     EXPECT_GE(decodeSerfPushPull(agent.serf.localState(false))->ltime, 12u);
     // Events of a state are not gossiped on.
     for (const auto& message : agent.gossip()) {
         EXPECT_NE(message[0], 3);
     }
     agent.serf.mergeRemoteState(serfVectors("head")["push-pull"], /*join=*/false);
-    EXPECT_TRUE(only<UserEvent>(agent.told(swim::HealthChanged{})).empty());
+    EXPECT_TRUE(filterEvents<UserEvent>(agent.handle(swim::HealthChanged{})).empty());
 }
 
-TEST(Serf, LeftMembersOfARemoteStateAreNotRetold) {
-    Agent agent;
+TEST(SerfProtocol, MergeDoesNotRebroadcastLeftMembers) {
+    TestAgent agent;
     SerfPushPull state;
     state.ltime = 20;
     state.statusLTimes = {{"us", 3}, {"x", 5}, {"stranger", 7}};
@@ -50,12 +50,12 @@ TEST(Serf, LeftMembersOfARemoteStateAreNotRetold) {
     }
 }
 
-TEST(Serf, WhomGossipPassedByLearnsOfALeaveFromOurState) {
-    Agent agent;
-    agent.heard(encode(SerfLeave{9, "x", false}));
-    agent.told(swim::Left{Agent::member("x")});
-    Agent other;
-    other.told(swim::Left{Agent::member("x")});
+TEST(SerfProtocol, PushPullPropagatesMissedLeave) {
+    TestAgent agent;
+    agent.receive(encode(SerfLeave{9, "x", false}));
+    agent.handle(swim::Left{TestAgent::member("x")});
+    TestAgent other;
+    other.handle(swim::Left{TestAgent::member("x")});
     EXPECT_EQ(other.status("x"), "failed");
     // However often the two tell each other, the time stays that of the intent.
     for (int round = 0; round < 3; ++round) {
@@ -67,19 +67,19 @@ TEST(Serf, WhomGossipPassedByLearnsOfALeaveFromOurState) {
     }
 }
 
-TEST(Serf, LocalStateOmitsPrunedMembers) {
-    Agent agent;
-    agent.told(swim::Left{Agent::member("x")});
-    agent.heard(encode(SerfLeave{9, "x", /*prune=*/true}));
+TEST(SerfProtocol, LocalStateOmitsPrunedMembers) {
+    TestAgent agent;
+    agent.handle(swim::Left{TestAgent::member("x")});
+    agent.receive(encode(SerfLeave{9, "x", /*prune=*/true}));
     EXPECT_TRUE(decodeSerfPushPull(agent.serf.localState(false))->leftMembers.empty());
-    agent.told(swim::Joined{Agent::member("x")});
-    agent.heard(encode(SerfLeave{12, "x", /*prune=*/false}));
-    agent.told(swim::Left{Agent::member("x")});
+    agent.handle(swim::Joined{TestAgent::member("x")});
+    agent.receive(encode(SerfLeave{12, "x", /*prune=*/false}));
+    agent.handle(swim::Left{TestAgent::member("x")});
     EXPECT_EQ(decodeSerfPushPull(agent.serf.localState(false))->leftMembers.size(), 1u);
 }
 
-TEST(Serf, BeingListedAsLeftIsRefuted) {
-    Agent agent;
+TEST(SerfProtocol, RefutesBeingListedAsLeft) {
+    TestAgent agent;
     SerfPushPull state;
     state.statusLTimes = {{"us", 9}};
     state.leftMembers = {"us"};
@@ -89,9 +89,9 @@ TEST(Serf, BeingListedAsLeftIsRefuted) {
     EXPECT_EQ(gossip[0][0], static_cast<std::uint8_t>(SerfType::Join));
 }
 
-TEST(Serf, DamagedRemoteStateIsIgnored) {
-    Agent agent;
-    agent.serf.mergeRemoteState(bytesOf("0286aa"), /*join=*/true);
+TEST(SerfProtocol, IgnoresMalformedRemoteState) {
+    TestAgent agent;
+    agent.serf.mergeRemoteState(bytesFromHex("0286aa"), /*join=*/true);
     EXPECT_EQ(decodeSerfPushPull(agent.serf.localState(false))->ltime, 1u);
 }
 

@@ -11,14 +11,14 @@ using namespace std::chrono_literals;
 /// The live agent of the script, played by our own node with the Serf dialect.
 class ScriptedAgent {
 public:
-    ScriptedAgent() : m_serf(named()), m_node(options(), {}, m_serf, /*seed=*/1) {
+    ScriptedAgent() : m_serf(appOptions()), m_node(options(), {}, m_serf, /*seed=*/1) {
         m_node.start(m_now);
-        settle();
+        drain();
     }
 
     void perform(const nlohmann::json& step) {
         m_now += 120ms;
-        const base::Bytes bytes = bytesOf(step["hex"]);
+        const base::Bytes bytes = bytesFromHex(step["hex"]);
         if (step["via"] == "udp") {
             m_node.datagram(m_now, {base::IpAddress::v4(127, 0, 61, 200), 7946}, bytes);
         } else {
@@ -31,7 +31,7 @@ public:
             m_node.streamData(m_now, id, wire::encodePushPull(/*join=*/false, {{*node}}, {}));
             m_node.streamEnded(m_now, id);
         }
-        settle();
+        drain();
     }
     std::map<std::string, std::string> statuses() const {
         std::map<std::string, std::string> all;
@@ -43,42 +43,42 @@ public:
     }
 
 private:
-    static DialectOptions named() {
-        DialectOptions options;
+    static AppOptions appOptions() {
+        AppOptions options;
         options.nodeName = "n51";
         return options;
     }
     static swim::Options options() {
-        swim::Options options = swim::Options::of(swim::Timing::Lan);
+        swim::Options options = swim::Options::preset(swim::Timing::Lan);
         options.name = "n51";
         options.advertise = {base::IpAddress::v4(127, 0, 61, 51), 7946};
         options.versions = {1, 5, 2, 2, 5, 5};
         return options;
     }
-    void settle() {
+    void drain() {
         std::vector<swim::Event> events;
         m_node.takeEvents(events);
         for (const swim::Event& event : events) {
-            Outbox out;
-            m_serf.observe(m_now, event, out);
+            AppOutput out;
+            m_serf.handleEvent(m_now, event, out);
         }
         std::vector<machine::Action> actions;
         m_node.takeActions(actions);
     }
 
     base::Instant m_now{};
-    Serf m_serf;
+    SerfProtocol m_serf;
     swim::Node m_node;
     std::uint64_t m_exchange = 0;
 };
 
-TEST(SerfTransitions, EveryStepOfTheLiveScriptGivesTheSameStatuses) {
+TEST(SerfTransitions, StatusesMatchRecordedAgentAtEveryStep) {
     const auto script = vectorFile("transitions_serf.json");
     ScriptedAgent agent;
     for (const auto& step : script["steps"]) {
         agent.perform(step);
-        const std::map<std::string, std::string> want = step["serf_status"];
-        EXPECT_EQ(agent.statuses(), want) << step["step"];
+        const std::map<std::string, std::string> expected = step["serf_status"];
+        EXPECT_EQ(agent.statuses(), expected) << step["step"];
     }
     EXPECT_EQ(script["steps"].size(), 59u);
 }

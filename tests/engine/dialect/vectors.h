@@ -17,7 +17,7 @@ inline nlohmann::json vectorFile(const std::string& name) {
     return nlohmann::json::parse(file);
 }
 
-inline base::Bytes bytesOf(const std::string& hex) {
+inline base::Bytes bytesFromHex(const std::string& hex) {
     base::Bytes bytes;
     EXPECT_TRUE(base::fromHex(hex, bytes)) << hex;
     return bytes;
@@ -28,12 +28,12 @@ inline std::map<std::string, base::Bytes> serfVectors(const std::string& generat
     std::map<std::string, base::Bytes> vectors;
     const auto contents = vectorFile(generation + "/serf.json");
     for (const auto& vector : contents["vectors"]) {
-        vectors[vector["name"]] = bytesOf(vector["hex"]);
+        vectors[vector["name"]] = bytesFromHex(vector["hex"]);
     }
     return vectors;
 }
 
-inline base::BytesView bodyOf(const base::Bytes& message) {
+inline base::BytesView messageBody(const base::Bytes& message) {
     return base::BytesView(message).subspan(1);
 }
 

@@ -7,16 +7,16 @@
 namespace swimscope::headless {
 namespace {
 
-std::map<std::string, double> byName(const observe::NodeFigures& traffic) {
+std::map<std::string, double> metricsByName(const observe::NodeMetrics& metrics) {
     std::map<std::string, double> values;
-    for (const Figure& figure : figuresOf(traffic)) {
-        EXPECT_TRUE(values.emplace(figure.name, figure.value).second) << figure.name;
+    for (const NamedMetric& metric : listMetrics(metrics)) {
+        EXPECT_TRUE(values.emplace(metric.name, metric.value).second) << metric.name;
     }
     return values;
 }
 
-TEST(Figures, CarryMemberlistsNames) {
-    const auto values = byName({});
+TEST(Metrics, UseMemberlistNames) {
+    const auto values = metricsByName({});
     for (const char* name : {"tcp.accept",
                              "tcp.connect",
                              "tcp.sent",
@@ -43,16 +43,16 @@ TEST(Figures, CarryMemberlistsNames) {
     }
 }
 
-TEST(Figures, SayWhatWasCounted) {
-    observe::NodeFigures traffic;
-    traffic.members = {3, 2, 1, 0};
-    traffic.lost = 9;
-    traffic.counters.change([](swim::Counters& counters) {
+TEST(Metrics, ReflectCounters) {
+    observe::NodeMetrics metrics;
+    metrics.members = {3, 2, 1, 0};
+    metrics.lost = 9;
+    metrics.counters.modify([](swim::Counters& counters) {
         counters.bytesIn = 77;
         counters.probeTimes.add(std::chrono::milliseconds(2));
         counters.probeTimes.add(std::chrono::milliseconds(6));
     });
-    auto values = byName(traffic);
+    auto values = metricsByName(metrics);
     EXPECT_EQ(values["node.instances.suspect"], 2);
     EXPECT_EQ(values["udp.lost"], 9);
     EXPECT_EQ(values["udp.received"], 77);

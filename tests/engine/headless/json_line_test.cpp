@@ -13,16 +13,16 @@ TEST(JsonLine, WritesFieldsInOrderOnOneLine) {
     EXPECT_EQ(JsonLine().finish(), "{}\n");
 }
 
-TEST(MemberLines, AreTheLinesThatWouldBeWrittenOneByOne) {
+TEST(MemberLineBuilder, MatchesIndividuallyBuiltLines) {
     JsonLine beginning;
     JsonLine rest;
-    MemberLines lines(beginning.add("event", "joined"));
-    lines.endWith(rest.add("state", "alive"));
+    MemberLineBuilder lines(beginning.add("event", "joined"));
+    lines.setSuffix(rest.add("state", "alive"));
     for (const char* node : {"plain", "", "\"quoted\"\n", "gr\xff"}) {
         for (const char* address : {"10.0.0.1:7946", "[::1]:1", ""}) {
             JsonLine one;
             one.add("event", "joined").add("node", node).add("address", address);
-            EXPECT_EQ(lines.about(node, base::Endpoint::parse(address)),
+            EXPECT_EQ(lines.build(node, base::Endpoint::parse(address)),
                       one.add("state", "alive").finish());
         }
     }
@@ -35,7 +35,7 @@ TEST(JsonLine, WritesTagsAsAnObject) {
     EXPECT_EQ(line.finish(), "{\"none\":{},\"tags\":{\"q\\\"\":\"\\\\\",\"role\":\"db\"}}\n");
 }
 
-TEST(JsonLine, BytesAreTextWhenTheyCanBeReadAndHexOtherwise) {
+TEST(JsonLine, WritesBytesAsTextOrHex) {
     JsonLine line;
     line.addBytes(base::asBytes("grüße"));
     line.addBytes(base::Bytes{0xff, 0x00}, "meta", "metaHex");
@@ -53,7 +53,7 @@ TEST(JsonLine, EveryByteMakesValidJson) {
     }
 }
 
-TEST(JsonLine, NobodyIsTakenForAnother) {
+TEST(JsonLine, EscapesDeceptiveCharacters) {
     EXPECT_EQ(jsonString("nimda\u202e"), R"("nimda\u202e")");
     EXPECT_EQ(jsonString("web\u200b-1"), R"("web\u200b-1")");
     EXPECT_EQ(jsonString("a\U000e0041"), R"("a\udb40\udc41")");
@@ -67,9 +67,9 @@ TEST(JsonLine, KeepsGoodUtf8AndEscapesBad) {
     // Overlong, surrogate, too large, cut off.
     for (const char* bad : {"\xc0\x80", "\xe0\x80\x80", "\xed\xa0\x80", "\xf4\x90\x80\x80",
                             "\xf0\x80\x80\x80", "\xe2\x82", "\xf5"}) {
-        const std::string json = jsonString(bad);
-        EXPECT_EQ(json.find(bad), std::string::npos);
-        EXPECT_FALSE(nlohmann::json::parse(json, nullptr, false).is_discarded());
+        const std::string encoded = jsonString(bad);
+        EXPECT_EQ(encoded.find(bad), std::string::npos);
+        EXPECT_FALSE(nlohmann::json::parse(encoded, nullptr, false).is_discarded());
     }
 }
 

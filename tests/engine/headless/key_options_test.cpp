@@ -12,47 +12,52 @@ namespace {
 
 using Arguments = std::vector<std::string>;
 
-struct KeyVerb {
+struct KeyParser {
     const char* name;
     /// Parses them; the keys that were read, and what was printed.
     std::pair<std::size_t, std::string> (*parse)(Arguments);
 };
 
 template <typename Parsed>
-std::pair<std::size_t, std::string> keysOf(const Parsed& parsed) {
+std::pair<std::size_t, std::string> summarize(const Parsed& parsed) {
     return {parsed.options ? parsed.options->settings.keys.size() : 0,
             parsed.output + parsed.error};
 }
 
-template <WatchVerb kVerb>
-std::pair<std::size_t, std::string> parseVerb(Arguments words) {
-    words.emplace_back("127.0.0.1");
-    return keysOf(parseWatchOptions(kVerb, std::move(words), std::nullopt));
+template <PollSubcommand kSubcommand>
+std::pair<std::size_t, std::string> parseSubcommand(Arguments arguments) {
+    arguments.emplace_back("127.0.0.1");
+    return summarize(parsePollOptions(kSubcommand, std::move(arguments), std::nullopt));
 }
 
-const std::vector<KeyVerb> kKeyVerbs{
-    {"node", [](Arguments words) { return keysOf(parseOptions(std::move(words), std::nullopt)); }},
+const std::vector<KeyParser> kKeyParsers{
+    {"node",
+     [](Arguments arguments) {
+         return summarize(parseNodeOptions(std::move(arguments), std::nullopt));
+     }},
     {"lab",
-     [](Arguments words) { return keysOf(parseLabOptions(std::move(words), std::nullopt)); }},
-    {"peek", parseVerb<WatchVerb::Peek>},
-    {"sweep", parseVerb<WatchVerb::Sweep>},
-    {"tap", parseVerb<WatchVerb::Tap>},
-    {"links", parseVerb<WatchVerb::Links>},
-    {"doctor", parseVerb<WatchVerb::Doctor>},
+     [](Arguments arguments) {
+         return summarize(parseLabOptions(std::move(arguments), std::nullopt));
+     }},
+    {"peek", parseSubcommand<PollSubcommand::Fetch>},
+    {"sweep", parseSubcommand<PollSubcommand::Poll>},
+    {"tap", parseSubcommand<PollSubcommand::SampleGossip>},
+    {"links", parseSubcommand<PollSubcommand::Connectivity>},
+    {"doctor", parseSubcommand<PollSubcommand::Doctor>},
 };
 
-TEST(KeyOptions, AreRepeatableInEveryVerb) {
-    for (const KeyVerb& verb : kKeyVerbs) {
-        const auto [keys, said] =
-            verb.parse({"--key", "MDEyMzQ1Njc4OWFiY2RlZg==", "--key", "ZmVkY2JhOTg3NjU0MzIxMA=="});
-        EXPECT_EQ(keys, 2u) << verb.name << ": " << said;
+TEST(KeyOptions, AreRepeatableInEverySubcommand) {
+    for (const KeyParser& subcommand : kKeyParsers) {
+        const auto [keys, output] = subcommand.parse(
+            {"--key", "MDEyMzQ1Njc4OWFiY2RlZg==", "--key", "ZmVkY2JhOTg3NjU0MzIxMA=="});
+        EXPECT_EQ(keys, 2u) << subcommand.name << ": " << output;
     }
 }
 
-TEST(KeyOptions, SayInEveryHelpWhoSeesThem) {
-    for (const KeyVerb& verb : kKeyVerbs) {
-        const std::string help = verb.parse({"--help"}).second;
-        EXPECT_NE(help.find("list of processes"), std::string::npos) << verb.name << help;
+TEST(KeyOptions, EveryHelpWarnsAboutProcessList) {
+    for (const KeyParser& subcommand : kKeyParsers) {
+        const std::string help = subcommand.parse({"--help"}).second;
+        EXPECT_NE(help.find("list of processes"), std::string::npos) << subcommand.name << help;
     }
 }
 

@@ -7,7 +7,7 @@
 namespace swimscope::headless {
 namespace {
 
-TEST(LabOptions, AllOfThemAreRead) {
+TEST(LabOptions, ParsesAllOptions) {
     const auto parsed = parseLabOptions(
         {"--live", "--nodes", "6", "--timing", "local", "--dialect", "serf", "--label", "class",
          "--option", "suspicionMult=6", "--bind", "::1", "--json"},
@@ -18,7 +18,7 @@ TEST(LabOptions, AllOfThemAreRead) {
     EXPECT_EQ(settings.bind, "::1");
     EXPECT_EQ(settings.nodes, 6u);
     EXPECT_EQ(settings.timing, swim::Timing::Local);
-    EXPECT_EQ(settings.dialect, "serf");
+    EXPECT_EQ(settings.app, "serf");
     EXPECT_EQ(settings.label, "class");
     EXPECT_EQ(settings.options.at("suspicionMult"), "6");
     ASSERT_EQ(settings.keys.size(), 1u);
@@ -26,14 +26,14 @@ TEST(LabOptions, AllOfThemAreRead) {
     EXPECT_TRUE(parsed.options->json);
 }
 
-TEST(LabOptions, NoneIsNeeded) {
+TEST(LabOptions, AcceptsNoOptions) {
     const auto parsed = parseLabOptions({}, std::nullopt);
     ASSERT_TRUE(parsed.options) << parsed.error;
     EXPECT_FALSE(parsed.options->settings.live);
 }
 
-TEST(LabOptions, WrongOnesAreOneLineAndTwo) {
-    const std::vector<std::vector<std::string>> wrong = {
+TEST(LabOptions, InvalidOptionsExitWithTwo) {
+    const std::vector<std::vector<std::string>> invalid = {
         {"--live", "--nodes", "61"},
         {"--live", "--dialect", "klingon"},
         {"--live", "--bind", "0.0.0.0"},
@@ -44,7 +44,7 @@ TEST(LabOptions, WrongOnesAreOneLineAndTwo) {
         {"--key", "short"},
         {"--what"},
     };
-    for (const auto& arguments : wrong) {
+    for (const auto& arguments : invalid) {
         const auto parsed = parseLabOptions(arguments, std::nullopt);
         EXPECT_FALSE(parsed.options);
         EXPECT_EQ(parsed.exitCode, 2);
@@ -52,7 +52,7 @@ TEST(LabOptions, WrongOnesAreOneLineAndTwo) {
     }
 }
 
-TEST(LabOptions, HelpIsHelp) {
+TEST(LabOptions, PrintsHelp) {
     const auto parsed = parseLabOptions({"--help"}, std::nullopt);
     EXPECT_FALSE(parsed.options);
     EXPECT_EQ(parsed.exitCode, 0);

@@ -39,11 +39,11 @@ public:
             m_thread.join();
         }
     }
-    void say(const std::string& line) { input.write(line + "\n"); }
+    void sendLine(const std::string& line) { input.write(line + "\n"); }
     /// True when the output has come to hold the text, within a minute.
-    bool says(const std::string& text) {
+    bool awaitOutput(const std::string& text) {
         const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(1);
-        while (m_said.find(text) == std::string::npos) {
+        while (m_printed.find(text) == std::string::npos) {
             pollfd fd{output.ends[0], POLLIN, 0};
             if (std::chrono::steady_clock::now() > end) {
                 return false;
@@ -51,7 +51,7 @@ public:
             if (::poll(&fd, 1, 200) > 0) {
                 std::array<char, 65536> buffer;
                 const ssize_t size = ::read(fd.fd, buffer.data(), buffer.size());
-                m_said.append(buffer.data(), size > 0 ? static_cast<std::size_t>(size) : 0);
+                m_printed.append(buffer.data(), size > 0 ? static_cast<std::size_t>(size) : 0);
             }
         }
         return true;
@@ -67,7 +67,7 @@ public:
 
 private:
     std::thread m_thread;
-    std::string m_said;
+    std::string m_printed;
     int m_result = -1;
 };
 
@@ -79,39 +79,39 @@ LabProgramOptions liveOptions() {
     return options;
 }
 
-TEST(LabProgram, SaysWhereToJoinObeysAndQuits) {
+TEST(LabProgram, PrintsJoinAddressAndExecutesCommands) {
     LabUnderTest lab(liveOptions());
-    EXPECT_TRUE(lab.says("Other programs join at 127.0.0.1:"));
-    EXPECT_TRUE(lab.says("n-0003 at"));
-    lab.say("kill n-0003");
-    EXPECT_TRUE(lab.says("kill n-0003"));
-    EXPECT_TRUE(lab.says("killed, believed suspect"));
-    lab.say("halt");
-    EXPECT_TRUE(lab.says("real time, which cannot be stopped"));
-    lab.say("gibberish");
-    EXPECT_TRUE(lab.says("failed     "));
-    lab.say("quit");
+    EXPECT_TRUE(lab.awaitOutput("Other programs join at 127.0.0.1:"));
+    EXPECT_TRUE(lab.awaitOutput("n-0003 at"));
+    lab.sendLine("kill n-0003");
+    EXPECT_TRUE(lab.awaitOutput("kill n-0003"));
+    EXPECT_TRUE(lab.awaitOutput("killed, believed suspect"));
+    lab.sendLine("halt");
+    EXPECT_TRUE(lab.awaitOutput("real time, which cannot be stopped"));
+    lab.sendLine("gibberish");
+    EXPECT_TRUE(lab.awaitOutput("failed     "));
+    lab.sendLine("quit");
     EXPECT_EQ(lab.end(), 0);
 }
 
-TEST(LabProgram, ASimulationStopsAndStepsAndSpeaksJson) {
+TEST(LabProgram, SimulationPausesAndStepsWithJsonOutput) {
     LabProgramOptions options;
     options.settings.nodes = 5;
     options.json = true;
     LabUnderTest lab(std::move(options));
-    lab.say("halt");
-    EXPECT_TRUE(lab.says("stands still"));
-    lab.say("step 3");
-    EXPECT_TRUE(lab.says("\"stepped\""));
-    lab.say("nodes");
-    EXPECT_TRUE(lab.says("\"live\":false"));
+    lab.sendLine("halt");
+    EXPECT_TRUE(lab.awaitOutput("stands still"));
+    lab.sendLine("step 3");
+    EXPECT_TRUE(lab.awaitOutput("\"stepped\""));
+    lab.sendLine("nodes");
+    EXPECT_TRUE(lab.awaitOutput("\"live\":false"));
 }
 
-TEST(LabProgram, AScriptThatIsNotThereIsSaid) {
+TEST(LabProgram, ReportsMissingScript) {
     LabProgramOptions options;
     options.script = "/nowhere/at/all.demo";
     LabUnderTest lab(std::move(options));
-    EXPECT_TRUE(lab.says("cannot be read"));
+    EXPECT_TRUE(lab.awaitOutput("cannot be read"));
     EXPECT_EQ(lab.end(), 2);
 }
 

@@ -8,7 +8,7 @@ namespace {
 using namespace std::chrono_literals;
 using LinkVerdict = watch::LinkProbed::Verdict;
 
-LinkMap pairs(const std::vector<watch::LinkProbed>& links) {
+LinkMap makeLinkMap(const std::vector<watch::LinkProbed>& links) {
     LinkMap map;
     for (const watch::LinkProbed& link : links) {
         map[{link.from, link.to}] = link;
@@ -16,10 +16,10 @@ LinkMap pairs(const std::vector<watch::LinkProbed>& links) {
     return map;
 }
 
-TEST(LinksText, AMatrixOfRoundTrips) {
+TEST(ConnectivityText, PrintsRoundTripMatrix) {
     const std::string text =
-        linksText(pairs({{"a", "b", LinkVerdict::Reaches, 2ms, {}, {}},
-                         {"b", "a", LinkVerdict::HelperUnresponsive, {}, {}, {}}}));
+        connectivityText(makeLinkMap({{"a", "b", LinkVerdict::Reachable, 2ms, {}, {}},
+                                      {"b", "a", LinkVerdict::HelperUnresponsive, {}, {}, {}}}));
     EXPECT_EQ(text,
               "1 of 2 directed pairs reach each other, 1 could not be measured\n"
               "FROM \\ TO (ms)  a  b\n"
@@ -28,11 +28,12 @@ TEST(LinksText, AMatrixOfRoundTrips) {
               "b -> a: b did not say\n");
 }
 
-TEST(LinksText, AsymmetricPairsComeFirst) {
-    const std::string text = linksText(pairs({{"a", "b", LinkVerdict::DoesNot, {}, {}, {}},
-                                              {"b", "a", LinkVerdict::DoesNot, {}, {}, {}},
-                                              {"c", "d", LinkVerdict::DoesNot, {}, {}, true},
-                                              {"d", "c", LinkVerdict::DoesNot, {}, {}, false}}));
+TEST(ConnectivityText, AsymmetricPairsComeFirst) {
+    const std::string text =
+        connectivityText(makeLinkMap({{"a", "b", LinkVerdict::Unreachable, {}, {}, {}},
+                                      {"b", "a", LinkVerdict::Unreachable, {}, {}, {}},
+                                      {"c", "d", LinkVerdict::Unreachable, {}, {}, true},
+                                      {"d", "c", LinkVerdict::Unreachable, {}, {}, false}}));
     const auto oneWay = text.find("d -> c: packets do not arrive");
     const auto both = text.find("a -> b: no answer");
     ASSERT_NE(oneWay, std::string::npos) << text;
@@ -40,13 +41,13 @@ TEST(LinksText, AsymmetricPairsComeFirst) {
     EXPECT_LT(oneWay, both);
 }
 
-TEST(LinksText, ManyMembersAreAList) {
+TEST(ConnectivityText, OmitsMatrixForLargeCluster) {
     LinkMap map;
     for (int i = 0; i < 200; ++i) {
         const std::string name = "n" + std::to_string(i);
-        map[{name, "x"}] = {name, "x", LinkVerdict::DoesNot, {}, {}, {}};
+        map[{name, "x"}] = {name, "x", LinkVerdict::Unreachable, {}, {}, {}};
     }
-    const std::string text = linksText(map);
+    const std::string text = connectivityText(map);
     EXPECT_EQ(text.find("FROM"), std::string::npos);
     EXPECT_NE(text.find("and 100 more pairs"), std::string::npos);
 }

@@ -51,7 +51,7 @@ class Program {
 public:
     explicit Program(const std::string& bind = test::anyPort()) {
         options.json = true;
-        options.settings.contact = session::ContactLevel::Join;
+        options.settings.mode = session::AccessMode::Join;
         options.settings.name = "solo";
         options.settings.bind = bind;
         options.settings.timing = swim::Timing::Local;
@@ -87,7 +87,7 @@ public:
     }
 
     /// True once the pipe takes nothing more; false if that does not happen within a minute.
-    bool outputIsStuck() const {
+    bool awaitOutputFull() const {
         pollfd fd{output.ends[1], POLLOUT, 0};
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(1);
         while (poll(&fd, 1, 0) > 0) {
@@ -99,7 +99,7 @@ public:
         return true;
     }
 
-    Options options;
+    NodeProgramOptions options;
     Pipe input;
     Pipe output;
     Pipe errors;
@@ -170,19 +170,19 @@ TEST(NodeProgram, LeavesOnASignal) {
     EXPECT_EQ(program.end(), 0);
 }
 
-TEST(NodeProgram, WhomNobodyListsHasNeitherJoinedNorLeft) {
+TEST(NodeProgram, TextOutputHidesOwnJoinAndLeave) {
     Program program;
     program.options.json = false;
     program.start();
     program.signals.write("x");
     EXPECT_EQ(program.end(), 0);
-    const std::string said = Program::readAll(program.output.ends[0]);
-    EXPECT_NE(said.find(" started    solo"), std::string::npos) << said;
-    EXPECT_EQ(said.find(" joined "), std::string::npos) << said;
-    EXPECT_EQ(said.find(" left "), std::string::npos) << said;
+    const std::string output = Program::readAll(program.output.ends[0]);
+    EXPECT_NE(output.find(" started    solo"), std::string::npos) << output;
+    EXPECT_EQ(output.find(" joined "), std::string::npos) << output;
+    EXPECT_EQ(output.find(" left "), std::string::npos) << output;
 }
 
-TEST(NodeProgram, LivesOnWhenItsInputEnds) {
+TEST(NodeProgram, KeepsRunningAfterEndOfInput) {
     Program program;
     program.start();
     program.input.write("health\n");
@@ -193,7 +193,7 @@ TEST(NodeProgram, LivesOnWhenItsInputEnds) {
     EXPECT_EQ(program.end(), 0);
 }
 
-TEST(NodeProgram, StaysAfterALeaveUntilItIsToldToQuit) {
+TEST(NodeProgram, KeepsRunningAfterLeaveUntilQuit) {
     Program program;
     program.start();
     program.input.write("leave\n");
@@ -204,7 +204,7 @@ TEST(NodeProgram, StaysAfterALeaveUntilItIsToldToQuit) {
     EXPECT_EQ(program.end(), 0);
 }
 
-TEST(NodeProgram, SaysInOneSentenceWhyItCannotStart) {
+TEST(NodeProgram, PrintsStartupError) {
     Program first;
     first.start();
     const std::string address = first.await("started")["address"];
@@ -215,7 +215,7 @@ TEST(NodeProgram, SaysInOneSentenceWhyItCannotStart) {
               "swimscope-node: " + address + " is in use by another program\n");
 }
 
-TEST(NodeProgram, ObeysALastLineWithoutItsEnd) {
+TEST(NodeProgram, ExecutesLastLineWithoutNewline) {
     Program program;
     program.start();
     program.input.write("quit");
@@ -224,7 +224,7 @@ TEST(NodeProgram, ObeysALastLineWithoutItsEnd) {
     EXPECT_EQ(program.end(), 0);
 }
 
-TEST(NodeProgram, ASignalIsHeardWhileNobodyReads) {
+TEST(NodeProgram, HandlesSignalWhileOutputIsBlocked) {
     Program program;
     program.start();
     ASSERT_FALSE(program.await("started").is_null());
@@ -234,12 +234,12 @@ TEST(NodeProgram, ASignalIsHeardWhileNobodyReads) {
     }
     program.input.write(lines);
     // The pipe is full once it has stopped growing; then the signal comes.
-    ASSERT_TRUE(program.outputIsStuck());
+    ASSERT_TRUE(program.awaitOutputFull());
     program.signals.write("x");
     EXPECT_EQ(program.end(), 0);
 }
 
-TEST(NodeProgram, ANonBlockingOutputThatIsFullIsOnlyWaitedFor) {
+TEST(NodeProgram, WaitsForFullNonBlockingOutput) {
     Program program;
     fcntl(program.output.ends[1], F_SETFL, O_NONBLOCK);
     program.start();
@@ -249,14 +249,14 @@ TEST(NodeProgram, ANonBlockingOutputThatIsFullIsOnlyWaitedFor) {
         lines += "help\n";
     }
     program.input.write(lines + "health\n");
-    ASSERT_TRUE(program.outputIsStuck());
+    ASSERT_TRUE(program.awaitOutputFull());
     EXPECT_EQ(program.await("outcome")["id"], 1) << "it went on where it stopped";
     program.input.write("quit\n");
     EXPECT_FALSE(program.await("ended").is_null());
     EXPECT_EQ(program.end(), 0);
 }
 
-TEST(NodeProgram, AnswersALineThatIsTooLongAndCutsWhatItRepeats) {
+TEST(NodeProgram, RejectsOverlongLineAndTruncatesEcho) {
     Program program;
     program.start();
     program.input.writeAll(std::string(LineReader::kMaxLine + 1, 'x') + "\n");

@@ -13,24 +13,24 @@ namespace {
 constexpr const char* kKey16 = "AAECAwQFBgcICQoLDA0ODw==";
 constexpr const char* kKey32 = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
-session::LiveSettings settingsOf(const std::vector<std::string>& arguments,
-                                 const std::optional<std::string>& environment = std::nullopt) {
-    const ParsedOptions parsed = parseOptions(arguments, environment);
+session::LiveSettings parseSettings(const std::vector<std::string>& arguments,
+                                    const std::optional<std::string>& environment = std::nullopt) {
+    const ParsedNodeOptions parsed = parseNodeOptions(arguments, environment);
     EXPECT_TRUE(parsed.options) << parsed.error;
     return parsed.options ? parsed.options->settings : session::LiveSettings{};
 }
 
-TEST(Options, ReadEverySetting) {
-    const ParsedOptions parsed =
-        parseOptions({"--name",  "n1",     "--bind",    "127.0.0.1:5", "--advertise", "10.0.0.1:6",
-                      "--join",  "a",      "--join",    "b/c:1",       "--timing",    "local",
-                      "--label", "blue",   "--dialect", "serf",        "--tag",       "role=web",
-                      "--tag",   "empty=", "--json",    "--merge",     "--reuse-name"},
-                     std::nullopt);
+TEST(NodeOptions, ParsesAllSettings) {
+    const ParsedNodeOptions parsed = parseNodeOptions(
+        {"--name",  "n1",     "--bind",    "127.0.0.1:5", "--advertise", "10.0.0.1:6",
+         "--join",  "a",      "--join",    "b/c:1",       "--timing",    "local",
+         "--label", "blue",   "--dialect", "serf",        "--tag",       "role=web",
+         "--tag",   "empty=", "--json",    "--merge",     "--reuse-name"},
+        std::nullopt);
     ASSERT_TRUE(parsed.options) << parsed.error;
     const session::LiveSettings& settings = parsed.options->settings;
     EXPECT_TRUE(parsed.options->json);
-    EXPECT_TRUE(settings.merges);
+    EXPECT_TRUE(settings.allowMerge);
     EXPECT_TRUE(settings.allowNameReuse);
     EXPECT_EQ(settings.name, "n1");
     EXPECT_EQ(settings.bind, "127.0.0.1:5");
@@ -38,34 +38,34 @@ TEST(Options, ReadEverySetting) {
     EXPECT_EQ(settings.seeds, (std::vector<std::string>{"a", "b/c:1"}));
     EXPECT_EQ(settings.timing, swim::Timing::Local);
     EXPECT_EQ(settings.label, "blue");
-    EXPECT_EQ(settings.dialect, "serf");
+    EXPECT_EQ(settings.app, "serf");
     EXPECT_EQ(settings.tags, (dialect::Tags{{"role", "web"}, {"empty", ""}}));
 }
 
-TEST(Options, ReadWhatANodeMayDoDifferently) {
-    const session::LiveSettings s = settingsOf({"--bind",
-                                                "127.0.0.1:5",
-                                                "--bind",
-                                                "[::1]:5",
-                                                "--protocol",
-                                                "1",
-                                                "--udp-buffer-size",
-                                                "9000",
-                                                "--no-compression",
-                                                "--reclaim-after",
-                                                "1.5",
-                                                "--require-node-names",
-                                                "--no-tcp-pings-to",
-                                                "n2",
-                                                "--dns-config",
-                                                "/x",
-                                                "--no-verify-incoming",
-                                                "--no-verify-outgoing",
-                                                "--skip-inbound-label-check",
-                                                "--allow",
-                                                "127.0.0.0/8",
-                                                "--allow",
-                                                "::1/128"});
+TEST(NodeOptions, ParsesAdvancedSettings) {
+    const session::LiveSettings s = parseSettings({"--bind",
+                                                   "127.0.0.1:5",
+                                                   "--bind",
+                                                   "[::1]:5",
+                                                   "--protocol",
+                                                   "1",
+                                                   "--udp-buffer-size",
+                                                   "9000",
+                                                   "--no-compression",
+                                                   "--reclaim-after",
+                                                   "1.5",
+                                                   "--require-node-names",
+                                                   "--no-tcp-pings-to",
+                                                   "n2",
+                                                   "--dns-config",
+                                                   "/x",
+                                                   "--no-verify-incoming",
+                                                   "--no-verify-outgoing",
+                                                   "--skip-inbound-label-check",
+                                                   "--allow",
+                                                   "127.0.0.0/8",
+                                                   "--allow",
+                                                   "::1/128"});
     EXPECT_EQ(s.bind, "127.0.0.1:5 [::1]:5");
     EXPECT_EQ(s.protocolVersion, 1);
     EXPECT_EQ(s.udpBufferSize, 9000u);
@@ -79,30 +79,30 @@ TEST(Options, ReadWhatANodeMayDoDifferently) {
     EXPECT_FALSE(s.verifyOutgoing);
     EXPECT_TRUE(s.skipInboundLabelCheck);
     EXPECT_EQ(s.allow, (std::vector<std::string>{"127.0.0.0/8", "::1/128"}));
-    EXPECT_FALSE(settingsOf({"--no-tcp-pings"}).tcpPings);
+    EXPECT_FALSE(parseSettings({"--no-tcp-pings"}).tcpPings);
 }
 
-TEST(Options, HaveDefaultsForEverything) {
-    EXPECT_TRUE(settingsOf({}).tcpPings);
-    EXPECT_TRUE(settingsOf({}).compression);
-    EXPECT_TRUE(settingsOf({}).verifyIncoming);
-    EXPECT_TRUE(settingsOf({}).verifyOutgoing);
+TEST(NodeOptions, AppliesDefaults) {
+    EXPECT_TRUE(parseSettings({}).tcpPings);
+    EXPECT_TRUE(parseSettings({}).compression);
+    EXPECT_TRUE(parseSettings({}).verifyIncoming);
+    EXPECT_TRUE(parseSettings({}).verifyOutgoing);
 
-    const session::LiveSettings settings = settingsOf({});
+    const session::LiveSettings settings = parseSettings({});
     EXPECT_EQ(settings.timing, swim::Timing::Lan);
-    EXPECT_EQ(settings.dialect, "auto");
-    EXPECT_EQ(settings.contact, session::ContactLevel::Join);
+    EXPECT_EQ(settings.app, "auto");
+    EXPECT_EQ(settings.mode, session::AccessMode::Join);
     EXPECT_TRUE(settings.keys.empty());
-    EXPECT_EQ(settingsOf({"--meta", "hello"}).meta, base::toBytes("hello"));
-    EXPECT_EQ(settingsOf({"--meta", ""}).meta, base::Bytes());
-    EXPECT_EQ(settingsOf({"--timing", "wan"}).timing, swim::Timing::Wan);
+    EXPECT_EQ(parseSettings({"--meta", "hello"}).meta, base::toBytes("hello"));
+    EXPECT_EQ(parseSettings({"--meta", ""}).meta, base::Bytes());
+    EXPECT_EQ(parseSettings({"--timing", "wan"}).timing, swim::Timing::Wan);
 }
 
-TEST(Options, TakeKeysFromTheCommandLineAFileAndTheEnvironmentInThisOrder) {
+TEST(NodeOptions, ReadsKeysFromCommandLineFileAndEnvironment) {
     const std::string path = testing::TempDir() + "keys-" + std::to_string(getpid());
     std::ofstream(path) << "# comment\n\n" << kKey32 << "\n";
-    const auto settings = settingsOf({"--key", kKey16, "--key-file", path},
-                                     std::string(",") + "AAAAAAAAAAAAAAAAAAAAAA==");
+    const auto settings = parseSettings({"--key", kKey16, "--key-file", path},
+                                        std::string(",") + "AAAAAAAAAAAAAAAAAAAAAA==");
     std::remove(path.c_str());
     ASSERT_EQ(settings.keys.size(), 3u);
     EXPECT_EQ(settings.keys[0].size(), 16u);
@@ -110,47 +110,47 @@ TEST(Options, TakeKeysFromTheCommandLineAFileAndTheEnvironmentInThisOrder) {
     EXPECT_EQ(settings.keys[2], base::Bytes(16, 0));
 }
 
-TEST(Options, WrongOnesAreOneClearLineAndExitCodeTwo) {
-    const std::vector<std::vector<std::string>> wrong{{"--frob"},
-                                                      {"--timing", "slow"},
-                                                      {"--key", "!"},
-                                                      {"--key", "AAAA"},
-                                                      {"--key-file", "/nonexistent/keys"},
-                                                      {"--key-file", "/"},
-                                                      {"--key-file", "/dev/null"},
-                                                      {"--key-file", ""},
-                                                      {"--tag", "novalue"},
-                                                      {"--dialect", "klingon"},
-                                                      {"--bind", "nonsense"},
-                                                      {"--label", std::string(300, 'x')},
-                                                      {"stray"}};
-    for (const auto& arguments : wrong) {
-        const ParsedOptions parsed = parseOptions(arguments, std::nullopt);
+TEST(NodeOptions, InvalidOptionsExitWithTwo) {
+    const std::vector<std::vector<std::string>> invalid{{"--frob"},
+                                                        {"--timing", "slow"},
+                                                        {"--key", "!"},
+                                                        {"--key", "AAAA"},
+                                                        {"--key-file", "/nonexistent/keys"},
+                                                        {"--key-file", "/"},
+                                                        {"--key-file", "/dev/null"},
+                                                        {"--key-file", ""},
+                                                        {"--tag", "novalue"},
+                                                        {"--dialect", "klingon"},
+                                                        {"--bind", "nonsense"},
+                                                        {"--label", std::string(300, 'x')},
+                                                        {"stray"}};
+    for (const auto& arguments : invalid) {
+        const ParsedNodeOptions parsed = parseNodeOptions(arguments, std::nullopt);
         EXPECT_FALSE(parsed.options) << arguments[0];
         EXPECT_EQ(parsed.exitCode, 2);
         EXPECT_EQ(std::count(parsed.error.begin(), parsed.error.end(), '\n'), 1) << parsed.error;
         EXPECT_TRUE(parsed.error.starts_with("swimscope-node: "));
         EXPECT_TRUE(parsed.output.empty());
     }
-    EXPECT_EQ(parseOptions({"--key", "AAAA"}, std::nullopt).error,
+    EXPECT_EQ(parseNodeOptions({"--key", "AAAA"}, std::nullopt).error,
               "swimscope-node: a gossip key has 16, 24 or 32 bytes, key 1 has 3\n");
 }
 
-TEST(Options, AKeyVariableWithoutAKeyIsWrong) {
+TEST(NodeOptions, RejectsEmptyKeyVariable) {
     for (const char* value : {"", ",", "# none"}) {
-        const ParsedOptions parsed = parseOptions({}, value);
+        const ParsedNodeOptions parsed = parseNodeOptions({}, value);
         EXPECT_EQ(parsed.exitCode, 2);
         EXPECT_EQ(parsed.error, "swimscope-node: SWIMSCOPE_KEYS is set: there is no key in it\n");
     }
 }
 
-TEST(Options, NeverRepeatAKeyInAnError) {
-    EXPECT_EQ(parseOptions({"--key", "se!cret"}, std::nullopt).error.find("se!cret"),
+TEST(NodeOptions, ErrorsNeverContainKey) {
+    EXPECT_EQ(parseNodeOptions({"--key", "se!cret"}, std::nullopt).error.find("se!cret"),
               std::string::npos);
 }
 
-TEST(Options, HelpAndVersionGoToStandardOutput) {
-    const ParsedOptions help = parseOptions({"--help"}, std::nullopt);
+TEST(NodeOptions, HelpAndVersionGoToStandardOutput) {
+    const ParsedNodeOptions help = parseNodeOptions({"--help"}, std::nullopt);
     EXPECT_FALSE(help.options);
     EXPECT_EQ(help.exitCode, 0);
     for (const char* name :
@@ -158,7 +158,7 @@ TEST(Options, HelpAndVersionGoToStandardOutput) {
           "--dialect", "--tag", "--meta", "--json", "SWIMSCOPE_KEYS", "  doctor ", "  simulate "}) {
         EXPECT_NE(help.output.find(name), std::string::npos) << name;
     }
-    const ParsedOptions version = parseOptions({"--version"}, std::nullopt);
+    const ParsedNodeOptions version = parseNodeOptions({"--version"}, std::nullopt);
     EXPECT_TRUE(version.output.starts_with("swimscope-node "));
     EXPECT_EQ(version.exitCode, 0);
 }

@@ -11,16 +11,16 @@
 namespace swimscope::headless {
 namespace {
 
-constexpr std::size_t kMuch = 4u << 20;
+constexpr std::size_t kLargeSize = 4u << 20;
 
 /// Both ends of a pipe or of a pair of sockets; 0 reads, 1 writes.
-struct Ends {
-    explicit Ends(bool socket = false) {
+struct Channel {
+    explicit Channel(bool socket = false) {
         EXPECT_EQ(socket ? socketpair(AF_UNIX, SOCK_STREAM, 0, fds.data()) : pipe(fds.data()), 0);
         // As main() does for the program.
         std::signal(SIGPIPE, SIG_IGN);
     }
-    ~Ends() {
+    ~Channel() {
         closeReader();
         ::close(fds[1]);
     }
@@ -40,12 +40,12 @@ struct Ends {
 
 class OutputPortTo : public testing::TestWithParam<bool> {};
 
-TEST_P(OutputPortTo, AStuckReaderHoldsNobodyUpAndLosesNothing) {
-    const Ends ends(GetParam());
+TEST_P(OutputPortTo, BuffersWithoutLossForStuckReader) {
+    const Channel ends(GetParam());
     const int flags = fcntl(ends.fds[1], F_GETFL);
     OutputPort port(ends.fds[1]);
     std::string sent;
-    for (int i = 0; sent.size() < kMuch; ++i) {
+    for (int i = 0; sent.size() < kLargeSize; ++i) {
         sent += std::to_string(i) + "\n";
     }
     port.append(sent);
@@ -61,17 +61,17 @@ TEST_P(OutputPortTo, AStuckReaderHoldsNobodyUpAndLosesNothing) {
     EXPECT_EQ(fcntl(ends.fds[1], F_GETFL), flags) << "others may share the descriptor";
 }
 
-TEST_P(OutputPortTo, ADescriptorThatIsNonBlockingIsNoFailure) {
-    const Ends ends(GetParam());
+TEST_P(OutputPortTo, SupportsNonBlockingDescriptor) {
+    const Channel ends(GetParam());
     fcntl(ends.fds[1], F_SETFL, O_NONBLOCK);
     OutputPort port(ends.fds[1]);
-    port.append(std::string(kMuch, 'x'));
+    port.append(std::string(kLargeSize, 'x'));
     EXPECT_TRUE(port.flush());
     EXPECT_TRUE(port.flush());
 }
 
-TEST_P(OutputPortTo, AReaderThatIsGoneIsTold) {
-    Ends ends(GetParam());
+TEST_P(OutputPortTo, DetectsClosedReader) {
+    Channel ends(GetParam());
     OutputPort port(ends.fds[1]);
     ends.closeReader();
     port.append("x");
@@ -79,7 +79,7 @@ TEST_P(OutputPortTo, AReaderThatIsGoneIsTold) {
     EXPECT_EQ(port.error(), 0);
 }
 
-TEST(OutputPort, AFullDiskIsNoReaderThatWent) {
+TEST(OutputPort, ReportsFullDiskAsError) {
     const int full = ::open("/dev/full", O_WRONLY);
     ASSERT_GE(full, 0);
     OutputPort port(full);
@@ -89,13 +89,13 @@ TEST(OutputPort, AFullDiskIsNoReaderThatWent) {
     ::close(full);
 }
 
-TEST_P(OutputPortTo, WhoIsToldToEndWaitsForNoReader) {
-    const Ends ends(GetParam());
-    const Ends signal(false);
+TEST_P(OutputPortTo, FinishGivesUpAfterSignal) {
+    const Channel ends(GetParam());
+    const Channel signal(false);
     ASSERT_EQ(::write(signal.fds[1], "x", 1), 1);
     OutputPort port(ends.fds[1]);
-    port.append(std::string(kMuch, 'x'));
-    port.finish(signal.fds[0], /*told=*/false, std::chrono::milliseconds(1));
+    port.append(std::string(kLargeSize, 'x'));
+    port.finish(signal.fds[0], /*signaled=*/false, std::chrono::milliseconds(1));
     EXPECT_GT(port.pending(), 0u);
 }
 

@@ -5,7 +5,7 @@
 namespace swimscope::headless {
 namespace {
 
-TEST(ProcessCost, GrowsAndIsSane) {
+TEST(ResourceUsage, ReturnsPlausibleValues) {
     const double before = cpuSeconds();
     EXPECT_GE(cpuSeconds(), before);
     EXPECT_GT(peakBytes(), 1u << 20);

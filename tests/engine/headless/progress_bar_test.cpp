@@ -7,7 +7,7 @@
 namespace swimscope::headless {
 namespace {
 
-TEST(ProgressBar, ShortWorkIsNotWorthABar) {
+TEST(ProgressBar, PrintsNothingForShortTask) {
     std::FILE* file = std::tmpfile();
     {
         ProgressBar bar(fileno(file));

@@ -11,12 +11,12 @@ namespace swimscope::headless {
 namespace {
 
 using namespace std::chrono_literals;
-using Clock = RepeatedLines::Clock;
+using Clock = RepeatFilter::Clock;
 
-observe::Report rejected(std::uint32_t type, std::uint8_t host = 1) {
+observe::EventRecord rejected(std::uint32_t type, std::uint8_t host = 1) {
     const base::Endpoint from{base::IpAddress::v4(10, 0, 0, host), 7946};
-    observe::Report report;
-    report.event = swim::Event(swim::Rejected{from, base::sentence("type {0} is unknown", type)});
+    observe::EventRecord report;
+    report.event = swim::Event(swim::Rejected{from, base::phrase("type {0} is unknown", type)});
     return report;
 }
 
@@ -24,80 +24,81 @@ observe::Report rejected(std::uint32_t type, std::uint8_t host = 1) {
 struct Log {
     explicit Log(bool asJson = false) : json(asJson), lines(asJson) {}
 
-    std::string hear(const observe::Report& report) {
-        return lines.pass(report, json ? reportJson(report, "a") : reportText(report), now);
+    std::string feed(const observe::EventRecord& report) {
+        return lines.filter(report, json ? eventJson(report, "a") : eventText(report), now);
     }
     std::string wait(std::chrono::seconds time) {
         now += time;
-        return lines.due(now);
+        return lines.takeDue(now);
     }
     bool json;
-    RepeatedLines lines;
+    RepeatFilter lines;
     Clock::time_point now{};
 };
 
-TEST(RepeatedLines, AFloodIsItsFirstLineACountAndItsLast) {
+TEST(RepeatFilter, SummarizesFloodWithCountAndLastLine) {
     Log log;
-    EXPECT_NE(log.hear(rejected(1)).find("type 1 is unknown\n"), std::string::npos);
+    EXPECT_NE(log.feed(rejected(1)).find("type 1 is unknown\n"), std::string::npos);
     for (std::uint32_t type = 2; type <= 100'000; ++type) {
-        ASSERT_EQ(log.hear(rejected(type)), "");
+        ASSERT_EQ(log.feed(rejected(type)), "");
     }
     EXPECT_EQ(log.wait(9s), "");
     EXPECT_NE(log.wait(1s).find("type 100000 is unknown (99998 more like it left out)\n"),
               std::string::npos);
     EXPECT_EQ(log.wait(10s), "");
-    EXPECT_FALSE(log.lines.next()) << "nothing is waited for any more";
-    EXPECT_NE(log.hear(rejected(7)), "") << "a new series begins";
+    EXPECT_FALSE(log.lines.nextDue()) << "nothing is waited for any more";
+    EXPECT_NE(log.feed(rejected(7)), "") << "a new series begins";
 }
 
-TEST(RepeatedLines, OfMessagesOnlyEmptyOnesAndFloodsAreLeftOut) {
+TEST(RepeatFilter, SuppressesOnlyEmptyOrFloodedMessages) {
     Log log;
-    observe::Report empty;
-    empty.event = dialect::Event(dialect::Message{});
-    EXPECT_NE(log.hear(empty), "");
-    EXPECT_EQ(log.hear(empty), "");
-    dialect::Message hello;
+    observe::EventRecord empty;
+    empty.event = dialect::AppEvent(dialect::AppMessage{});
+    EXPECT_NE(log.feed(empty), "");
+    EXPECT_EQ(log.feed(empty), "");
+    dialect::AppMessage hello;
     hello.bytes = {'h', 'i'};
-    observe::Report message;
-    message.event = dialect::Event(hello);
-    EXPECT_NE(log.hear(message), "");
-    EXPECT_NE(log.hear(message), "");
+    observe::EventRecord message;
+    message.event = dialect::AppEvent(hello);
+    EXPECT_NE(log.feed(message), "");
+    EXPECT_NE(log.feed(message), "");
     std::string text;
     for (int i = 0; i < 10'000; ++i) {
-        text += log.hear(message);
+        text += log.feed(message);
     }
     EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 98);
     EXPECT_NE(log.wait(10s).find("more like it left out"), std::string::npos);
 }
 
-TEST(RepeatedLines, WhatOthersSayIsNotHidden) {
+TEST(RepeatFilter, KeepsLinesFromOtherSources) {
     Log log;
-    EXPECT_NE(log.hear(rejected(1, 1)), "");
-    EXPECT_NE(log.hear(rejected(1, 2)), "");
-    observe::Report notice;
-    notice.event = observe::Notice{observe::Notice::Severity::Info, base::verbatim("news")};
-    EXPECT_NE(log.hear(notice), "");
-    EXPECT_NE(log.hear(notice), "");
+    EXPECT_NE(log.feed(rejected(1, 1)), "");
+    EXPECT_NE(log.feed(rejected(1, 2)), "");
+    observe::EventRecord notice;
+    notice.event =
+        observe::SessionNotice{observe::SessionNotice::Severity::Info, base::verbatim("news")};
+    EXPECT_NE(log.feed(notice), "");
+    EXPECT_NE(log.feed(notice), "");
 }
 
-TEST(RepeatedLines, ManySendersTogetherFillNoLogEither) {
+TEST(RepeatFilter, LimitsOutputFromManySources) {
     Log log;
     std::string text;
     for (int host = 0; host < 10'000; ++host) {
-        observe::Report report = rejected(1);
+        observe::EventRecord report = rejected(1);
         std::get<swim::Rejected>(std::get<swim::Event>(report.event)).from.ip = base::IpAddress::v4(
             10, 1, static_cast<std::uint8_t>(host / 256), static_cast<std::uint8_t>(host % 256));
-        text += log.hear(report);
+        text += log.feed(report);
     }
     EXPECT_LT(std::count(text.begin(), text.end(), '\n'), 300);
 }
 
-TEST(RepeatedLines, TheLastOneIsSaidAtTheEnd) {
+TEST(RepeatFilter, FlushesLastLineAtEnd) {
     Log log(/*json=*/true);
-    log.hear(rejected(1));
-    log.hear(rejected(2));
-    log.hear(rejected(3));
-    const std::string line = log.lines.rest();
+    log.feed(rejected(1));
+    log.feed(rejected(2));
+    log.feed(rejected(3));
+    const std::string line = log.lines.takeAll();
     EXPECT_NE(line.find(R"("reason":"type 3 is unknown","leftOut":1})"), std::string::npos) << line;
 }
 

@@ -12,16 +12,16 @@ namespace {
 
 using nlohmann::json;
 
-json only(const observe::Event& event) {
-    return json::parse(reportJson(reportOf(event), "us"));
+json toJson(const observe::SessionEvent& event) {
+    return json::parse(eventJson(makeRecord(event), "us"));
 }
-json lineOf(const swim::Event& event) {
-    return only(observe::Event(event));
+json swimToJson(const swim::Event& event) {
+    return toJson(observe::SessionEvent(event));
 }
 
-TEST(ReportJson, EveryLineIsAnObjectWithItsEventAndItsTime) {
-    for (const observe::Report& report : everyReport()) {
-        std::istringstream lines(reportJson(report, "us"));
+TEST(EventJson, EveryLineHasEventAndTime) {
+    for (const observe::EventRecord& report : sampleRecords()) {
+        std::istringstream lines(eventJson(report, "us"));
         std::string line;
         while (std::getline(lines, line)) {
             const json object = json::parse(line);
@@ -31,8 +31,8 @@ TEST(ReportJson, EveryLineIsAnObjectWithItsEventAndItsTime) {
     }
 }
 
-TEST(ReportJson, AMemberEventSaysAllAboutTheMember) {
-    const json line = lineOf(swim::Joined{aliveMember("n1")});
+TEST(EventJson, MemberEventHasAllFields) {
+    const json line = swimToJson(swim::Joined{aliveMember("n1")});
     EXPECT_EQ(line["event"], "joined");
     EXPECT_EQ(line["node"], "n1");
     EXPECT_EQ(line["address"], "10.0.0.1:7946");
@@ -40,82 +40,83 @@ TEST(ReportJson, AMemberEventSaysAllAboutTheMember) {
     EXPECT_EQ(line["incarnation"], 3);
     EXPECT_EQ(line["meta"], "role=db");
     EXPECT_TRUE(line["tags"].is_object());
-    EXPECT_EQ(lineOf(swim::Suspected{aliveMember("n1"), "n2", {}})["from"], "n2");
-    EXPECT_EQ(lineOf(swim::Died{aliveMember("n1"), "n2"})["event"], "died");
-    EXPECT_EQ(lineOf(swim::Left{aliveMember("n1")})["event"], "left");
-    EXPECT_EQ(lineOf(swim::Updated{aliveMember("n1"), {}})["event"], "updated");
-    EXPECT_EQ(lineOf(swim::Refuted{aliveMember("n1")})["event"], "refuted");
-    EXPECT_EQ(lineOf(swim::Joined{aliveMember("n1", "\xff")})["metaHex"], "ff");
+    EXPECT_EQ(swimToJson(swim::Suspected{aliveMember("n1"), "n2", {}})["from"], "n2");
+    EXPECT_EQ(swimToJson(swim::Died{aliveMember("n1"), "n2"})["event"], "died");
+    EXPECT_EQ(swimToJson(swim::Left{aliveMember("n1")})["event"], "left");
+    EXPECT_EQ(swimToJson(swim::Updated{aliveMember("n1"), {}})["event"], "updated");
+    EXPECT_EQ(swimToJson(swim::Refuted{aliveMember("n1")})["event"], "refuted");
+    EXPECT_EQ(swimToJson(swim::Joined{aliveMember("n1", "\xff")})["metaHex"], "ff");
 }
 
-TEST(ReportJson, ManyWhoArriveAtOnceAreALineEach) {
+TEST(EventJson, BatchedJoinYieldsOneLinePerMember) {
     const std::vector<swim::Member> all = {aliveMember("n1"), aliveMember("n2"),
                                            aliveMember("n3", "\xff"), aliveMember("n4")};
     std::string lines;
     for (const swim::Member& member : all) {
-        lines += reportJson(reportOf(swim::Event(swim::Joined{member})), "us");
+        lines += eventJson(makeRecord(swim::Event(swim::Joined{member})), "us");
     }
-    EXPECT_EQ(reportJson(reportOf(swim::Arrived{all}), "us"), lines);
+    EXPECT_EQ(eventJson(makeRecord(swim::JoinedBatch{all}), "us"), lines);
 }
 
-TEST(ReportJson, WhatIsAboutOurselvesCarriesOurName) {
-    const json refuted = lineOf(swim::SelfRefuted{4, "n2"});
+TEST(EventJson, LocalEventsCarryLocalName) {
+    const json refuted = swimToJson(swim::SelfRefuted{4, "n2"});
     EXPECT_EQ(refuted["node"], "us");
     EXPECT_EQ(refuted["from"], "n2");
-    EXPECT_FALSE(lineOf(swim::SelfRefuted{4, {}}).contains("from"));
-    EXPECT_EQ(lineOf(swim::NameTaken{})["node"], "us");
+    EXPECT_FALSE(swimToJson(swim::SelfRefuted{4, {}}).contains("from"));
+    EXPECT_EQ(swimToJson(swim::NameTaken{})["node"], "us");
 }
 
-TEST(ReportJson, SerfsEmptyTagsAreNoMetadata) {
-    const json line = lineOf(swim::Joined{aliveMember("n1", "\xff\x80")});
+TEST(EventJson, EmptySerfTagsYieldEmptyMetadata) {
+    const json line = swimToJson(swim::Joined{aliveMember("n1", "\xff\x80")});
     EXPECT_FALSE(line.contains("metaHex"));
     EXPECT_EQ(line["meta"], "");
     EXPECT_EQ(line["tags"], json::object());
 }
 
-TEST(ReportJson, MessagesCarryTheirSenderAndTextOrHex) {
-    dialect::Message message;
+TEST(EventJson, MessagesHaveSenderAndTextOrHex) {
+    dialect::AppMessage message;
     message.from = *base::Endpoint::parse("10.0.0.2:1");
     message.bytes = {0xff};
     message.kind = "bytes";
-    json line = only(observe::Event(dialect::Event(message)));
+    json line = toJson(observe::SessionEvent(dialect::AppEvent(message)));
     EXPECT_EQ(line["event"], "message");
     EXPECT_EQ(line["hex"], "ff");
     EXPECT_EQ(line["address"], "10.0.0.2:1");
     EXPECT_FALSE(line.contains("from"));
-    message.ours = true;
+    message.hasEnvelope = true;
     message.sender = "n2";
     message.bytes = base::toBytes("hi");
-    line = only(observe::Event(dialect::Event(message)));
+    line = toJson(observe::SessionEvent(dialect::AppEvent(message)));
     EXPECT_EQ(line["from"], "n2");
     EXPECT_EQ(line["text"], "hi");
     EXPECT_FALSE(line.contains("omitted"));
     message.omitted = 7;
-    EXPECT_EQ(only(observe::Event(dialect::Event(message)))["omitted"], 7);
+    EXPECT_EQ(toJson(observe::SessionEvent(dialect::AppEvent(message)))["omitted"], 7);
 }
 
-TEST(ReportJson, PingsOutcomesAndRejectionsHaveTheirNumbersAndReasons) {
-    const json ping = only(
+TEST(EventJson, FormatsPingsResultsAndRejections) {
+    const json ping = toJson(
         swim::ProbeAnswered{"n1", swim::ProbeKind::Direct, std::chrono::microseconds(1250), {}});
     EXPECT_EQ(ping["event"], "ping");
     EXPECT_DOUBLE_EQ(ping["rttMs"].get<double>(), 1.25);
-    const json outcome = lineOf(swim::Outcome{9, false, true, base::verbatim("queued"), {}});
-    EXPECT_EQ(outcome["event"], "outcome");
-    EXPECT_EQ(outcome["id"], 9);
-    EXPECT_EQ(outcome["final"], false);
-    EXPECT_EQ(outcome["ok"], true);
-    EXPECT_EQ(outcome["text"], "queued");
-    EXPECT_FALSE(outcome.contains("sentTo"));
-    const json sent =
-        lineOf(swim::Outcome{9, true, true, base::verbatim("sent"), {}, swim::Reach{12, 99}});
+    const json result =
+        swimToJson(swim::CommandResult{9, false, true, base::verbatim("queued"), {}});
+    EXPECT_EQ(result["event"], "outcome");
+    EXPECT_EQ(result["id"], 9);
+    EXPECT_EQ(result["final"], false);
+    EXPECT_EQ(result["ok"], true);
+    EXPECT_EQ(result["text"], "queued");
+    EXPECT_FALSE(result.contains("sentTo"));
+    const json sent = swimToJson(swim::CommandResult{
+        9, true, true, base::verbatim("sent"), {}, swim::BroadcastCoverage{12, 99}});
     EXPECT_EQ(sent["sentTo"], 12);
     EXPECT_EQ(sent["others"], 99);
-    EXPECT_EQ(lineOf(swim::Rejected{{}, base::verbatim("why")})["reason"], "why");
+    EXPECT_EQ(swimToJson(swim::Rejected{{}, base::verbatim("why")})["reason"], "why");
 }
 
-TEST(ReportJson, ARosterIsOneMemberALine) {
-    const std::string lines =
-        reportJson(reportOf(observe::Roster{{aliveMember("a"), aliveMember("b")}, 4, false}), "us");
+TEST(EventJson, MemberListingYieldsOneLinePerMember) {
+    const std::string lines = eventJson(
+        makeRecord(observe::MemberListing{{aliveMember("a"), aliveMember("b")}, 4, false}), "us");
     const std::size_t end = lines.find('\n');
     const json first = json::parse(lines.substr(0, end));
     const json second = json::parse(lines.substr(end + 1));
@@ -125,27 +126,27 @@ TEST(ReportJson, ARosterIsOneMemberALine) {
     EXPECT_EQ(second["node"], "b");
 }
 
-TEST(ReportJson, CountersThatWereAskedForAreOneLine) {
-    observe::NodeFigures traffic;
-    traffic.id = 7;
-    traffic.counters.change([](swim::Counters& counters) { counters.bytesOut = 1234; });
-    const json line = only(observe::Event(traffic));
+TEST(EventJson, RequestedMetricsYieldOneLine) {
+    observe::NodeMetrics metrics;
+    metrics.id = 7;
+    metrics.counters.modify([](swim::Counters& counters) { counters.bytesOut = 1234; });
+    const json line = toJson(observe::SessionEvent(metrics));
     EXPECT_EQ(line["event"], "counters");
     EXPECT_EQ(line["id"], 7);
     EXPECT_EQ(line["udp.sent"], 1234);
     EXPECT_EQ(line["probeNode.meanMs"], 0.0);
 }
 
-TEST(ReportJson, RoutineCountersHaveNoLineAndARefusalIsAFailedOutcome) {
-    EXPECT_EQ(reportJson(reportOf(observe::NodeFigures{}), "us"), "");
-    const json refusal = json::parse(refusalJson("no", {}));
+TEST(EventJson, OmitsPeriodicMetricsAndFormatsInputError) {
+    EXPECT_EQ(eventJson(makeRecord(observe::NodeMetrics{}), "us"), "");
+    const json refusal = json::parse(inputErrorJson("no", {}));
     EXPECT_EQ(refusal["event"], "outcome");
     EXPECT_EQ(refusal["ok"], false);
     EXPECT_EQ(refusal["id"], 0);
     EXPECT_EQ(refusal["text"], "no");
 }
 
-TEST(ReportJson, HelpIsReadable) {
+TEST(EventJson, FormatsHelp) {
     const json help = json::parse(helpJson());
     EXPECT_EQ(help["event"], "help");
     EXPECT_NE(help["text"].get<std::string>().find("\nhelp\n"), std::string::npos);

@@ -10,7 +10,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST(SimulateOptions, AllOfThemAreRead) {
+TEST(SimulateOptions, ParsesAllOptions) {
     const auto parsed = parseSimulateOptions(
         {"--nodes", "100", "--seed", "7", "--for", "90s", "--script", "x.demo", "--json"});
     ASSERT_TRUE(parsed.options) << parsed.error;
@@ -22,14 +22,14 @@ TEST(SimulateOptions, AllOfThemAreRead) {
     EXPECT_TRUE(parseSimulateOptions({"--converged"}).options->converged);
 }
 
-TEST(SimulateOptions, NoneIsNeeded) {
+TEST(SimulateOptions, AcceptsNoOptions) {
     const auto parsed = parseSimulateOptions({});
     ASSERT_TRUE(parsed.options);
     EXPECT_FALSE(parsed.options->nodes);
 }
 
-TEST(SimulateOptions, WrongOnesAreOneLineAndTwo) {
-    const std::vector<std::vector<std::string>> wrong = {
+TEST(SimulateOptions, InvalidOptionsExitWithTwo) {
+    const std::vector<std::vector<std::string>> invalid = {
         {"--nodes", "0"},
         {"--nodes", "x"},
         {"--for", "long"},
@@ -43,7 +43,7 @@ TEST(SimulateOptions, WrongOnesAreOneLineAndTwo) {
         {"--seed", "minus"},
         {"unexpected"},
     };
-    for (const auto& arguments : wrong) {
+    for (const auto& arguments : invalid) {
         const auto parsed = parseSimulateOptions(arguments);
         EXPECT_FALSE(parsed.options);
         EXPECT_EQ(parsed.exitCode, 2);
@@ -51,7 +51,7 @@ TEST(SimulateOptions, WrongOnesAreOneLineAndTwo) {
     }
 }
 
-TEST(SimulateOptions, HelpIsHelp) {
+TEST(SimulateOptions, PrintsHelp) {
     const auto parsed = parseSimulateOptions({"--help"});
     EXPECT_FALSE(parsed.options);
     EXPECT_EQ(parsed.exitCode, 0);

@@ -16,7 +16,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-struct Finished {
+struct RunOutput {
     int code = 0;
     std::string output;
     std::string errors;
@@ -32,47 +32,47 @@ std::string contents(std::FILE* file) {
     return text;
 }
 
-Finished simulated(const SimulateOptions& options) {
+RunOutput simulate(const SimulateOptions& options) {
     std::FILE* output = std::tmpfile();
     std::FILE* errors = std::tmpfile();
-    Finished run;
+    RunOutput run;
     run.code = runSimulation(options, fileno(output), fileno(errors));
     run.output = contents(output);
     run.errors = contents(errors);
     return run;
 }
 
-SimulateOptions ten() {
+SimulateOptions tenNodes() {
     SimulateOptions options;
     options.nodes = 10;
     options.duration = 20s;
     return options;
 }
 
-TEST(SimulateProgram, PrintsWhatCameOut) {
-    const Finished run = simulated(ten());
+TEST(SimulateProgram, PrintsResult) {
+    const RunOutput run = simulate(tenNodes());
     EXPECT_EQ(run.code, 0);
     for (const char* word : {"nodes", "converged", "messages", "bytes", "hash"}) {
         EXPECT_NE(run.output.find(word), std::string::npos) << run.output;
     }
 }
 
-std::string hashIn(const std::string& output) {
+std::string extractHash(const std::string& output) {
     return output.substr(output.rfind("hash"));
 }
 
-TEST(SimulateProgram, TheSameSeedPrintsTheSameHash) {
-    EXPECT_EQ(hashIn(simulated(ten()).output), hashIn(simulated(ten()).output));
-    SimulateOptions other = ten();
+TEST(SimulateProgram, SameSeedYieldsSameHash) {
+    EXPECT_EQ(extractHash(simulate(tenNodes()).output), extractHash(simulate(tenNodes()).output));
+    SimulateOptions other = tenNodes();
     other.seed = 2;
-    EXPECT_NE(hashIn(simulated(other).output), hashIn(simulated(ten()).output));
+    EXPECT_NE(extractHash(simulate(other).output), extractHash(simulate(tenNodes()).output));
 }
 
-TEST(SimulateProgram, AColdStartWithoutADurationEndsWhenAllAgree) {
-    SimulateOptions options = ten();
+TEST(SimulateProgram, ColdStartWithoutDurationEndsAtConvergence) {
+    SimulateOptions options = tenNodes();
     options.duration.reset();
     options.json = true;
-    const Finished run = simulated(options);
+    const RunOutput run = simulate(options);
     EXPECT_EQ(run.code, 0);
     EXPECT_NE(run.output.find("\"converged\":true"), std::string::npos) << run.output;
     // The last word comes within a second of joining, long before the usual minute.
@@ -80,15 +80,15 @@ TEST(SimulateProgram, AColdStartWithoutADurationEndsWhenAllAgree) {
 }
 
 TEST(SimulateProgram, AConvergedStartStaysConverged) {
-    SimulateOptions options = ten();
+    SimulateOptions options = tenNodes();
     options.converged = true;
-    EXPECT_NE(simulated(options).output.find("since 0.000 s"), std::string::npos);
+    EXPECT_NE(simulate(options).output.find("since 0.000 s"), std::string::npos);
 }
 
 TEST(SimulateProgram, EndsWithOneJsonObject) {
-    SimulateOptions options = ten();
+    SimulateOptions options = tenNodes();
     options.json = true;
-    const std::string output = simulated(options).output;
+    const std::string output = simulate(options).output;
     EXPECT_EQ(std::count(output.begin(), output.end(), '\n'), 1);
     for (const char* key : {"hash", "nodes", "virtualSeconds", "cpuSeconds", "peakBytes",
                             "converged", "falseDeaths", "detectionMs", "messagesPerNode"}) {
@@ -108,73 +108,73 @@ public:
         testing::TempDir() + "simulate_program_test-" + std::to_string(getpid()) + ".demo";
 };
 
-TEST(SimulateProgram, AFailedClaimIsAOne) {
+TEST(SimulateProgram, FailedAssertionExitsWithOne) {
     const ScriptFile script("nodes 3\nrun 5s\nexpect apart\n");
     SimulateOptions options;
     options.script = script.path;
-    const Finished run = simulated(options);
+    const RunOutput run = simulate(options);
     EXPECT_EQ(run.code, 1);
     EXPECT_NE(run.output.find("line 3: 3 of 3 nodes"), std::string::npos) << run.output;
 }
 
-TEST(SimulateProgram, AScriptThatCannotBeReadIsATwo) {
+TEST(SimulateProgram, InvalidScriptExitsWithTwo) {
     const ScriptFile script("nodes 3\ndance\n");
     SimulateOptions options;
     options.script = script.path;
-    EXPECT_EQ(simulated(options).code, 2);
-    EXPECT_NE(simulated(options).errors.find("line 2: "), std::string::npos);
+    EXPECT_EQ(simulate(options).code, 2);
+    EXPECT_NE(simulate(options).errors.find("line 2: "), std::string::npos);
     options.script = "/nowhere/at/all.demo";
-    const Finished run = simulated(options);
+    const RunOutput run = simulate(options);
     EXPECT_EQ(run.code, 2);
     EXPECT_NE(run.errors.find("cannot be read"), std::string::npos);
 }
 
-TEST(SimulateProgram, AdversariesRunInARow) {
+TEST(SimulateProgram, RunsAdversaryForConsecutiveSeeds) {
     SimulateOptions options;
     options.adversary = true;
     options.seed = 3;
     options.runs = 2;
-    const Finished run = simulated(options);
+    const RunOutput run = simulate(options);
     EXPECT_EQ(run.code, 0) << run.output;
     EXPECT_NE(run.output.find("seeds 3 to 4: 0 failed"), std::string::npos) << run.output;
 }
 
 /// Four nodes for ten seconds; one is killed after three.
-std::string savedText() {
+std::string makeSavedRun() {
     sim::SavedRun saved;
     saved.script = "nodes 4\ntiming local\nstart converged\n";
-    const auto script = sim::scriptOf(saved);
+    const auto script = sim::parseSavedScript(saved);
     EXPECT_TRUE(script);
     sim::Execution execution(*script, {});
     execution.advance({base::Instant{3s}}, UINT64_MAX);
-    EXPECT_TRUE(execution.intervene(sim::Fault(sim::Kill{3})));
+    EXPECT_TRUE(execution.applyAction(sim::Fault(sim::Kill{3})));
     execution.advance({base::Instant{10s}}, UINT64_MAX);
-    return sim::writeRun(sim::savedRun(execution, "a kill", saved.script, {}));
+    return sim::writeRun(sim::makeSavedRun(execution, "a kill", saved.script, {}));
 }
 
-Finished replayed(const std::string& text) {
+RunOutput replayRun(const std::string& text) {
     const std::string path =
         ::testing::TempDir() + "swimscope_saved_" + std::to_string(getpid()) + ".run";
     std::ofstream(path) << text;
     SimulateOptions options;
     options.run = path;
-    Finished run = simulated(options);
+    RunOutput run = simulate(options);
     std::remove(path.c_str());
     return run;
 }
 
-TEST(SimulateProgram, ASavedRunComesOutTheSameOrSaysSo) {
-    std::string text = savedText();
-    const Finished same = replayed(text);
+TEST(SimulateProgram, ReplayVerifiesSavedHash) {
+    std::string text = makeSavedRun();
+    const RunOutput same = replayRun(text);
     EXPECT_EQ(same.code, 0) << same.output;
     EXPECT_NE(same.output.find("the saved run came out the same"), std::string::npos);
 
     text.replace(text.find("kill n-0003\nend"), 11, "kill n-0002");
-    const Finished other = replayed(text);
+    const RunOutput other = replayRun(text);
     EXPECT_EQ(other.code, 1) << other.output;
     EXPECT_NE(other.output.find("which it does not have any more"), std::string::npos);
 
-    const Finished unreadable = replayed("swimscope run 1\nsing\n");
+    const RunOutput unreadable = replayRun("swimscope run 1\nsing\n");
     EXPECT_EQ(unreadable.code, 2);
     EXPECT_NE(unreadable.errors.find("line 2: "), std::string::npos) << unreadable.errors;
 }

@@ -19,14 +19,14 @@ SimulationResult result() {
     return result;
 }
 
-TEST(SimulateReport, TextIsATable) {
+TEST(SimulateReport, FormatsTextTable) {
     const std::string text = resultText(result());
     EXPECT_NE(text.find("converged        since 1.500 s\n"), std::string::npos) << text;
     EXPECT_NE(text.find("detection        5.000 s median, 7.000 s for 99 %\n"), std::string::npos);
     EXPECT_NE(text.find("hash             00000000000000ab\n"), std::string::npos);
 }
 
-TEST(SimulateReport, JsonHoldsNumbersAndNulls) {
+TEST(SimulateReport, FormatsJsonWithNulls) {
     SimulationResult some = result();
     some.problems = {"line 3: \"no\""};
     const std::string line = resultJson(some);
@@ -39,16 +39,16 @@ TEST(SimulateReport, JsonHoldsNumbersAndNulls) {
     EXPECT_NE(resultJson(some).find("\"converged\":false,\"convergedMs\":null"), std::string::npos);
 }
 
-TEST(SimulateReport, FiguresAreThoseOfTheCluster) {
+TEST(SimulateReport, CollectsMetricsFromCluster) {
     sim::ClusterOptions options;
     options.nodes = 4;
     options.converged = true;
     sim::Cluster cluster(options);
     cluster.runFor(5s);
-    const SimulationResult figures = resultOf(cluster);
-    EXPECT_EQ(figures.hash, cluster.traceHash());
-    EXPECT_EQ(figures.virtualSeconds, 5);
-    EXPECT_GT(figures.messagesPerNode, 1);
+    const SimulationResult collected = collectResult(cluster);
+    EXPECT_EQ(collected.hash, cluster.traceHash());
+    EXPECT_EQ(collected.virtualSeconds, 5);
+    EXPECT_GT(collected.messagesPerNode, 1);
 }
 
 }  // namespace

@@ -7,32 +7,32 @@
 namespace swimscope::headless {
 namespace {
 
-TEST(StudyCommandLine, NamesAStudyAndAForm) {
+TEST(StudyCommandLine, ParsesStudyAndFormat) {
     const auto parsed =
         parseStudyCommand({"lifeguard", "--seed", "9", "--csv", "--svg", "a.svg", "--quick"});
     ASSERT_TRUE(parsed.command);
     EXPECT_EQ(parsed.command->kind, StudyCommand::Kind::Lifeguard);
-    EXPECT_EQ(parsed.command->form, StudyCommand::Form::Csv);
+    EXPECT_EQ(parsed.command->format, StudyCommand::Format::Csv);
     EXPECT_EQ(parsed.command->svgFile, "a.svg");
     EXPECT_EQ(parsed.command->options.seed, 9u);
     EXPECT_TRUE(parsed.command->options.quick);
-    EXPECT_EQ(parseStudyCommand({"swim"}).command->form, StudyCommand::Form::Text);
-    EXPECT_EQ(parseStudyCommand({"spread", "--json"}).command->form, StudyCommand::Form::Json);
+    EXPECT_EQ(parseStudyCommand({"swim"}).command->format, StudyCommand::Format::Text);
+    EXPECT_EQ(parseStudyCommand({"spread", "--json"}).command->format, StudyCommand::Format::Json);
 }
 
-TEST(StudyCommandLine, NamesACauseAndAContactLevel) {
+TEST(StudyCommandLine, ParsesCauseAndMode) {
     const auto parsed = parseStudyCommand(
         {"diagnosis", "--cause", "split", "--contact", "tap", "--seed", "7", "--incidents", "30"});
     ASSERT_TRUE(parsed.command);
-    EXPECT_EQ(parsed.command->diagnosis.cause, diagnosis::CauseCode::Split);
-    EXPECT_EQ(parsed.command->diagnosis.contact, sim::ContactLevel::Tap);
+    EXPECT_EQ(parsed.command->diagnosis.cause, diagnosis::CauseCode::Partition);
+    EXPECT_EQ(parsed.command->diagnosis.mode, sim::AccessMode::Observe);
     EXPECT_EQ(parsed.command->diagnosis.seed, 7u);
     EXPECT_EQ(parsed.command->diagnosis.incidents, 30u);
     EXPECT_EQ(parseStudyCommand({"diagnosis", "--explain"}).command->diagnosis.incidents, 1u);
     EXPECT_TRUE(parseStudyCommand({"diagnosis", "--cause", "quiet"}).command->diagnosis.quietOnly);
 }
 
-TEST(StudyCommandLine, WrongOnesAreOneLineAndTwo) {
+TEST(StudyCommandLine, InvalidOptionsExitWithTwo) {
     for (const auto& arguments :
          std::vector<std::vector<std::string>>{{},
                                                {"swum"},
@@ -50,7 +50,7 @@ TEST(StudyCommandLine, WrongOnesAreOneLineAndTwo) {
     }
 }
 
-TEST(StudyCommandLine, HelpIsNoError) {
+TEST(StudyCommandLine, PrintsHelp) {
     const auto parsed = parseStudyCommand({"--help"});
     EXPECT_FALSE(parsed.command);
     EXPECT_EQ(parsed.exitCode, 0);

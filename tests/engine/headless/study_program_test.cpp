@@ -14,10 +14,10 @@ namespace swimscope::headless {
 namespace {
 
 /// What a descriptor was written, in a file without a name.
-class WrittenText {
+class CapturedOutput {
 public:
-    WrittenText() : m_file(std::tmpfile()) {}
-    ~WrittenText() { std::fclose(m_file); }
+    CapturedOutput() : m_file(std::tmpfile()) {}
+    ~CapturedOutput() { std::fclose(m_file); }
     int descriptor() const { return fileno(m_file); }
     std::string text() const {
         std::string all;
@@ -33,28 +33,28 @@ private:
     std::FILE* m_file;
 };
 
-TEST(StudyProgram, PrintsItsTablesAndDrawsItsCharts) {
-    const auto picture = std::filesystem::temp_directory_path() /
+TEST(StudyProgram, PrintsTablesAndWritesCharts) {
+    const auto svgPath = std::filesystem::temp_directory_path() /
                          ("swimscope-study-" + std::to_string(::getpid()) + ".svg");
     StudyCommand command;
     command.options.quick = true;
-    command.form = StudyCommand::Form::Json;
-    command.svgFile = picture.string();
-    WrittenText output;
-    WrittenText errors;
+    command.format = StudyCommand::Format::Json;
+    command.svgFile = svgPath.string();
+    CapturedOutput output;
+    CapturedOutput errors;
     EXPECT_EQ(runStudy(command, output.descriptor(), errors.descriptor()), 0);
     EXPECT_EQ(nlohmann::json::parse(output.text())["study"], "swim");
-    std::ifstream drawn(picture);
+    std::ifstream drawn(svgPath);
     const std::string svg(std::istreambuf_iterator<char>(drawn), {});
     EXPECT_NE(svg.find("<polyline"), std::string::npos);
-    std::filesystem::remove(picture);
+    std::filesystem::remove(svgPath);
 }
 
-TEST(StudyProgram, APictureThatCannotBeWrittenIsSaidBeforeTheWork) {
+TEST(StudyProgram, FailsEarlyOnUnwritableSvgPath) {
     StudyCommand command;
     command.svgFile = "/nowhere/at/all.svg";
-    WrittenText output;
-    WrittenText errors;
+    CapturedOutput output;
+    CapturedOutput errors;
     EXPECT_EQ(runStudy(command, output.descriptor(), errors.descriptor()), 2);
     EXPECT_NE(errors.text().find("/nowhere/at/all.svg cannot be written"), std::string::npos);
     EXPECT_TRUE(output.text().empty());

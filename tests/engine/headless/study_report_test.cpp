@@ -14,11 +14,11 @@ sim::StudyResult example() {
     result.settings = {{"timing", "lan, period 1 s"}};
     result.tables = {
         {"First, \"detection\"", {"part", "a, b"}, {{0, 1.5}, {1, 123456.7}}, {"x", "y"}}};
-    result.figures = {{"falsePositiveRatio", 61.25}};
+    result.metrics = {{"falsePositiveRatio", 61.25}};
     return result;
 }
 
-TEST(StudyReport, JsonIsOneObjectWithEveryFigureAsAField) {
+TEST(StudyReport, JsonHasOneFieldPerMetric) {
     const std::string text = studyJson(example());
     EXPECT_EQ(text.find('\n'), text.size() - 1);
     const auto parsed = nlohmann::json::parse(text);
@@ -29,7 +29,7 @@ TEST(StudyReport, JsonIsOneObjectWithEveryFigureAsAField) {
     EXPECT_EQ(parsed["tables"][0]["rows"][1][1], 123457);
 }
 
-TEST(StudyReport, TextAlignsItsColumns) {
+TEST(StudyReport, TextAlignsColumns) {
     EXPECT_EQ(studyText(example()),
               "timing: lan, period 1 s\n"
               "\n"
@@ -41,7 +41,7 @@ TEST(StudyReport, TextAlignsItsColumns) {
               "falsePositiveRatio: 61.25\n");
 }
 
-TEST(StudyReport, CsvQuotesWhatWouldBreakARow) {
+TEST(StudyReport, CsvQuotesSpecialCharacters) {
     EXPECT_EQ(studyCsv(example()),
               "# timing: lan, period 1 s\n"
               "# First, \"detection\"\n"
@@ -50,14 +50,14 @@ TEST(StudyReport, CsvQuotesWhatWouldBreakARow) {
               "y,123457\n");
 }
 
-TEST(StudyReport, NumbersAreShort) {
+TEST(StudyReport, FormatsShortNumbers) {
     EXPECT_EQ(shortNumber(0), "0");
     EXPECT_EQ(shortNumber(2), "2");
     EXPECT_EQ(shortNumber(1.23456), "1.235");
     EXPECT_EQ(shortNumber(98765.4), "98765");
 }
 
-TEST(StudyReport, WhatNeverCameHasNoNumber) {
+TEST(StudyReport, InfinityBecomesNeverOrNull) {
     sim::StudyResult result;
     result.name = "x";
     result.tables = {{"Times", {"s"}, {{std::numeric_limits<double>::infinity()}}}};

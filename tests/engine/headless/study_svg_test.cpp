@@ -5,7 +5,7 @@
 namespace swimscope::headless {
 namespace {
 
-std::size_t countOf(const std::string& text, const std::string& part) {
+std::size_t countMatches(const std::string& text, const std::string& part) {
     std::size_t count = 0;
     for (auto at = text.find(part); at != std::string::npos; at = text.find(part, at + 1)) {
         ++count;
@@ -28,20 +28,20 @@ TEST(StudySvg, DrawsEveryLineOfEveryChart) {
     result.charts = {chart(false), chart(true)};
     const std::string svg = studySvg(result);
     EXPECT_EQ(svg.rfind("<svg ", 0), 0u);
-    EXPECT_EQ(countOf(svg, "<polyline"), 4u);
-    EXPECT_EQ(countOf(svg, "<text"), countOf(svg, "</text>"));
-    EXPECT_EQ(countOf(svg, "Share &lt; all &amp; more"), 2u);
-    EXPECT_EQ(countOf(svg, "nan"), 0u);
-    EXPECT_EQ(countOf(svg, "inf"), 0u);
+    EXPECT_EQ(countMatches(svg, "<polyline"), 4u);
+    EXPECT_EQ(countMatches(svg, "<text"), countMatches(svg, "</text>"));
+    EXPECT_EQ(countMatches(svg, "Share &lt; all &amp; more"), 2u);
+    EXPECT_EQ(countMatches(svg, "nan"), 0u);
+    EXPECT_EQ(countMatches(svg, "inf"), 0u);
 }
 
-TEST(StudySvg, NothingToDrawIsStillAPicture) {
+TEST(StudySvg, EmptyChartYieldsValidSvg) {
     sim::StudyResult result;
     result.charts = {sim::StudyChart{"empty", "x", "y", true, true, {{"none", false, {}}}}};
     result.charts.push_back({"zeros", "x", "y", true, true, {{"zero", false, {{1, 0}, {2, 0}}}}});
     const std::string svg = studySvg(result);
-    EXPECT_EQ(countOf(svg, "nan"), 0u);
-    EXPECT_EQ(countOf(svg, "inf"), 0u);
+    EXPECT_EQ(countMatches(svg, "nan"), 0u);
+    EXPECT_EQ(countMatches(svg, "inf"), 0u);
 }
 
 }  // namespace

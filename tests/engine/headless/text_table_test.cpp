@@ -5,17 +5,17 @@
 namespace swimscope::headless {
 namespace {
 
-TEST(TextTable, ColumnsStandBelowEachOther) {
+TEST(TextTable, AlignsColumns) {
     EXPECT_EQ(alignColumns({{"NODE", "STATE"}, {"a", "alive"}, {"longer", ""}}),
               "NODE    STATE\na       alive\nlonger\n");
     EXPECT_EQ(alignColumns({}), "");
 }
 
-TEST(TextTable, ALetterOfSeveralBytesIsOneWide) {
+TEST(TextTable, MultibyteCharacterHasWidthOne) {
     EXPECT_EQ(alignColumns({{"\xc3\xa9", "x"}, {"ab", "y"}}), "\xc3\xa9   x\nab  y\n");
 }
 
-TEST(TextTable, OneEndlessCellPadsNoOtherLine) {
+TEST(TextTable, OverlongCellDoesNotPadOtherRows) {
     const std::string endless(100'000, 'x');
     std::vector<std::vector<std::string>> rows(1000, {"a", "alive"});
     rows.push_back({endless, "alive"});

@@ -11,29 +11,29 @@ namespace swimscope::headless {
 
 /// What `observer` says of a and b, with `stateOfB` for b; b calls itself by a name that no
 /// terminal should see as it is.
-inline watch::ViewRef seenBy(const std::string& observer, watch::Belief stateOfB) {
-    auto view = std::make_shared<watch::View>();
+inline watch::MemberViewRef makeView(const std::string& observer, watch::ReportedState stateOfB) {
+    auto view = std::make_shared<watch::MemberView>();
     view->observer = observer;
-    view->asked = *base::Endpoint::parse(observer == "a" ? "10.0.0.1:7946" : "10.0.0.2:7946");
+    view->address = *base::Endpoint::parse(observer == "a" ? "10.0.0.1:7946" : "10.0.0.2:7946");
     view->wireBytes = 99;
-    view->answeredAt = base::Instant(std::chrono::seconds(2));
-    const auto row = [&](const std::string& name, const char* at, watch::Belief belief) {
-        auto record = wire::Identity::of(name, *base::Endpoint::parse(at),
-                                         base::toBytes(std::string_view("role=db")), {});
-        view->rows.edit().push_back({record, 3, belief});
+    view->receivedAt = base::Instant(std::chrono::seconds(2));
+    const auto row = [&](const std::string& name, const char* at, watch::ReportedState state) {
+        auto record = wire::Identity::create(name, *base::Endpoint::parse(at),
+                                             base::toBytes(std::string_view("role=db")), {});
+        view->rows.edit().push_back({record, 3, state});
     };
-    row("a", "10.0.0.1:7946", watch::Belief::Alive);
+    row("a", "10.0.0.1:7946", watch::ReportedState::Alive);
     row("b\x1b[2J", "10.0.0.2:7946", stateOfB);
     return view;
 }
 
-inline observe::Report reportAt(std::chrono::seconds at, observe::Event event) {
+inline observe::EventRecord recordAt(std::chrono::seconds at, observe::SessionEvent event) {
     return {0, base::Instant(at), std::chrono::system_clock::time_point(at), std::move(event)};
 }
 
-inline diagnosis::Finding aFinding(diagnosis::Severity severity = diagnosis::Severity::Warning) {
+inline diagnosis::Finding makeFinding(diagnosis::Severity severity = diagnosis::Severity::Warning) {
     diagnosis::Finding finding;
-    finding.cause = diagnosis::CauseCode::Split;
+    finding.cause = diagnosis::CauseCode::Partition;
     finding.severity = severity;
     finding.subject = "a|b";
     finding.text = base::verbatim("Two islands.");
@@ -44,49 +44,49 @@ inline diagnosis::Finding aFinding(diagnosis::Severity severity = diagnosis::Sev
 }
 
 /// A member of whom `agree` of `of` say the same.
-inline diagnosis::MemberStatus aMember(const std::string& name, diagnosis::Judgement judgement,
-                                       std::uint32_t agree = 2, std::uint32_t of = 2) {
-    diagnosis::Assessment member;
-    member.judgement = judgement;
-    member.agree = agree;
-    member.of = of;
-    return {wire::Identity::of({name, *base::Endpoint::parse("10.0.0.9:7946")}), member};
+inline diagnosis::MemberStatus makeMember(const std::string& name, diagnosis::NodeVerdict verdict,
+                                          std::uint32_t agree = 2, std::uint32_t of = 2) {
+    diagnosis::NodeEvaluation member;
+    member.nodeVerdict = verdict;
+    member.agreeing = agree;
+    member.voters = of;
+    return {wire::Identity::create({name, *base::Endpoint::parse("10.0.0.9:7946")}), member};
 }
 
 /// The same member, after `change` was made to what is known of it.
 template <typename Change>
-diagnosis::MemberStatus changed(const diagnosis::MemberStatus& member, Change change) {
-    diagnosis::Assessment assessment = *member.assessment();
-    change(assessment);
-    return {member.identity(), assessment};
+diagnosis::MemberStatus withChange(const diagnosis::MemberStatus& member, Change change) {
+    diagnosis::NodeEvaluation evaluation = *member.evaluation();
+    change(evaluation);
+    return {member.identity(), evaluation};
 }
 
 /// What follows from these views; members must come by name.
-inline diagnosis::ClusterStatus aStatus(const std::vector<diagnosis::MemberStatus>& members,
-                                        const std::vector<watch::ViewRef>& views = {}) {
+inline diagnosis::ClusterStatus makeStatus(const std::vector<diagnosis::MemberStatus>& members,
+                                           const std::vector<watch::MemberViewRef>& views = {}) {
     diagnosis::ClusterStatus status;
-    for (const watch::ViewRef& view : views) {
-        status.opinions.put(view);
+    for (const watch::MemberViewRef& view : views) {
+        status.matrix.updateView(view);
     }
     for (const diagnosis::MemberStatus& member : members) {
-        status.opinions.add(std::string(member.name()));
-        status.counts.add(member.judgement());
+        status.matrix.addMember(std::string(member.name()));
+        status.counts.add(member.nodeVerdict());
         status.members.append(member);
     }
-    status.opinions.settle();
+    status.matrix.computeSummaries();
     status.headline.healthy = true;
     return status;
 }
 
-inline observe::Concluded concluded(diagnosis::ClusterStatus status) {
+inline observe::StatusUpdated statusUpdate(diagnosis::ClusterStatus status) {
     return {std::make_shared<const diagnosis::ClusterStatus>(std::move(status))};
 }
 /// The same with these findings, whoever the members are.
-inline observe::Concluded concluded(std::vector<diagnosis::Finding> findings) {
-    diagnosis::ClusterStatus status = aStatus({});
+inline observe::StatusUpdated statusUpdate(std::vector<diagnosis::Finding> findings) {
+    diagnosis::ClusterStatus status = makeStatus({});
     status.at = base::Instant(std::chrono::seconds(3));
     status.findings = std::move(findings);
-    return concluded(std::move(status));
+    return statusUpdate(std::move(status));
 }
 
 }  // namespace swimscope::headless

@@ -23,22 +23,22 @@ using nlohmann::json;
 using namespace std::chrono_literals;
 
 /// A real member, alone on a loopback port.
-class Alone {
+class SingleNode {
 public:
-    explicit Alone(const std::string& label = {}, std::vector<base::Bytes> keys = {}) {
+    explicit SingleNode(const std::string& label = {}, std::vector<base::Bytes> keys = {}) {
         session::LiveSettings settings;
-        settings.contact = session::ContactLevel::Join;
+        settings.mode = session::AccessMode::Join;
         settings.name = "alone";
         settings.bind = test::anyPort();
         settings.timing = swim::Timing::Local;
         settings.label = label;
         settings.keys = std::move(keys);
         m_session = *session::startLive(std::move(settings), [] {});
-        observe::Batch batch;
+        observe::EventBatch batch;
         while (address.empty()) {
             m_session->take(batch);
-            for (const observe::Report& report : batch.reports) {
-                if (const auto* started = std::get_if<observe::Started>(&report.event)) {
+            for (const observe::EventRecord& report : batch.records) {
+                if (const auto* started = std::get_if<observe::SessionStarted>(&report.event)) {
                     address = started->address.toString();
                 }
             }
@@ -52,12 +52,12 @@ private:
 };
 
 /// What a run printed; files hold any amount.
-struct Ran {
+struct PollOutput {
     int code = -1;
     std::string output;
     std::string errors;
 
-    std::vector<json> of(const std::string& event) const {
+    std::vector<json> eventsNamed(const std::string& event) const {
         std::vector<json> all;
         std::istringstream in(output);
         for (std::string line; std::getline(in, line);) {
@@ -80,111 +80,115 @@ std::string readFile(std::FILE* file) {
     return text;
 }
 
-WatchOptions watching(WatchVerb verb, const std::string& address) {
-    WatchOptions options;
-    options.verb = verb;
+PollProgramOptions makeOptions(PollSubcommand subcommand, const std::string& address) {
+    PollProgramOptions options;
+    options.subcommand = subcommand;
     options.json = true;
     options.settings.seeds = {address};
     options.settings.bind = test::anyPort();
-    options.settings.begins = false;
+    options.settings.autoStart = false;
     return options;
 }
 
-Ran run(const WatchOptions& options, int signals = -1) {
+PollOutput run(const PollProgramOptions& options, int signals = -1) {
     std::FILE* output = std::tmpfile();
     std::FILE* errors = std::tmpfile();
-    Ran ran;
-    ran.code = runWatch(options, {-1, fileno(output), fileno(errors), signals});
-    ran.output = readFile(output);
-    ran.errors = readFile(errors);
-    return ran;
+    PollOutput result;
+    result.code = runPoll(options, {-1, fileno(output), fileno(errors), signals});
+    result.output = readFile(output);
+    result.errors = readFile(errors);
+    return result;
 }
 
-TEST(WatchProgram, PeeksOnceAndEnds) {
-    Alone member;
-    const Ran ran = run(watching(WatchVerb::Peek, member.address));
-    EXPECT_EQ(ran.code, 0) << ran.errors;
-    ASSERT_EQ(ran.of("member").size(), 1u);
-    EXPECT_EQ(ran.of("member").front()["observer"], "alone");
-    EXPECT_EQ(ran.of("cost").front()["peeks"], 1);
+TEST(PollProgram, FetchesOnceAndExits) {
+    SingleNode member;
+    const PollOutput result = run(makeOptions(PollSubcommand::Fetch, member.address));
+    EXPECT_EQ(result.code, 0) << result.errors;
+    ASSERT_EQ(result.eventsNamed("member").size(), 1u);
+    EXPECT_EQ(result.eventsNamed("member").front()["observer"], "alone");
+    EXPECT_EQ(result.eventsNamed("cost").front()["peeks"], 1);
 }
 
-TEST(WatchProgram, GoesOnWithTheKeyThatOpensTheDoor) {
-    const base::Bytes wrong(16, 1);
+TEST(PollProgram, SwitchesToAcceptedKey) {
+    const base::Bytes wrongKey(16, 1);
     const base::Bytes right(16, 2);
-    Alone member({}, {right});
-    for (const WatchVerb verb : {WatchVerb::Peek, WatchVerb::Sweep}) {
-        WatchOptions options = watching(verb, member.address);
-        options.settings.keys = {wrong, right};
-        const Ran ran = run(options);
-        EXPECT_EQ(ran.code, 0) << ran.errors;
-        EXPECT_EQ(ran.of("answer").size(), 1u);
-        const std::size_t said = ran.errors.find("We go on with that key");
-        EXPECT_NE(said, std::string::npos) << ran.errors;
-        EXPECT_EQ(ran.errors.find("only the second", said), std::string::npos) << ran.errors;
+    SingleNode member({}, {right});
+    for (const PollSubcommand subcommand : {PollSubcommand::Fetch, PollSubcommand::Poll}) {
+        PollProgramOptions options = makeOptions(subcommand, member.address);
+        options.settings.keys = {wrongKey, right};
+        const PollOutput result = run(options);
+        EXPECT_EQ(result.code, 0) << result.errors;
+        EXPECT_EQ(result.eventsNamed("answer").size(), 1u);
+        const std::size_t position = result.errors.find("We go on with that key");
+        EXPECT_NE(position, std::string::npos) << result.errors;
+        EXPECT_EQ(result.errors.find("only the second", position), std::string::npos)
+            << result.errors;
     }
 }
 
-TEST(WatchProgram, SaysWhyNobodyAnswers) {
+TEST(PollProgram, DiagnosesUnreachableAddress) {
     const std::string address = test::closedAddress(2);
-    for (const WatchVerb verb :
-         {WatchVerb::Peek, WatchVerb::Sweep, WatchVerb::Links, WatchVerb::Tap, WatchVerb::Doctor}) {
-        WatchOptions options = watching(verb, address);
-        const Ran ran = run(options);
-        EXPECT_EQ(ran.code, 3) << static_cast<int>(verb);
-        ASSERT_EQ(ran.of("diagnosis").size(), 1u) << static_cast<int>(verb);
-        EXPECT_EQ(ran.of("diagnosis").front()["verdict"], "nothing-listens");
-        EXPECT_EQ(ran.errors.find("Nothing listens") != std::string::npos,
-                  verb != WatchVerb::Doctor);
+    for (const PollSubcommand subcommand :
+         {PollSubcommand::Fetch, PollSubcommand::Poll, PollSubcommand::Connectivity,
+          PollSubcommand::SampleGossip, PollSubcommand::Doctor}) {
+        PollProgramOptions options = makeOptions(subcommand, address);
+        const PollOutput result = run(options);
+        EXPECT_EQ(result.code, 3) << static_cast<int>(subcommand);
+        ASSERT_EQ(result.eventsNamed("diagnosis").size(), 1u) << static_cast<int>(subcommand);
+        EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "nothing-listens");
+        EXPECT_EQ(result.errors.find("Nothing listens") != std::string::npos,
+                  subcommand != PollSubcommand::Doctor);
     }
 }
 
-TEST(WatchProgram, SweepsForPeople) {
-    Alone member;
-    WatchOptions options = watching(WatchVerb::Sweep, member.address);
+TEST(PollProgram, PrintsTextTable) {
+    SingleNode member;
+    PollProgramOptions options = makeOptions(PollSubcommand::Poll, member.address);
     options.json = false;
-    const Ran ran = run(options);
-    EXPECT_EQ(ran.code, 0) << ran.errors;
-    EXPECT_NE(ran.output.find("1/1"), std::string::npos) << ran.output;
+    const PollOutput result = run(options);
+    EXPECT_EQ(result.code, 0) << result.errors;
+    EXPECT_NE(result.output.find("1/1"), std::string::npos) << result.output;
 }
 
-TEST(WatchProgram, WatchesUntilItsTimeIsOver) {
-    Alone member;
-    for (const WatchVerb verb : {WatchVerb::Peek, WatchVerb::Sweep}) {
-        WatchOptions options = watching(verb, member.address);
-        options.every = 10ms;
-        options.lasts = 1s;
-        options.settings.tuneWatch = [](watch::Options& paced) { paced.minInterval = 10ms; };
-        const Ran ran = run(options);
-        EXPECT_EQ(ran.code, 0) << ran.errors;
-        EXPECT_GE(ran.of("answer").size(), 2u);
+TEST(PollProgram, RepeatsUntilTimeLimit) {
+    SingleNode member;
+    for (const PollSubcommand subcommand : {PollSubcommand::Fetch, PollSubcommand::Poll}) {
+        PollProgramOptions options = makeOptions(subcommand, member.address);
+        options.interval = 10ms;
+        options.duration = 1s;
+        options.settings.tunePoller = [](watch::PollerOptions& poller) {
+            poller.minInterval = 10ms;
+        };
+        const PollOutput result = run(options);
+        EXPECT_EQ(result.code, 0) << result.errors;
+        EXPECT_GE(result.eventsNamed("answer").size(), 2u);
     }
 }
 
-TEST(WatchProgram, ASignalEndsATap) {
-    Alone member;
+TEST(PollProgram, SignalStopsGossipSampling) {
+    SingleNode member;
     WakeUp signals;
-    WatchOptions options = watching(WatchVerb::Tap, member.address);
-    options.lasts = 5min;
-    std::thread later([&] { signals.wake(); });
-    const Ran ran = run(options, signals.fd);
-    later.join();
-    EXPECT_FALSE(ran.of("cost").empty());
+    PollProgramOptions options = makeOptions(PollSubcommand::SampleGossip, member.address);
+    options.duration = 5min;
+    std::thread signaler([&] { signals.wake(); });
+    const PollOutput result = run(options, signals.fd);
+    signaler.join();
+    EXPECT_FALSE(result.eventsNamed("cost").empty());
 }
 
-TEST(WatchProgram, TheDoctorFindsAHealthyContactHealthy) {
-    Alone member;
-    const Ran ran = run(watching(WatchVerb::Doctor, member.address));
-    EXPECT_EQ(ran.code, 0) << ran.errors;
-    EXPECT_EQ(ran.of("diagnosis").front()["verdict"], "healthy");
-    EXPECT_EQ(ran.of("diagnosis").front()["pingsUs"], "yes");
+TEST(PollProgram, DoctorReportsHealthyEndpoint) {
+    SingleNode member;
+    const PollOutput result = run(makeOptions(PollSubcommand::Doctor, member.address));
+    EXPECT_EQ(result.code, 0) << result.errors;
+    EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "healthy");
+    EXPECT_EQ(result.eventsNamed("diagnosis").front()["pingsUs"], "yes");
 }
 
-TEST(WatchProgram, AMissingLabelIsNamed) {
-    Alone member("blue");
-    const Ran ran = run(watching(WatchVerb::Peek, member.address));
-    EXPECT_EQ(ran.code, 3);
-    EXPECT_NE(ran.errors.find("label"), std::string::npos) << ran.errors;
+TEST(PollProgram, DiagnosesMissingLabel) {
+    SingleNode member("blue");
+    const PollOutput result = run(makeOptions(PollSubcommand::Fetch, member.address));
+    EXPECT_EQ(result.code, 3);
+    EXPECT_NE(result.errors.find("label"), std::string::npos) << result.errors;
 }
 
 }  // namespace

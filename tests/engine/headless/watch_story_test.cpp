@@ -9,156 +9,167 @@ namespace {
 
 using namespace std::chrono_literals;
 
-WatchOptions asked(WatchVerb verb, bool asJson, bool again) {
-    WatchOptions options;
-    options.verb = verb;
+PollProgramOptions printerOptions(PollSubcommand subcommand, bool asJson, bool repeats) {
+    PollProgramOptions options;
+    options.subcommand = subcommand;
     options.json = asJson;
-    if (again) {
-        options.every = 1s;
+    if (repeats) {
+        options.interval = 1s;
     }
     return options;
 }
 
-observe::Report answered(watch::Belief belief) {
-    return reportAt(2s, watch::Event(watch::Answered{seenBy("a", belief)}));
+observe::EventRecord viewRecord(watch::ReportedState state) {
+    return recordAt(2s, watch::PollerEvent(watch::FetchSucceeded{makeView("a", state)}));
 }
 
-observe::Report found(std::vector<diagnosis::Finding> findings) {
-    return reportAt(3s, concluded(std::move(findings)));
+observe::EventRecord findingsRecord(std::vector<diagnosis::Finding> findings) {
+    return recordAt(3s, statusUpdate(std::move(findings)));
 }
 
 /// Everybody agrees about a, who lives, and about b.
-observe::Report judged(diagnosis::Verdict verdict) {
-    return reportAt(
-        3s,
-        concluded(aStatus({aMember("a", {diagnosis::Verdict::Alive}), aMember("b", {verdict})})));
+observe::EventRecord verdictRecord(diagnosis::Verdict verdict) {
+    return recordAt(3s, statusUpdate(makeStatus({makeMember("a", {diagnosis::Verdict::Alive}),
+                                                 makeMember("b", {verdict})})));
 }
 
-std::string roundOf(WatchStory& story) {
-    return story.roundOver({}, base::Instant(3s));
+std::string endRound(PollPrinter& printer) {
+    return printer.finishRound({}, base::Instant(3s));
 }
 
-TEST(WatchStory, ATableWaitsForTheEndOfItsRound) {
-    WatchStory story(asked(WatchVerb::Peek, false, false));
-    EXPECT_EQ(story.hear(answered(watch::Belief::Alive)), "");
-    EXPECT_EQ(story.hear(found({aFinding()})), "");
-    const std::string text = roundOf(story);
+TEST(PollPrinter, PrintsTableAtEndOfRound) {
+    PollPrinter printer(printerOptions(PollSubcommand::Fetch, false, false));
+    EXPECT_EQ(printer.handle(viewRecord(watch::ReportedState::Alive)), "");
+    EXPECT_EQ(printer.handle(findingsRecord({makeFinding()})), "");
+    const std::string text = endRound(printer);
     EXPECT_NE(text.find("lists 2 members"), std::string::npos);
     EXPECT_NE(text.find("Two islands."), std::string::npos);
-    EXPECT_FALSE(story.healthy());
+    EXPECT_FALSE(printer.isHealthy());
 }
 
-TEST(WatchStory, PeopleDoNotReadTheSameTwice) {
-    WatchStory story(asked(WatchVerb::Sweep, false, true));
-    story.hear(judged(diagnosis::Verdict::Alive));
-    EXPECT_NE(roundOf(story), "");
-    story.hear(judged(diagnosis::Verdict::Alive));
-    EXPECT_EQ(roundOf(story), "");
-    story.hear(judged(diagnosis::Verdict::Dead));
-    EXPECT_NE(roundOf(story).find("1 alive, 1 dead"), std::string::npos);
+TEST(PollPrinter, OmitsUnchangedText) {
+    PollPrinter printer(printerOptions(PollSubcommand::Poll, false, true));
+    printer.handle(verdictRecord(diagnosis::Verdict::Alive));
+    EXPECT_NE(endRound(printer), "");
+    printer.handle(verdictRecord(diagnosis::Verdict::Alive));
+    EXPECT_EQ(endRound(printer), "");
+    printer.handle(verdictRecord(diagnosis::Verdict::Dead));
+    EXPECT_NE(endRound(printer).find("1 alive, 1 dead"), std::string::npos);
 }
 
-TEST(WatchStory, TheClustersHeadlineIsTheFirstLine) {
-    diagnosis::ClusterStatus status = aStatus({aMember("a", {diagnosis::Verdict::Alive})});
+TEST(PollPrinter, HeadlineIsFirstLine) {
+    diagnosis::ClusterStatus status = makeStatus({makeMember("a", {diagnosis::Verdict::Alive})});
     status.headline.text = base::verbatim("All is well.");
-    WatchStory story(asked(WatchVerb::Sweep, false, false));
-    story.hear(reportAt(2s, concluded(std::move(status))));
-    EXPECT_EQ(roundOf(story).rfind("All is well.\n\n1 member: 1 alive\n", 0), 0u);
+    PollPrinter printer(printerOptions(PollSubcommand::Poll, false, false));
+    printer.handle(recordAt(2s, statusUpdate(std::move(status))));
+    EXPECT_EQ(endRound(printer).rfind("All is well.\n\n1 member: 1 alive\n", 0), 0u);
 }
 
-TEST(WatchStory, ScriptsGetEveryAnswerAndFindingsAsTheyComeAndGo) {
-    WatchStory story(asked(WatchVerb::Sweep, true, true));
-    EXPECT_NE(story.hear(answered(watch::Belief::Alive)).find("\"member\""), std::string::npos);
-    EXPECT_NE(story.hear(answered(watch::Belief::Alive)).find("\"member\""), std::string::npos);
-    EXPECT_NE(story.hear(found({aFinding()})).find("\"finding\""), std::string::npos);
-    EXPECT_EQ(story.hear(found({aFinding()})), "");
-    EXPECT_EQ(roundOf(story), "");
-    EXPECT_NE(story.hear(found({})).find("\"findingOver\""), std::string::npos);
-    EXPECT_TRUE(story.healthy());
-    story.hear(judged(diagnosis::Verdict::Dead));
-    EXPECT_NE(roundOf(story).find("\"verdict\":\"dead\""), std::string::npos);
+TEST(PollPrinter, JsonStreamsViewsAndFindings) {
+    PollPrinter printer(printerOptions(PollSubcommand::Poll, true, true));
+    EXPECT_NE(printer.handle(viewRecord(watch::ReportedState::Alive)).find("\"member\""),
+              std::string::npos);
+    EXPECT_NE(printer.handle(viewRecord(watch::ReportedState::Alive)).find("\"member\""),
+              std::string::npos);
+    EXPECT_NE(printer.handle(findingsRecord({makeFinding()})).find("\"finding\""),
+              std::string::npos);
+    EXPECT_EQ(printer.handle(findingsRecord({makeFinding()})), "");
+    EXPECT_EQ(endRound(printer), "");
+    EXPECT_NE(printer.handle(findingsRecord({})).find("\"findingOver\""), std::string::npos);
+    EXPECT_TRUE(printer.isHealthy());
+    printer.handle(verdictRecord(diagnosis::Verdict::Dead));
+    EXPECT_NE(endRound(printer).find("\"verdict\":\"dead\""), std::string::npos);
 }
 
-TEST(WatchStory, EvidenceThatIsCountedAnewIsNoNews) {
-    WatchStory story(asked(WatchVerb::Tap, true, true));
-    diagnosis::Finding finding = aFinding();
-    EXPECT_NE(story.hear(found({finding})), "");
+TEST(PollPrinter, ChangedEvidenceDoesNotRepeatFinding) {
+    PollPrinter printer(printerOptions(PollSubcommand::SampleGossip, true, true));
+    diagnosis::Finding finding = makeFinding();
+    EXPECT_NE(printer.handle(findingsRecord({finding})), "");
     finding.evidence = {base::verbatim("16 pings were lost")};
-    EXPECT_EQ(story.hear(found({finding})), "");
+    EXPECT_EQ(printer.handle(findingsRecord({finding})), "");
     finding.nodes.push_back("c");
-    EXPECT_NE(story.hear(found({finding})).find("16 pings"), std::string::npos);
+    EXPECT_NE(printer.handle(findingsRecord({finding})).find("16 pings"), std::string::npos);
 }
 
-TEST(WatchStory, WhatHappenedIsToldWhileSomethingGoesOn) {
+TEST(PollPrinter, PrintsChangesOnlyWhenStreaming) {
     diagnosis::Change change;
     change.kind = diagnosis::Change::Kind::Died;
     change.node = "b";
-    WatchStory watching(asked(WatchVerb::Sweep, true, true));
-    EXPECT_NE(watching.hear(reportAt(3s, change)).find("\"died\""), std::string::npos);
-    WatchStory once(asked(WatchVerb::Sweep, true, false));
-    EXPECT_EQ(once.hear(reportAt(3s, change)), "");
+    PollPrinter streaming(printerOptions(PollSubcommand::Poll, true, true));
+    EXPECT_NE(streaming.handle(recordAt(3s, change)).find("\"died\""), std::string::npos);
+    PollPrinter once(printerOptions(PollSubcommand::Poll, true, false));
+    EXPECT_EQ(once.handle(recordAt(3s, change)), "");
 }
 
-TEST(WatchStory, WhatWasNotMeasuredIsNotHealthy) {
-    WatchStory peek(asked(WatchVerb::Peek, false, false));
-    peek.hear(found({}));
-    roundOf(peek);
-    EXPECT_TRUE(peek.healthy());
-    peek.hear(reportAt(1s, watch::Event(watch::Unanswered{{}, "b", base::verbatim("refused")})));
-    roundOf(peek);
-    EXPECT_FALSE(peek.healthy());
-    WatchStory sweep(asked(WatchVerb::Sweep, false, false));
-    sweep.hear(found({}));
-    sweep.hear(reportAt(1s, watch::Event(watch::Unanswered{{}, "", base::verbatim("refused")})));
-    EXPECT_NE(roundOf(sweep).find("refused"), std::string::npos);
-    EXPECT_FALSE(sweep.healthy());
-    WatchStory links(asked(WatchVerb::Links, false, false));
-    links.hear(found({}));
-    links.hear(
-        reportAt(1s, watch::Event(watch::LinkProbed{
+TEST(PollPrinter, IncompleteMeasurementIsNotHealthy) {
+    PollPrinter fetch(printerOptions(PollSubcommand::Fetch, false, false));
+    fetch.handle(findingsRecord({}));
+    endRound(fetch);
+    EXPECT_TRUE(fetch.isHealthy());
+    fetch.handle(
+        recordAt(1s, watch::PollerEvent(watch::FetchFailed{{}, "b", base::verbatim("refused")})));
+    endRound(fetch);
+    EXPECT_FALSE(fetch.isHealthy());
+    PollPrinter poll(printerOptions(PollSubcommand::Poll, false, false));
+    poll.handle(findingsRecord({}));
+    poll.handle(
+        recordAt(1s, watch::PollerEvent(watch::FetchFailed{{}, "", base::verbatim("refused")})));
+    EXPECT_NE(endRound(poll).find("refused"), std::string::npos);
+    EXPECT_FALSE(poll.isHealthy());
+    PollPrinter links(printerOptions(PollSubcommand::Connectivity, false, false));
+    links.handle(findingsRecord({}));
+    links.handle(
+        recordAt(1s, watch::PollerEvent(watch::LinkProbed{
                          "a", "b", watch::LinkProbed::Verdict::HelperUnresponsive, {}, {}, {}})));
-    roundOf(links);
-    EXPECT_FALSE(links.healthy());
+    endRound(links);
+    EXPECT_FALSE(links.isHealthy());
 }
 
-TEST(WatchStory, OnceMeansFindingsAtTheEnd) {
-    WatchStory story(asked(WatchVerb::Sweep, true, false));
-    EXPECT_EQ(story.hear(found({aFinding(diagnosis::Severity::Info)})), "");
-    EXPECT_NE(roundOf(story).find("\"finding\""), std::string::npos);
-    EXPECT_TRUE(story.healthy());
+TEST(PollPrinter, OneShotPrintsFindingsAtEnd) {
+    PollPrinter printer(printerOptions(PollSubcommand::Poll, true, false));
+    EXPECT_EQ(printer.handle(findingsRecord({makeFinding(diagnosis::Severity::Info)})), "");
+    EXPECT_NE(endRound(printer).find("\"finding\""), std::string::npos);
+    EXPECT_TRUE(printer.isHealthy());
 }
 
-TEST(WatchStory, ASecondLookServesTheFindingsAlone) {
-    WatchStory story(asked(WatchVerb::Sweep, true, false));
-    EXPECT_NE(story.hear(answered(watch::Belief::Alive)).find("\"member\""), std::string::npos);
-    EXPECT_FALSE(story.undecidedUntil());
-    diagnosis::ClusterStatus open = aStatus({});
+TEST(PollPrinter, RecheckPrintsOnlyFindings) {
+    PollPrinter printer(printerOptions(PollSubcommand::Poll, true, false));
+    EXPECT_NE(printer.handle(viewRecord(watch::ReportedState::Alive)).find("\"member\""),
+              std::string::npos);
+    EXPECT_FALSE(printer.undecidedUntil());
+    diagnosis::ClusterStatus open = makeStatus({});
     open.undecidedUntil = base::Instant(5s);
-    story.hear(reportAt(3s, concluded(std::move(open))));
-    EXPECT_EQ(story.undecidedUntil(), base::Instant(5s));
-    story.lookAgain();
-    EXPECT_EQ(story.hear(answered(watch::Belief::Alive)), "");
-    story.hear(found({aFinding()}));
-    EXPECT_NE(roundOf(story).find("\"finding\""), std::string::npos);
+    printer.handle(recordAt(3s, statusUpdate(std::move(open))));
+    EXPECT_EQ(printer.undecidedUntil(), base::Instant(5s));
+    printer.beginRecheck();
+    EXPECT_EQ(printer.handle(viewRecord(watch::ReportedState::Alive)), "");
+    printer.handle(findingsRecord({makeFinding()}));
+    EXPECT_NE(endRound(printer).find("\"finding\""), std::string::npos);
 }
 
-TEST(WatchStory, TheTapIsAStreamAndEndsWithItsCost) {
-    WatchStory story(asked(WatchVerb::Tap, false, false));
-    EXPECT_EQ(story.hear(reportAt(1s, watch::Event(watch::Pinged{"a", {}, 1ms, {}}))), "");
+TEST(PollPrinter, GossipSamplingStreamsAndEndsWithTraffic) {
+    PollPrinter printer(printerOptions(PollSubcommand::SampleGossip, false, false));
+    EXPECT_EQ(
+        printer.handle(recordAt(1s, watch::PollerEvent(watch::PingCompleted{"a", {}, 1ms, {}}))),
+        "");
     EXPECT_NE(
-        story.hear(reportAt(1s, watch::Event(watch::Pinged{"a", {}, {}, {}}))).find("no answer"),
+        printer.handle(recordAt(1s, watch::PollerEvent(watch::PingCompleted{"a", {}, {}, {}})))
+            .find("no answer"),
         std::string::npos);
-    EXPECT_NE(story.hear(found({aFinding()})).find("Two islands."), std::string::npos);
-    EXPECT_NE(story.hear(found({})).find("over: Two islands."), std::string::npos);
-    EXPECT_NE(story.over({}).find("cost"), std::string::npos);
+    EXPECT_NE(printer.handle(findingsRecord({makeFinding()})).find("Two islands."),
+              std::string::npos);
+    EXPECT_NE(printer.handle(findingsRecord({})).find("over: Two islands."), std::string::npos);
+    EXPECT_NE(printer.finish({}).find("cost"), std::string::npos);
 }
 
-TEST(WatchStory, WhoeverIsSilentIsNamed) {
-    WatchStory story(asked(WatchVerb::Links, false, false));
-    story.hear(reportAt(1s, watch::Event(watch::Unanswered{{}, "b", base::verbatim("refused")})));
-    story.hear(reportAt(1s, watch::Event(watch::LinkProbed{
-                                "a", "b", watch::LinkProbed::Verdict::DoesNot, {}, {}, {}})));
-    const std::string text = roundOf(story);
+TEST(PollPrinter, ListsUnresponsiveNodes) {
+    PollPrinter printer(printerOptions(PollSubcommand::Connectivity, false, false));
+    printer.handle(
+        recordAt(1s, watch::PollerEvent(watch::FetchFailed{{}, "b", base::verbatim("refused")})));
+    printer.handle(
+        recordAt(1s, watch::PollerEvent(watch::LinkProbed{
+                         "a", "b", watch::LinkProbed::Verdict::Unreachable, {}, {}, {}})));
+    const std::string text = endRound(printer);
     EXPECT_NE(text.find("a -> b"), std::string::npos);
     EXPECT_NE(text.find("b: refused"), std::string::npos);
 }

@@ -22,7 +22,7 @@ struct TextPipe {
     }
 };
 
-TEST(WriteText, ASlowReaderOfANonBlockingPipeGetsAll) {
+TEST(WriteText, WritesEverythingToSlowNonBlockingPipe) {
     TextPipe pipe;
     ::fcntl(pipe.ends[1], F_SETFL, O_NONBLOCK);
     const std::string text(1 << 20, 'x');
@@ -42,7 +42,7 @@ TEST(WriteText, ASlowReaderOfANonBlockingPipeGetsAll) {
     EXPECT_EQ(read, text);
 }
 
-TEST(WriteText, AReaderThatIsGoneEndsIt) {
+TEST(WriteText, StopsWhenReaderIsGone) {
     std::signal(SIGPIPE, SIG_IGN);
     TextPipe pipe;
     ::close(std::exchange(pipe.ends[0], -1));
@@ -50,15 +50,15 @@ TEST(WriteText, AReaderThatIsGoneEndsIt) {
     EXPECT_EQ(errno, EPIPE);
 }
 
-TEST(WriteText, AFullDiskIsToldAndIsNoSuccess) {
+TEST(WriteText, ReportsFullDisk) {
     TextPipe pipe;
     const int full = ::open("/dev/full", O_WRONLY);
     ASSERT_GE(full, 0);
     EXPECT_EQ(exitCodeAfter(writeText(full, "lost"), pipe.ends[1], 0), 1);
     ::close(full);
-    char said[256];
-    const ssize_t size = ::read(pipe.ends[0], said, sizeof said);
-    EXPECT_NE(std::string(said, static_cast<std::size_t>(size)).find("cannot be written"),
+    char output[256];
+    const ssize_t size = ::read(pipe.ends[0], output, sizeof output);
+    EXPECT_NE(std::string(output, static_cast<std::size_t>(size)).find("cannot be written"),
               std::string::npos);
 }
 

@@ -8,7 +8,7 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Wakes once a second, and hears nothing.
-struct Ticker final : Machine {
+struct Ticker final : StateMachine {
     void datagram(base::Instant, const base::Endpoint&, base::BytesView) override {}
     void datagramFailed(base::Instant, const base::Endpoint&, const NetworkError&) override {}
     void streamOpened(base::Instant, ExchangeId) override {}
@@ -17,7 +17,7 @@ struct Ticker final : Machine {
     void streamEnded(base::Instant, ExchangeId) override {}
     void streamFailed(base::Instant, ExchangeId, const NetworkError&) override {}
     void resolved(base::Instant, ResolveId, std::span<const base::Endpoint>,
-                  const base::Words&) override {}
+                  const base::LocalizedText&) override {}
     void expire(base::Instant now) override {
         due = now + 1s;
         ++ticks;
@@ -29,14 +29,14 @@ struct Ticker final : Machine {
     int ticks = 0;
 };
 
-TEST(MemoryNetwork, AnyCeilingMayBeGivenAndTheOwnerNeedNotListen) {
+TEST(MemoryNetwork, AcceptsMaxTimeoutAndEmptyCallback) {
     MemoryNetwork network(1);
     Ticker ticker;
     network.attach({base::IpAddress::v4(10, 0, 0, 1), 7946}, ticker, {});
     EXPECT_TRUE(network.runUntil([&] { return ticker.ticks == 10; }, base::Duration::max()));
 }
 
-TEST(MemoryNetwork, ItsTimeNeverGoesBack) {
+TEST(MemoryNetwork, TimeIsMonotonic) {
     MemoryNetwork network(1);
     for (const base::Duration duration : {base::Duration::min(), base::Duration(-1s),
                                           base::Duration::max(), base::Duration::max()}) {

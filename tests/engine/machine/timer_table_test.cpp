@@ -11,7 +11,7 @@ base::Instant at(base::Duration time) {
     return base::Instant(time);
 }
 
-TEST(TimerTable, GivesTimersInTheOrderOfTheirTimes) {
+TEST(TimerTable, FiresInDeadlineOrder) {
     TimerTable<int> timers;
     timers.set(1, at(30ms));
     timers.set(2, at(10ms));
@@ -24,14 +24,14 @@ TEST(TimerTable, GivesTimersInTheOrderOfTheirTimes) {
     EXPECT_EQ(timers.next(), std::nullopt);
 }
 
-TEST(TimerTable, NeverGivesATimerEarly) {
+TEST(TimerTable, NeverFiresEarly) {
     TimerTable<int> timers;
     timers.set(1, at(30ms));
     EXPECT_EQ(timers.takeDue(at(29ms)), std::nullopt);
     EXPECT_TRUE(timers.contains(1));
 }
 
-TEST(TimerTable, TimersOfOneInstantComeInTheOrderTheyWereSet) {
+TEST(TimerTable, EqualDeadlinesFireInInsertionOrder) {
     TimerTable<int> timers;
     for (const int key : {7, 3, 9, 1}) {
         timers.set(key, at(5ms));
@@ -41,7 +41,7 @@ TEST(TimerTable, TimersOfOneInstantComeInTheOrderTheyWereSet) {
     }
 }
 
-TEST(TimerTable, SettingAgainReplaces) {
+TEST(TimerTable, SetReplacesExistingTimer) {
     TimerTable<int> timers;
     timers.set(1, at(5ms));
     timers.set(1, at(50ms));
@@ -49,7 +49,7 @@ TEST(TimerTable, SettingAgainReplaces) {
     EXPECT_EQ(timers.next(), at(50ms));
 }
 
-TEST(TimerTable, CancellingForgetsAndMayBeRepeated) {
+TEST(TimerTable, CancelIsIdempotent) {
     TimerTable<int> timers;
     timers.set(1, at(5ms));
     timers.cancel(1);

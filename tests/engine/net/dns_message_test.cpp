@@ -22,12 +22,12 @@ base::Bytes answer() {
         "c00c 001c 0001 0000003c 0010 00000000000000000000000000000001");
 }
 
-TEST(DnsMessage, AsksForEverythingAboutAName) {
+TEST(DnsMessage, EncodesAnyQuery) {
     EXPECT_EQ(base::toHex(*encodeQuery(7, "ab.c.")),
               base::toHex(hex("0007 0100 0001 0000 0000 0000 0261620163 00 00ff 0001")));
 }
 
-TEST(DnsMessage, RefusesNamesThatDnsCannotCarry) {
+TEST(DnsMessage, RejectsInvalidNames) {
     EXPECT_FALSE(encodeQuery(1, ""));
     EXPECT_FALSE(encodeQuery(1, "a..b"));
     EXPECT_FALSE(encodeQuery(1, ".a"));
@@ -36,7 +36,7 @@ TEST(DnsMessage, RefusesNamesThatDnsCannotCarry) {
     EXPECT_TRUE(encodeQuery(1, std::string(63, 'x') + ".a"));
 }
 
-TEST(DnsMessage, ReadsBothKindsOfAddressesAndNothingElse) {
+TEST(DnsMessage, DecodesOnlyAddressRecords) {
     const auto found = decodeAnswer(answer(), 7);
     ASSERT_TRUE(found);
     ASSERT_EQ(found->addresses.size(), 2u);
@@ -53,7 +53,7 @@ base::Bytes service(const char* length, const char* host) {
                    .c_str());
 }
 
-TEST(DnsMessage, ReadsWhereAServiceIs) {
+TEST(DnsMessage, HandlesSrvQueryAndResponse) {
     EXPECT_EQ(base::toHex(*encodeQuery(7, "_g.b")),
               base::toHex(hex("0007 0100 0001 0000 0000 0000 025f67 0162 00 0021 0001")));
     for (const auto& message : {service("000b", "0161 0162 00"), service("000a", "0161 c00f")}) {
@@ -65,20 +65,20 @@ TEST(DnsMessage, ReadsWhereAServiceIs) {
     }
 }
 
-TEST(DnsMessage, ANameThatLeadsInCirclesEnds) {
+TEST(DnsMessage, TerminatesOnPointerLoop) {
     // The pointer leads to the label before it.
     const auto found = decodeAnswer(service("000a", "0161 c028"), 7);
     ASSERT_TRUE(found);
     EXPECT_LE(found->services.at(0).host.size(), 300u);
 }
 
-TEST(DnsMessage, RefusesAnAnswerToAnotherQuestionAndAFailure) {
+TEST(DnsMessage, RejectsMismatchedOrFailedResponse) {
     EXPECT_FALSE(decodeAnswer(answer(), 8));
     EXPECT_FALSE(decodeAnswer(hex("0007 8183 0000 0000 0000 0000"), 7));
     EXPECT_FALSE(decodeAnswer(hex("0007 0100 0000 0000 0000 0000"), 7));
 }
 
-TEST(DnsMessage, RefusesEveryTruncation) {
+TEST(DnsMessage, RejectsTruncatedResponse) {
     const base::Bytes whole = answer();
     for (std::size_t size = 0; size < whole.size(); ++size) {
         EXPECT_FALSE(decodeAnswer(base::BytesView(whole).first(size), 7)) << size;

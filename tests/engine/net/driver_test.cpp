@@ -10,7 +10,7 @@ namespace {
 using machine::ExchangeId;
 
 /// Answers datagrams and streams with what it was sent, and remembers what it saw.
-struct EchoMachine final : machine::Machine {
+struct EchoMachine final : machine::StateMachine {
     void datagram(base::Instant, const base::Endpoint& from, base::BytesView bytes) override {
         lastDatagram = std::string(base::asText(bytes));
         lastFrom = from;
@@ -20,7 +20,7 @@ struct EchoMachine final : machine::Machine {
     }
     void datagramFailed(base::Instant, const base::Endpoint&,
                         const machine::NetworkError& error) override {
-        failure = error.why;
+        failure = error.reason;
     }
     void streamOpened(base::Instant, ExchangeId) override { ++opened; }
     void streamAccepted(base::Instant, ExchangeId, const base::Endpoint&) override { ++accepted; }
@@ -35,10 +35,10 @@ struct EchoMachine final : machine::Machine {
         actions.push_back(machine::CloseStream{id});
     }
     void streamFailed(base::Instant, ExchangeId, const machine::NetworkError& error) override {
-        streamFailure = error.why;
+        streamFailure = error.reason;
     }
     void resolved(base::Instant, machine::ResolveId, std::span<const base::Endpoint> found,
-                  const base::Words&) override {
+                  const base::LocalizedText&) override {
         addresses.assign(found.begin(), found.end());
     }
     void expire(base::Instant now) override {
@@ -77,7 +77,7 @@ struct Host {
                                           [this](base::Instant) { ++drained; });
         driver->start();
     }
-    void ask(machine::Action action) {
+    void perform(machine::Action action) {
         machine.actions.push_back(std::move(action));
         driver->flush();
     }
@@ -88,21 +88,21 @@ struct Host {
     std::unique_ptr<Driver> driver;
 };
 
-struct Driving : testing::Test {
+struct DriverTest : testing::Test {
     Loop loop;
 };
 
-TEST_F(Driving, CarriesADatagramThereAndBack) {
+TEST_F(DriverTest, EchoesPacket) {
     Host a(loop);
     Host b(loop);
     b.machine.echoes = true;
-    a.ask(machine::SendDatagram{b.address, base::toBytes("ping")});
+    a.perform(machine::SendDatagram{b.address, base::toBytes("ping")});
     ASSERT_TRUE(runUntil(loop, [&] { return a.machine.lastDatagram == "ping"; }));
     EXPECT_GT(a.drained, 0);
     EXPECT_GT(b.drained, 0);
 }
 
-TEST_F(Driving, TheOwnerNeedNotListen) {
+TEST_F(DriverTest, AcceptsEmptyDrainCallback) {
     Host a(loop);
     EchoMachine machine;
     Driver driver(loop, *Sockets::bind(loop, kAnyLoopbackPort), machine, {});
@@ -112,30 +112,30 @@ TEST_F(Driving, TheOwnerNeedNotListen) {
     EXPECT_TRUE(runUntil(loop, [&] { return a.machine.lastDatagram == "ping"; }));
 }
 
-TEST_F(Driving, CarriesAStreamThereAndBackAndIsIdleAfterIt) {
+TEST_F(DriverTest, EchoesStreamAndBecomesIdle) {
     Host a(loop);
     Host b(loop);
     b.machine.echoes = true;
-    a.ask(machine::OpenStream{{1}, b.address, std::chrono::seconds(60)});
-    a.ask(machine::SendOnStream{{1}, base::toBytes("over TCP")});
+    a.perform(machine::OpenStream{{1}, b.address, std::chrono::seconds(60)});
+    a.perform(machine::SendOnStream{{1}, base::toBytes("over TCP")});
     ASSERT_TRUE(runUntil(loop, [&] { return a.machine.streamed == "over TCP"; }));
     EXPECT_EQ(a.machine.opened, 1);
     EXPECT_EQ(b.machine.accepted, 1);
-    EXPECT_FALSE(a.driver->idle());
-    a.ask(machine::CloseStream{{1}});
-    EXPECT_TRUE(runUntil(loop, [&] { return a.driver->idle() && b.driver->idle(); }));
+    EXPECT_FALSE(a.driver->isIdle());
+    a.perform(machine::CloseStream{{1}});
+    EXPECT_TRUE(runUntil(loop, [&] { return a.driver->isIdle() && b.driver->isIdle(); }));
     EXPECT_TRUE(b.machine.ended);
 }
 
-TEST_F(Driving, TellsTheMachineWhatCouldNotBeSentOrDialled) {
+TEST_F(DriverTest, ReportsSendAndDialFailures) {
     Host a(loop);
-    a.ask(machine::SendDatagram{{*base::IpAddress::parse("::1"), 9}, base::toBytes("x")});
+    a.perform(machine::SendDatagram{{*base::IpAddress::parse("::1"), 9}, base::toBytes("x")});
     EXPECT_FALSE(a.machine.failure.empty());
-    a.ask(machine::OpenStream{{1}, {base::IpAddress(), 9}, std::chrono::seconds(60)});
+    a.perform(machine::OpenStream{{1}, {base::IpAddress(), 9}, std::chrono::seconds(60)});
     EXPECT_TRUE(runUntil(loop, [&] { return !a.machine.streamFailure.empty(); }));
 }
 
-TEST_F(Driving, ExpiresTheMachineAtItsDeadlineAndOnlyThen) {
+TEST_F(DriverTest, FiresTimerAtLatestDeadline) {
     Host a(loop);
     a.machine.due = loop.now() + std::chrono::hours(1);
     a.driver->flush();
@@ -145,27 +145,27 @@ TEST_F(Driving, ExpiresTheMachineAtItsDeadlineAndOnlyThen) {
     EXPECT_FALSE(a.machine.due);
 }
 
-TEST_F(Driving, AnswersTheMachinesQuestionsForAddresses) {
+TEST_F(DriverTest, ResolvesAddresses) {
     Host a(loop);
-    a.ask(machine::Resolve{{1}, "127.0.0.5", 99});
+    a.perform(machine::Resolve{{1}, "127.0.0.5", 99});
     ASSERT_TRUE(runUntil(loop, [&] { return !a.machine.addresses.empty(); }));
     EXPECT_EQ(a.machine.addresses[0].toString(), "127.0.0.5:99");
 }
 
-TEST_F(Driving, LeavesNothingBehindWhenDestroyed) {
+TEST_F(DriverTest, DestructionCancelsPendingWork) {
     Host b(loop);
     {
         Host a(loop);
         a.machine.due = loop.now() + std::chrono::milliseconds(1);
-        a.ask(machine::OpenStream{{1}, b.address, std::chrono::seconds(60)});
-        a.ask(machine::Resolve{{1}, "localhost", 99});
+        a.perform(machine::OpenStream{{1}, b.address, std::chrono::seconds(60)});
+        a.perform(machine::Resolve{{1}, "localhost", 99});
     }
     bool later = false;
     loop.after(std::chrono::milliseconds(50), [&] { later = true; });
     EXPECT_TRUE(runUntil(loop, [&] { return later; }));
 }
 
-TEST_F(Driving, BindsTcpAndUdpOnTheSamePortAndSaysWhenItIsTaken) {
+TEST_F(DriverTest, ReportsAddressInUse) {
     Host a(loop);
     EXPECT_NE(a.address.port, 0);
     const auto second = Sockets::bind(loop, a.address);
@@ -173,19 +173,19 @@ TEST_F(Driving, BindsTcpAndUdpOnTheSamePortAndSaysWhenItIsTaken) {
     EXPECT_EQ(second.error(), a.address.toString() + " is in use by another program");
 }
 
-TEST_F(Driving, SeveralAddressesAreOneNode) {
+TEST_F(DriverTest, ServesMultipleAddresses) {
     const base::Endpoint both[] = {{base::IpAddress::v4(127, 0, 0, 1), 0},
                                    {*base::IpAddress::parse("::1"), 0}};
     auto sockets = Sockets::bind(loop, both);
     ASSERT_TRUE(sockets) << sockets.error();
-    const auto locals = (*sockets)->locals();
+    const auto locals = (*sockets)->localAddresses();
     EchoMachine machine;
     Driver driver(loop, *std::move(sockets), machine, [](base::Instant) {});
     driver.start();
     Host v4(loop);
     Host v6(loop, {*base::IpAddress::parse("::1"), 0});
-    v4.ask(machine::OpenStream{{1}, locals[0], std::chrono::seconds(60)});
-    v6.ask(machine::OpenStream{{1}, locals[1], std::chrono::seconds(60)});
+    v4.perform(machine::OpenStream{{1}, locals[0], std::chrono::seconds(60)});
+    v6.perform(machine::OpenStream{{1}, locals[1], std::chrono::seconds(60)});
     ASSERT_TRUE(runUntil(loop, [&] { return machine.accepted == 2; }));
     // What leaves takes the first socket that reaches its address, from the bound port.
     v4.machine.echoes = true;
@@ -200,20 +200,20 @@ TEST_F(Driving, SeveralAddressesAreOneNode) {
     EXPECT_EQ(v4.machine.lastFrom, locals[0]);
 }
 
-TEST_F(Driving, SaysWhenAnAddressIsNotOurs) {
+TEST_F(DriverTest, ReportsNonLocalAddress) {
     const auto foreign = Sockets::bind(loop, {base::IpAddress::v4(192, 0, 2, 1), 0});
     ASSERT_FALSE(foreign);
     EXPECT_EQ(foreign.error(), "192.0.2.1 is not an address of this computer");
     EXPECT_FALSE(Sockets::bind(loop, {base::IpAddress(), 0}));
 }
 
-TEST_F(Driving, ARestartMayUseTheSamePortAtOnce) {
+TEST_F(DriverTest, RebindsSamePortImmediately) {
     base::Endpoint address;
     {
         Host a(loop);
         Host b(loop);
         address = b.address;
-        a.ask(machine::OpenStream{{1}, b.address, std::chrono::seconds(60)});
+        a.perform(machine::OpenStream{{1}, b.address, std::chrono::seconds(60)});
         ASSERT_TRUE(runUntil(loop, [&] { return b.machine.accepted == 1; }));
     }
     Host again(loop, address);

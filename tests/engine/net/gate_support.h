@@ -10,34 +10,34 @@
 namespace swimscope::net {
 
 /// Writes down every input as one word and asks for what a test puts into `actions`.
-struct DiaryMachine final : machine::Machine {
+struct RecordingMachine final : machine::StateMachine {
     void datagram(base::Instant, const base::Endpoint&, base::BytesView bytes) override {
-        note("datagram " + std::string(base::asText(bytes)));
+        record("datagram " + std::string(base::asText(bytes)));
     }
     void datagramFailed(base::Instant, const base::Endpoint&,
                         const machine::NetworkError& error) override {
-        note("unsent " + error.why);
+        record("unsent " + error.reason);
     }
-    void streamOpened(base::Instant, machine::ExchangeId) override { note("opened"); }
+    void streamOpened(base::Instant, machine::ExchangeId) override { record("opened"); }
     void streamAccepted(base::Instant, machine::ExchangeId, const base::Endpoint&) override {
-        note("accepted");
+        record("accepted");
     }
     void streamData(base::Instant, machine::ExchangeId, base::BytesView bytes) override {
-        note("data " + std::string(base::asText(bytes)));
+        record("data " + std::string(base::asText(bytes)));
     }
-    void streamEnded(base::Instant, machine::ExchangeId) override { note("ended"); }
+    void streamEnded(base::Instant, machine::ExchangeId) override { record("ended"); }
     void streamFailed(base::Instant, machine::ExchangeId,
                       const machine::NetworkError& error) override {
-        note("failed " + error.why);
+        record("failed " + error.reason);
     }
     void resolved(base::Instant, machine::ResolveId, std::span<const base::Endpoint>,
-                  const base::Words&) override {
-        note("resolved");
+                  const base::LocalizedText&) override {
+        record("resolved");
     }
     void expire(base::Instant now) override {
         if (due && now >= *due) {
             due.reset();
-            note("expired");
+            record("expired");
         }
     }
     std::optional<base::Instant> deadline() const override { return due; }
@@ -45,42 +45,45 @@ struct DiaryMachine final : machine::Machine {
         out.clear();
         std::swap(out, actions);
     }
-    void note(std::string word) { diary.push_back(std::move(word)); }
+    void record(std::string entry) { inputs.push_back(std::move(entry)); }
 
-    std::vector<std::string> diary;
+    std::vector<std::string> inputs;
     std::vector<machine::Action> actions;
     std::optional<base::Instant> due;
 };
 
 /// Does to everything what the test says.
-struct ObedientGate final : TrafficGate {
-    Passage leaving(base::Instant, const base::Endpoint&, base::BytesView) override {
-        return passage;
+struct FakeGate final : TrafficGate {
+    PacketDecision filterOutgoing(base::Instant, const base::Endpoint&, base::BytesView) override {
+        return decision;
     }
-    Passage arriving(base::Instant, const base::Endpoint&, base::BytesView) override {
-        return passage;
+    PacketDecision filterIncoming(base::Instant, const base::Endpoint&, base::BytesView) override {
+        return decision;
     }
-    StreamParty party(const base::Endpoint&, bool dialled) override { return dialled ? 1 : 2; }
-    std::optional<base::Duration> piece(base::Instant, StreamParty, bool, std::size_t) override {
-        return pieceDelay;
+    StreamPeerId identifyPeer(const base::Endpoint&, bool dialed) override {
+        return dialed ? 1 : 2;
     }
-    base::Duration lateness() override { return late; }
+    std::optional<base::Duration> segmentDelay(base::Instant, StreamPeerId, bool,
+                                               std::size_t) override {
+        return streamDelay;
+    }
+    base::Duration inputDelay() override { return processingDelay; }
 
-    Passage passage;
-    std::optional<base::Duration> pieceDelay = base::Duration{};
-    base::Duration late{};
+    PacketDecision decision;
+    std::optional<base::Duration> streamDelay = base::Duration{};
+    base::Duration processingDelay{};
 };
 
 /// A machine behind a gate, in a time that the test moves.
-struct GatedPair {
+struct GateFixture {
     base::Instant now{std::chrono::hours(1)};
-    DiaryMachine inner;
-    ObedientGate gate;
+    RecordingMachine inner;
+    FakeGate gate;
     GatedMachine machine{inner, gate};
     /// Everything that got to the sockets, as one word each.
     std::vector<std::string> sockets;
 
-    void ask(machine::Action action) {
+    void perform(machine::Action action) {
         machine.setNow(now);
         inner.actions.push_back(std::move(action));
         drain();
@@ -94,7 +97,7 @@ struct GatedPair {
         drain();
     }
     /// Moves on, calling expire() exactly when it is wanted.
-    void pass(base::Duration duration) {
+    void advance(base::Duration duration) {
         const base::Instant end = now + duration;
         for (int turns = 0; turns < 10'000; ++turns) {
             const auto due = machine.deadline();
@@ -111,10 +114,10 @@ struct GatedPair {
         std::vector<machine::Action> actions;
         machine.takeActions(actions);
         for (const machine::Action& action : actions) {
-            sockets.push_back(word(action));
+            sockets.push_back(describe(action));
         }
     }
-    static std::string word(const machine::Action& action) {
+    static std::string describe(const machine::Action& action) {
         if (const auto* datagram = std::get_if<machine::SendDatagram>(&action)) {
             return "send " + std::string(base::asText(datagram->bytes));
         }
@@ -130,6 +133,6 @@ struct GatedPair {
     const base::Endpoint peer{base::IpAddress::v4(127, 0, 0, 1), 7946};
 };
 
-using Words = std::vector<std::string>;
+using Log = std::vector<std::string>;
 
 }  // namespace swimscope::net

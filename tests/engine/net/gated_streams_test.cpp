@@ -10,127 +10,127 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr machine::ExchangeId kDialled{1};
-constexpr machine::ExchangeId kTaken{2};
+constexpr machine::ExchangeId kOutbound{1};
+constexpr machine::ExchangeId kInbound{2};
 
-class GatedStreamsTest : public testing::Test, protected GatedPair {
+class GatedStreamsTest : public testing::Test, protected GateFixture {
 protected:
     void dial(base::Duration timeout = std::chrono::seconds(10)) {
-        ask(machine::OpenStream{kDialled, peer, timeout});
+        perform(machine::OpenStream{kOutbound, peer, timeout});
     }
     void write(machine::ExchangeId id, const std::string& text) {
-        ask(machine::SendOnStream{id, base::toBytes(text)});
+        perform(machine::SendOnStream{id, base::toBytes(text)});
     }
-    void close(machine::ExchangeId id) { ask(machine::CloseStream{id}); }
+    void close(machine::ExchangeId id) { perform(machine::CloseStream{id}); }
     void opened() {
-        machine.streamOpened(now, kDialled);
+        machine.streamOpened(now, kOutbound);
         drain();
     }
     void accepted() {
-        machine.streamAccepted(now, kTaken, peer);
+        machine.streamAccepted(now, kInbound, peer);
         drain();
     }
 };
 
-TEST_F(GatedStreamsTest, AnOpenGateLetsAConversationPass) {
+TEST_F(GatedStreamsTest, OpenGatePassesExchange) {
     dial();
     opened();
-    write(kDialled, "hello");
-    data(kDialled, "answer");
-    close(kDialled);
-    EXPECT_EQ(sockets, (Words{"dial", "write hello", "close"}));
-    EXPECT_EQ(inner.diary, (Words{"opened", "data answer"}));
+    write(kOutbound, "hello");
+    data(kOutbound, "answer");
+    close(kOutbound);
+    EXPECT_EQ(sockets, (Log{"dial", "write hello", "close"}));
+    EXPECT_EQ(inner.inputs, (Log{"opened", "data answer"}));
     EXPECT_FALSE(machine.deadline());
 }
 
-TEST_F(GatedStreamsTest, ASlowLinkDelaysEveryPieceAndKeepsTheirOrder) {
-    gate.pieceDelay = milliseconds(50);
+TEST_F(GatedStreamsTest, DelaysSegmentsInOrder) {
+    gate.streamDelay = milliseconds(50);
     dial();
-    write(kDialled, "one");
-    gate.pieceDelay = milliseconds(5);
-    write(kDialled, "two");
-    close(kDialled);
-    pass(milliseconds(49));
+    write(kOutbound, "one");
+    gate.streamDelay = milliseconds(5);
+    write(kOutbound, "two");
+    close(kOutbound);
+    advance(milliseconds(49));
     EXPECT_TRUE(sockets.empty());
-    pass(milliseconds(1));
-    EXPECT_EQ(sockets, (Words{"dial", "write one", "write two", "close"}));
+    advance(milliseconds(1));
+    EXPECT_EQ(sockets, (Log{"dial", "write one", "write two", "close"}));
 }
 
-TEST_F(GatedStreamsTest, DiallingThroughACutFailsAtItsTimeout) {
-    gate.pieceDelay.reset();
+TEST_F(GatedStreamsTest, DialTimesOutOnBlockedLink) {
+    gate.streamDelay.reset();
     dial(milliseconds(900));
-    pass(milliseconds(899));
-    EXPECT_TRUE(inner.diary.empty());
-    pass(milliseconds(1));
-    EXPECT_EQ(inner.diary, Words{"failed the connection was not answered in time"});
+    advance(milliseconds(899));
+    EXPECT_TRUE(inner.inputs.empty());
+    advance(milliseconds(1));
+    EXPECT_EQ(inner.inputs, Log{"failed the connection was not answered in time"});
     EXPECT_TRUE(sockets.empty());
     EXPECT_FALSE(machine.deadline());
 }
 
-TEST_F(GatedStreamsTest, WhatACutHeldBackPassesWhenItIsMended) {
+TEST_F(GatedStreamsTest, DeliversBlockedDataAfterRestore) {
     accepted();
-    gate.pieceDelay.reset();
-    data(kTaken, "question");
-    write(kTaken, "answer");
-    pass(milliseconds(1000));
-    EXPECT_EQ(inner.diary, Words{"accepted"});
-    gate.pieceDelay = base::Duration{};
-    pass(kGateRetry);
-    EXPECT_EQ(inner.diary, (Words{"accepted", "data question"}));
-    EXPECT_EQ(sockets, Words{"write answer"});
+    gate.streamDelay.reset();
+    data(kInbound, "question");
+    write(kInbound, "answer");
+    advance(milliseconds(1000));
+    EXPECT_EQ(inner.inputs, Log{"accepted"});
+    gate.streamDelay = base::Duration{};
+    advance(kGateRetry);
+    EXPECT_EQ(inner.inputs, (Log{"accepted", "data question"}));
+    EXPECT_EQ(sockets, Log{"write answer"});
 }
 
-TEST_F(GatedStreamsTest, AStreamGivenUpWhileCutIsClosedWithoutWhatItHeld) {
+TEST_F(GatedStreamsTest, CloseDiscardsBlockedData) {
     dial();
     opened();
-    gate.pieceDelay.reset();
-    write(kDialled, "lost");
-    close(kDialled);
-    EXPECT_EQ(sockets, (Words{"dial", "close"}));
+    gate.streamDelay.reset();
+    write(kOutbound, "lost");
+    close(kOutbound);
+    EXPECT_EQ(sockets, (Log{"dial", "close"}));
     EXPECT_FALSE(machine.deadline());
 }
 
-TEST_F(GatedStreamsTest, AStreamGivenUpBeforeItWasDialledNeverWas) {
-    gate.pieceDelay.reset();
+TEST_F(GatedStreamsTest, CloseCancelsBlockedDial) {
+    gate.streamDelay.reset();
     dial();
-    close(kDialled);
-    gate.pieceDelay = base::Duration{};
-    pass(milliseconds(20'000));
+    close(kOutbound);
+    gate.streamDelay = base::Duration{};
+    advance(milliseconds(20'000));
     EXPECT_TRUE(sockets.empty());
-    EXPECT_TRUE(inner.diary.empty());
+    EXPECT_TRUE(inner.inputs.empty());
 }
 
-TEST_F(GatedStreamsTest, AClosedStreamHearsNothingMore) {
+TEST_F(GatedStreamsTest, ClosedStreamGetsNoInput) {
     accepted();
-    gate.pieceDelay = milliseconds(50);
-    data(kTaken, "late");
-    close(kTaken);
-    pass(milliseconds(100));
-    EXPECT_EQ(inner.diary, Words{"accepted"});
-    EXPECT_EQ(sockets, Words{"close"});
+    gate.streamDelay = milliseconds(50);
+    data(kInbound, "late");
+    close(kInbound);
+    advance(milliseconds(100));
+    EXPECT_EQ(inner.inputs, Log{"accepted"});
+    EXPECT_EQ(sockets, Log{"close"});
 }
 
-TEST_F(GatedStreamsTest, WhatArrivedBeforeAConnectionBrokeIsHandedOnFirst) {
+TEST_F(GatedStreamsTest, DeliversDataBeforeFailure) {
     accepted();
-    gate.pieceDelay = milliseconds(50);
-    data(kTaken, "last words");
-    machine.streamFailed(now, kTaken, {machine::Failure::Reset, base::verbatim("reset")});
-    pass(milliseconds(100));
-    EXPECT_EQ(inner.diary, (Words{"accepted", "data last words", "failed reset"}));
+    gate.streamDelay = milliseconds(50);
+    data(kInbound, "last words");
+    machine.streamFailed(now, kInbound, {machine::Failure::Reset, base::verbatim("reset")});
+    advance(milliseconds(100));
+    EXPECT_EQ(inner.inputs, (Log{"accepted", "data last words", "failed reset"}));
     EXPECT_FALSE(machine.deadline());
 }
 
-TEST_F(GatedStreamsTest, AStreamThatNobodyReadsIsBrokenOff) {
+TEST_F(GatedStreamsTest, ResetsStreamOnOverflow) {
     accepted();
     machine.setPaused(now, true);
     const std::string large(1u << 20, 'x');
-    for (std::size_t bytes = 0; bytes <= kMaxHeldStreamBytes + large.size();
+    for (std::size_t bytes = 0; bytes <= kMaxBufferedStreamBytes + large.size();
          bytes += large.size()) {
-        data(kTaken, large);
+        data(kInbound, large);
     }
-    EXPECT_EQ(sockets, Words{"close"});
+    EXPECT_EQ(sockets, Log{"close"});
     machine.setPaused(now, false);
-    EXPECT_EQ(inner.diary.back(), "failed the program does not read");
+    EXPECT_EQ(inner.inputs.back(), "failed the program does not read");
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 namespace swimscope::net {
 namespace {
 
-TEST(Loop, RunsWhatOtherThreadsPostUntilItIsStopped) {
+TEST(Loop, RunsPostedWorkUntilStopped) {
     Loop loop;
     int done = 0;
     std::thread poster([&] {
@@ -22,7 +22,7 @@ TEST(Loop, RunsWhatOtherThreadsPostUntilItIsStopped) {
     EXPECT_EQ(done, 100);
 }
 
-TEST(Loop, CallsDelayedWorkInTheOrderOfItsTimes) {
+TEST(Loop, RunsDelayedWorkInOrder) {
     Loop loop;
     std::vector<int> order;
     loop.after(std::chrono::milliseconds(30), [&] {
@@ -34,7 +34,7 @@ TEST(Loop, CallsDelayedWorkInTheOrderOfItsTimes) {
     EXPECT_EQ(order, (std::vector<int>{1, 2}));
 }
 
-TEST(Loop, WorkThatBlocksRunsElsewhereAndComesBack) {
+TEST(Loop, OffloadsWorkAndPostsResult) {
     Loop loop;
     const auto here = std::this_thread::get_id();
     std::thread::id there;
@@ -51,7 +51,7 @@ TEST(Loop, WorkThatBlocksRunsElsewhereAndComesBack) {
     EXPECT_EQ(back, here);
 }
 
-TEST(Loop, ItsClockNeverGoesBack) {
+TEST(Loop, ClockIsMonotonic) {
     Loop loop;
     const base::Instant first = loop.now();
     EXPECT_GE(loop.now(), first);

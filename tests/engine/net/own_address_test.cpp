@@ -5,12 +5,12 @@
 namespace swimscope::net {
 namespace {
 
-TEST(OwnAddress, IsThatByWhichPacketsLeave) {
+TEST(LocalAddress, ReturnsSourceAddressOfRoute) {
     const base::IpAddress here = base::IpAddress::v4(127, 0, 0, 1);
-    EXPECT_EQ(sourceTowards(here), here);
-    EXPECT_EQ(sourceTowards(base::IpAddress::parse("::1").value()),
+    EXPECT_EQ(sourceAddressFor(here), here);
+    EXPECT_EQ(sourceAddressFor(base::IpAddress::parse("::1").value()),
               base::IpAddress::parse("::1").value());
-    EXPECT_FALSE(sourceTowards({}));
+    EXPECT_FALSE(sourceAddressFor({}));
 }
 
 }  // namespace

@@ -10,7 +10,7 @@
 namespace swimscope::net {
 namespace {
 
-TEST(PortHolder, KeepsAPortThatNobodyListensOnUntilItGoes) {
+TEST(PortHolder, ReservesPortUntilDestroyed) {
     Loop loop;
     auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);
@@ -24,7 +24,7 @@ TEST(PortHolder, KeepsAPortThatNobodyListensOnUntilItGoes) {
     EXPECT_TRUE(Sockets::bind(loop, at));
 }
 
-TEST(PortHolder, OfAPortThatOthersHaveHoldsNothing) {
+TEST(PortHolder, IgnoresPortInUse) {
     Loop loop;
     const auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);

@@ -40,7 +40,7 @@ public:
     bool empty = false;
     /// Two instances of a service instead, both at "localhost".
     bool service = false;
-    std::string asked;
+    std::string lastQuery;
 
 private:
     void serve() {
@@ -52,7 +52,7 @@ private:
             });
     }
     void answer() {
-        asked = std::string(m_query.begin(), m_query.end());
+        lastQuery = std::string(m_query.begin(), m_query.end());
         base::Bytes reply;
         ASSERT_TRUE(base::fromHex(empty     ? "0000 8180 0000 0000 0000 0000"
                                   : service ? "0000 8180 0000 0002 0000 0000"
@@ -78,13 +78,14 @@ private:
     base::Bytes m_query;
 };
 
-struct Resolving : testing::Test {
-    void ask(Resolver& resolver, const std::string& host) {
-        resolver.resolve(host, 7946, [this](std::vector<base::Endpoint> found, base::Words reason) {
-            addresses = std::move(found);
-            why = std::move(reason);
-            answered = true;
-        });
+struct ResolverTest : testing::Test {
+    void resolve(Resolver& resolver, const std::string& host) {
+        resolver.resolve(host, 7946,
+                         [this](std::vector<base::Endpoint> found, base::LocalizedText reason) {
+                             addresses = std::move(found);
+                             errorText = std::move(reason);
+                             answered = true;
+                         });
         EXPECT_FALSE(answered) << "the answer never comes from inside resolve()";
         ASSERT_TRUE(runUntil(loop, [this] { return answered; }));
     }
@@ -92,87 +93,87 @@ struct Resolving : testing::Test {
     Loop loop;
     Resolver withoutDns{loop, [] { return std::nullopt; }};
     std::vector<base::Endpoint> addresses;
-    base::Words why;
+    base::LocalizedText errorText;
     bool answered = false;
 };
 
-TEST_F(Resolving, TakesLiteralsAsTheyAre) {
-    ask(withoutDns, "127.0.0.9");
+TEST_F(ResolverTest, ReturnsIpLiteralDirectly) {
+    resolve(withoutDns, "127.0.0.9");
     ASSERT_EQ(addresses.size(), 1u);
     EXPECT_EQ(addresses[0].toString(), "127.0.0.9:7946");
 }
 
-TEST_F(Resolving, NormalizesAnIpv4MappedLiteral) {
-    ask(withoutDns, "::ffff:127.0.0.9");
+TEST_F(ResolverTest, NormalizesMappedLiteral) {
+    resolve(withoutDns, "::ffff:127.0.0.9");
     ASSERT_EQ(addresses.size(), 1u);
     EXPECT_EQ(addresses[0].ip, base::IpAddress::v4(127, 0, 0, 9));
 }
 
-TEST_F(Resolving, AsksTheSystemForNamesWithoutADot) {
-    ask(withoutDns, "localhost");
-    ASSERT_FALSE(addresses.empty()) << why;
+TEST_F(ResolverTest, UsesSystemForNamesWithoutDot) {
+    resolve(withoutDns, "localhost");
+    ASSERT_FALSE(addresses.empty()) << errorText;
     EXPECT_TRUE(addresses[0].ip.isLoopback());
     EXPECT_EQ(addresses[0].port, 7946);
 }
 
-TEST_F(Resolving, SaysWhichNameCouldNotBeFound) {
-    ask(withoutDns, "");
+TEST_F(ResolverTest, ErrorNamesUnresolvedHost) {
+    resolve(withoutDns, "");
     EXPECT_TRUE(addresses.empty());
     answered = false;
-    ask(withoutDns, "no such host");
+    resolve(withoutDns, "no such host");
     EXPECT_TRUE(addresses.empty());
-    EXPECT_NE(why.find("no such host"), std::string::npos) << why;
+    EXPECT_NE(errorText.find("no such host"), std::string::npos) << errorText;
 }
 
-TEST_F(Resolving, AsksTheDnsServerAboutNamesWithADotAndTakesAllAddresses) {
+TEST_F(ResolverTest, QueriesDnsForDottedNames) {
     FakeDns dns(loop);
     Resolver resolver(loop, [&] { return dns.at(); });
-    ask(resolver, "seeds.example");
-    ASSERT_EQ(addresses.size(), 2u) << why;
+    resolve(resolver, "seeds.example");
+    ASSERT_EQ(addresses.size(), 2u) << errorText;
     EXPECT_EQ(addresses[0].toString(), "10.0.0.1:7946");
     EXPECT_EQ(addresses[1].toString(), "[::1]:7946");
-    EXPECT_NE(dns.asked.find("\x05seeds\x07"
-                             "example"),
+    EXPECT_NE(dns.lastQuery.find("\x05seeds\x07"
+                                 "example"),
               std::string::npos);
 }
 
-TEST_F(Resolving, TakesHostsAndPortsOfAService) {
+TEST_F(ResolverTest, ResolvesSrvTargets) {
     FakeDns dns(loop);
     dns.service = true;
     Resolver resolver(loop, [&] { return dns.at(); });
-    ask(resolver, "_gossip._tcp.example");
+    resolve(resolver, "_gossip._tcp.example");
     const auto has = [this](std::uint16_t port) {
         return std::any_of(addresses.begin(), addresses.end(), [port](const base::Endpoint& at) {
             return at.port == port && at.ip.isLoopback();
         });
     };
-    EXPECT_TRUE(has(1) && has(2)) << why;
+    EXPECT_TRUE(has(1) && has(2)) << errorText;
 }
 
-TEST_F(Resolving, FallsBackToTheSystemWhenTheServerKnowsNothing) {
+TEST_F(ResolverTest, FallsBackOnEmptyResponse) {
     FakeDns dns(loop);
     dns.empty = true;
     Resolver resolver(loop, [&] { return dns.at(); });
-    ask(resolver, "127.1.");
-    EXPECT_FALSE(dns.asked.empty());
+    resolve(resolver, "127.1.");
+    EXPECT_FALSE(dns.lastQuery.empty());
 }
 
-TEST_F(Resolving, FallsBackToTheSystemWhenTheServerIsSilentOrAbsent) {
+TEST_F(ResolverTest, FallsBackIfServerIsUnreachable) {
     FakeDns dns(loop);
     dns.silent = true;
     Resolver resolver(loop, [&] { return dns.at(); });
-    ask(resolver, "no such.host");
-    EXPECT_NE(why.find("no such.host"), std::string::npos) << why;
+    resolve(resolver, "no such.host");
+    EXPECT_NE(errorText.find("no such.host"), std::string::npos) << errorText;
     answered = false;
-    Resolver nobody(loop, [] { return base::Endpoint{base::IpAddress::v4(127, 0, 0, 1), 1}; });
-    ask(nobody, "no such.host");
+    Resolver unreachable(loop, [] { return base::Endpoint{base::IpAddress::v4(127, 0, 0, 1), 1}; });
+    resolve(unreachable, "no such.host");
     EXPECT_TRUE(addresses.empty());
 }
 
-TEST_F(Resolving, NeverAnswersAfterItsEnd) {
+TEST_F(ResolverTest, NoCallbackAfterDestruction) {
     {
-        Resolver brief(loop, [] { return std::nullopt; });
-        brief.resolve("localhost", 1, [this](auto, auto) { answered = true; });
+        Resolver shortLived(loop, [] { return std::nullopt; });
+        shortLived.resolve("localhost", 1, [this](auto, auto) { answered = true; });
     }
     bool later = false;
     loop.after(std::chrono::milliseconds(50), [&] { later = true; });
@@ -180,7 +181,7 @@ TEST_F(Resolving, NeverAnswersAfterItsEnd) {
     EXPECT_FALSE(answered);
 }
 
-TEST(NameServer, IsReadFromTheGivenFile) {
+TEST(NameServer, ReadsGivenFile) {
     const std::string path = testing::TempDir() + "resolv.conf-" + std::to_string(getpid());
     std::ofstream(path) << "nameserver 10.0.0.7\n";
     EXPECT_EQ(nameServerFrom(path)()->toString(), "10.0.0.7:53");
@@ -189,19 +190,19 @@ TEST(NameServer, IsReadFromTheGivenFile) {
 }
 
 /// Looks up nothing until it is told to: a server that does not answer.
-class DeadServer {
+class BlockingLookup {
 public:
-    ~DeadServer() { answer(); }
+    ~BlockingLookup() { unblock(); }
     Resolver::Lookup lookup() {
         return [gate = m_gate](const std::string& host) {
             if (host == "slow") {
                 gate.wait();
             }
-            return LookupAnswer{{base::IpAddress::v4(10, 0, 0, 1)}, {}};
+            return LookupResult{{base::IpAddress::v4(10, 0, 0, 1)}, {}};
         };
     }
-    void answer() {
-        if (!std::exchange(m_answered, true)) {
+    void unblock() {
+        if (!std::exchange(m_unblocked, true)) {
             m_promise.set_value();
         }
     }
@@ -209,11 +210,11 @@ public:
 private:
     std::promise<void> m_promise;
     std::shared_future<void> m_gate = m_promise.get_future().share();
-    bool m_answered = false;
+    bool m_unblocked = false;
 };
 
-TEST(SlowLookup, HoldsUpNoOtherName) {
-    DeadServer server;
+TEST(SlowLookup, DoesNotBlockOtherLookups) {
+    BlockingLookup server;
     Loop loop;
     Resolver resolver(
         loop, [] { return std::nullopt; }, server.lookup());
@@ -223,12 +224,12 @@ TEST(SlowLookup, HoldsUpNoOtherName) {
     resolver.resolve("quick", 1, [&](auto addresses, auto) { quick = addresses.size() == 1; });
     ASSERT_TRUE(runUntil(loop, [&] { return quick; }));
     EXPECT_FALSE(slow);
-    server.answer();
+    server.unblock();
     EXPECT_TRUE(runUntil(loop, [&] { return slow; }));
 }
 
-TEST(SlowLookup, HoldsUpNoEnd) {
-    DeadServer server;
+TEST(SlowLookup, DoesNotBlockDestruction) {
+    BlockingLookup server;
     bool answered = false;
     {
         Loop loop;
@@ -239,12 +240,12 @@ TEST(SlowLookup, HoldsUpNoEnd) {
         }
     }
     // The destructors did not wait: the server answers only now, and nobody is there to hear it.
-    server.answer();
+    server.unblock();
     EXPECT_FALSE(answered);
 }
 
-TEST(SlowLookup, MoreNamesThanThreadsAreAllAnswered) {
-    DeadServer server;
+TEST(SlowLookup, QueuesLookupsBeyondThreadLimit) {
+    BlockingLookup server;
     Loop loop;
     Resolver resolver(
         loop, [] { return std::nullopt; }, server.lookup());
@@ -252,11 +253,11 @@ TEST(SlowLookup, MoreNamesThanThreadsAreAllAnswered) {
     for (std::size_t i = 0; i < 3 * kMaxLookups; ++i) {
         resolver.resolve("slow", 1, [&](auto, auto) { ++answers; });
     }
-    server.answer();
+    server.unblock();
     EXPECT_TRUE(runUntil(loop, [&] { return answers == 3 * kMaxLookups; }));
 }
 
-TEST(NameServer, IsTheFirstUsableLineOfTheConfiguration) {
+TEST(NameServer, UsesFirstValidEntry) {
     EXPECT_EQ(
         firstNameServer("# hi\nsearch x\nnameserver 10.0.0.2\nnameserver 10.0.0.3\n")->toString(),
         "10.0.0.2:53");

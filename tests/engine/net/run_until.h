@@ -23,6 +23,6 @@ bool runUntil(Loop& loop, Predicate done) {
     return true;
 }
 
-inline const base::Endpoint kAnyLoopbackPort{*base::IpAddress::parse(test::ownHost()), 0};
+inline const base::Endpoint kAnyLoopbackPort{*base::IpAddress::parse(test::loopbackHost()), 0};
 
 }  // namespace swimscope::net

@@ -9,11 +9,11 @@
 namespace swimscope::net {
 namespace {
 
-struct Binding : testing::Test {
+struct SocketsTest : testing::Test {
     Loop loop;
 };
 
-TEST_F(Binding, TakesTcpAndUdpOnTheSamePort) {
+TEST_F(SocketsTest, BindsTcpAndUdpToSamePort) {
     const auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);
     const BoundSocket& bound = (*sockets)->bound().front();
@@ -21,29 +21,29 @@ TEST_F(Binding, TakesTcpAndUdpOnTheSamePort) {
     EXPECT_EQ(bound.acceptor.local_endpoint().port(), bound.udp.local_endpoint().port());
 }
 
-TEST_F(Binding, SeveralAddressesShareThePortOfTheFirst) {
-    const base::Endpoint wanted[] = {{base::IpAddress::v4(127, 0, 0, 1), 0},
-                                     {base::IpAddress::v4(127, 0, 0, 9), 0},
-                                     {*base::IpAddress::parse("::1"), 0}};
-    const auto sockets = Sockets::bind(loop, wanted);
+TEST_F(SocketsTest, LaterAddressesShareFirstPort) {
+    const base::Endpoint addresses[] = {{base::IpAddress::v4(127, 0, 0, 1), 0},
+                                        {base::IpAddress::v4(127, 0, 0, 9), 0},
+                                        {*base::IpAddress::parse("::1"), 0}};
+    const auto sockets = Sockets::bind(loop, addresses);
     ASSERT_TRUE(sockets) << sockets.error();
-    const auto locals = (*sockets)->locals();
+    const auto locals = (*sockets)->localAddresses();
     ASSERT_EQ(locals.size(), 3u);
     EXPECT_EQ(locals[1].toString(), "127.0.0.9:" + std::to_string(locals[0].port));
     EXPECT_EQ(locals[2].toString(), "[::1]:" + std::to_string(locals[0].port));
 }
 
-TEST_F(Binding, OneThatFailsFailsAll) {
+TEST_F(SocketsTest, FailsIfAnyAddressFails) {
     const auto first = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(first);
-    const base::Endpoint wanted[] = {{base::IpAddress::v4(127, 0, 0, 9), 0}, (*first)->local()};
-    const auto second = Sockets::bind(loop, wanted);
+    const base::Endpoint addresses[] = {{base::IpAddress::v4(127, 0, 0, 9), 0}, (*first)->local()};
+    const auto second = Sockets::bind(loop, addresses);
     ASSERT_FALSE(second);
     EXPECT_EQ(second.error(), (*first)->local().toString() + " is in use by another program");
     EXPECT_FALSE(Sockets::bind(loop, std::span<const base::Endpoint>{}));
 }
 
-TEST_F(Binding, AsksForALargeReceiveBuffer) {
+TEST_F(SocketsTest, RequestsLargeReceiveBuffer) {
     const auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);
     EXPECT_GE((*sockets)->receiveBuffer(), kUdpKernelBufferMin);

@@ -5,18 +5,18 @@
 namespace swimscope::net {
 namespace {
 
-TEST(SystemLookup, FindsThisComputer) {
-    const LookupAnswer answer = systemLookup("localhost");
-    ASSERT_FALSE(answer.ips.empty()) << answer.why;
+TEST(SystemLookup, ResolvesLocalhost) {
+    const LookupResult answer = systemLookup("localhost");
+    ASSERT_FALSE(answer.ips.empty()) << answer.reason;
     for (const base::IpAddress& ip : answer.ips) {
         EXPECT_TRUE(ip.isLoopback()) << ip.toString();
     }
 }
 
-TEST(SystemLookup, SaysWhyThereIsNothing) {
-    const LookupAnswer answer = systemLookup("no such host");
+TEST(SystemLookup, ReportsFailureReason) {
+    const LookupResult answer = systemLookup("no such host");
     EXPECT_TRUE(answer.ips.empty());
-    EXPECT_NE(answer.why, "");
+    EXPECT_NE(answer.reason, "");
 }
 
 }  // namespace

@@ -14,36 +14,37 @@ std::error_code system(int number) {
     return {number, std::system_category()};
 }
 
-TEST(SystemWords, OperatorsMeetAreSentencesWithTheSystemsEnglish) {
+TEST(ErrorText, CommonErrorsAreTranslatable) {
     for (const int number : {ECONNREFUSED, ETIMEDOUT, ECONNRESET, EPIPE, EHOSTUNREACH, ENETUNREACH,
                              EACCES, EPERM, EMSGSIZE}) {
-        const base::Sentence said = systemWords(system(number));
-        EXPECT_TRUE(said.arguments().empty()) << said.english();
+        const base::Phrase text = describeError(system(number));
+        EXPECT_TRUE(text.arguments().empty()) << text.english();
         if (number != ETIMEDOUT) {
-            EXPECT_EQ(said.english(), system(number).message());
+            EXPECT_EQ(text.english(), system(number).message());
         }
     }
 }
 
-TEST(SystemWords, TheRestIsSaidAsTheSystemSaysIt) {
-    EXPECT_EQ(systemWords(system(EBADF)).english(), system(EBADF).message());
-    EXPECT_EQ(systemWords(system(EBADF)).arguments().size(), 1u);
+TEST(ErrorText, OtherErrorsUseSystemMessage) {
+    EXPECT_EQ(describeError(system(EBADF)).english(), system(EBADF).message());
+    EXPECT_EQ(describeError(system(EBADF)).arguments().size(), 1u);
 }
 
-TEST(SystemWords, SayWhatAFailureMeansForWhoeverWantedToSend) {
+TEST(ErrorText, ClassifiesFailures) {
     using machine::Failure;
-    const std::vector<std::pair<int, Failure>> meanings = {
+    const std::vector<std::pair<int, Failure>> cases = {
         {ECONNREFUSED, Failure::Refused},  {EHOSTUNREACH, Failure::Unreachable},
         {ENETUNREACH, Failure::NoNetwork}, {EPERM, Failure::Forbidden},
         {EACCES, Failure::Forbidden},      {ETIMEDOUT, Failure::TimedOut},
-        {ECONNRESET, Failure::Reset},      {EADDRNOTAVAIL, Failure::AddressGone},
+        {ECONNRESET, Failure::Reset},      {EADDRNOTAVAIL, Failure::AddressUnavailable},
         {EBADF, Failure::Other},
     };
-    for (const auto& [number, failure] : meanings) {
-        EXPECT_EQ(networkError(system(number)).how, failure) << system(number).message();
+    for (const auto& [number, failure] : cases) {
+        EXPECT_EQ(toNetworkError(system(number)).kind, failure) << system(number).message();
         const std::error_code fromSocket(number, asio::error::get_system_category());
-        EXPECT_EQ(networkError(fromSocket).how, failure) << "as sockets report it";
-        EXPECT_EQ(networkError(system(number)).why, base::Words(systemWords(system(number))));
+        EXPECT_EQ(toNetworkError(fromSocket).kind, failure) << "as sockets report it";
+        EXPECT_EQ(toNetworkError(system(number)).reason,
+                  base::LocalizedText(describeError(system(number))));
     }
 }
 

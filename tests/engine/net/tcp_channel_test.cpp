@@ -36,7 +36,7 @@ struct StreamInbox final : TcpChannel::Owner {
     }
     void onStreamEnded(ExchangeId id) override { streams[id].ended = true; }
     void onStreamFailed(ExchangeId id, const machine::NetworkError& error) override {
-        streams[id].failure = error.why;
+        streams[id].failure = error.reason;
     }
 
     std::map<ExchangeId, Stream> streams;
@@ -44,8 +44,8 @@ struct StreamInbox final : TcpChannel::Owner {
     base::Endpoint from;
 };
 
-struct TcpChannels : testing::Test {
-    TcpChannels() : serverAcceptor(listening()), at(fromAsio(serverAcceptor.local_endpoint())) {}
+struct TcpChannelTest : testing::Test {
+    TcpChannelTest() : serverAcceptor(listening()), at(fromAsio(serverAcceptor.local_endpoint())) {}
 
     tcp::acceptor listening() {
         return tcp::acceptor(loop.context(), tcp::endpoint(asio::ip::address_v4::loopback(), 0));
@@ -78,15 +78,15 @@ base::Bytes pattern(std::size_t size) {
     return bytes;
 }
 
-TEST_F(TcpChannels, KnowsItsOwnEndOfWhatItDialled) {
+TEST_F(TcpChannelTest, RecognizesOwnOutboundAddress) {
     connect();
     ASSERT_TRUE(serverInbox.from.port != 0);
-    EXPECT_TRUE(client.dials(serverInbox.from));
-    EXPECT_FALSE(server.dials(serverInbox.from)) << "that one was dialled";
-    EXPECT_FALSE(client.dials(at));
+    EXPECT_TRUE(client.hasOutboundFrom(serverInbox.from));
+    EXPECT_FALSE(server.hasOutboundFrom(serverInbox.from)) << "that one was dialled";
+    EXPECT_FALSE(client.hasOutboundFrom(at));
 }
 
-TEST_F(TcpChannels, CarryBytesBothWaysAndNumberAcceptedStreamsEven) {
+TEST_F(TcpChannelTest, TransfersBothWaysWithEvenInboundIds) {
     connect();
     EXPECT_EQ(serverInbox.last.value % 2, 0u);
     client.send(kFirst, base::toBytes("question"));
@@ -95,7 +95,7 @@ TEST_F(TcpChannels, CarryBytesBothWaysAndNumberAcceptedStreamsEven) {
     EXPECT_TRUE(runUntil(loop, [&] { return base::asText(atClient().bytes) == "answer"; }));
 }
 
-TEST_F(TcpChannels, KeepBytesSentBeforeTheStreamIsOpen) {
+TEST_F(TcpChannelTest, BuffersDataBeforeOpen) {
     server.start();
     client.open(kFirst, at, std::chrono::seconds(60));
     client.send(kFirst, base::toBytes("early "));
@@ -103,21 +103,21 @@ TEST_F(TcpChannels, KeepBytesSentBeforeTheStreamIsOpen) {
     EXPECT_TRUE(runUntil(loop, [&] { return base::asText(atServer().bytes) == "early bird"; }));
 }
 
-TEST_F(TcpChannels, CloseAfterEverythingSentHasLeft) {
-    const base::Bytes much = pattern(5 << 20);
+TEST_F(TcpChannelTest, FlushesBeforeClose) {
+    const base::Bytes large = pattern(5 << 20);
     connect();
-    client.send(kFirst, much);
+    client.send(kFirst, large);
     client.close(kFirst);
-    EXPECT_FALSE(client.idle());
+    EXPECT_FALSE(client.isIdle());
     ASSERT_TRUE(runUntil(loop, [&] { return atServer().ended; }));
-    EXPECT_TRUE(atServer().bytes == much);
+    EXPECT_TRUE(atServer().bytes == large);
     EXPECT_FALSE(atServer().failure);
     server.close(serverInbox.last);
-    EXPECT_TRUE(runUntil(loop, [&] { return client.idle() && server.idle(); }));
+    EXPECT_TRUE(runUntil(loop, [&] { return client.isIdle() && server.isIdle(); }));
     EXPECT_FALSE(atClient().ended) << "no input comes for a closed id";
 }
 
-TEST_F(TcpChannels, LetTheOtherSideAnswerAfterItsEnd) {
+TEST_F(TcpChannelTest, PeerCanWriteAfterHalfClose) {
     connect();
     server.send(serverInbox.last, base::toBytes("bye"));
     server.close(serverInbox.last);
@@ -126,35 +126,35 @@ TEST_F(TcpChannels, LetTheOtherSideAnswerAfterItsEnd) {
     // Takes the late bytes away instead of resetting the connection.
     client.send(kFirst, base::toBytes("late"));
     client.close(kFirst);
-    EXPECT_TRUE(runUntil(loop, [&] { return client.idle() && server.idle(); }));
+    EXPECT_TRUE(runUntil(loop, [&] { return client.isIdle() && server.isIdle(); }));
     EXPECT_FALSE(atClient().failure);
 }
 
-TEST_F(TcpChannels, DoNotWaitForEverForAPeerThatNeverEnds) {
+TEST_F(TcpChannelTest, LingerTimesOut) {
     connect();
     client.close(kFirst);
     // The server never closes its side.
-    EXPECT_TRUE(runUntil(loop, [&] { return client.idle(); }));
+    EXPECT_TRUE(runUntil(loop, [&] { return client.isIdle(); }));
 }
 
-TEST_F(TcpChannels, SayWhyDiallingFailed) {
+TEST_F(TcpChannelTest, ReportsDialFailure) {
     tcp::acceptor closed = listening();
-    const base::Endpoint nobody = fromAsio(closed.local_endpoint());
+    const base::Endpoint unreachable = fromAsio(closed.local_endpoint());
     closed.close();
-    client.open(kFirst, nobody, std::chrono::seconds(60));
+    client.open(kFirst, unreachable, std::chrono::seconds(60));
     client.open({3}, {base::IpAddress(), 1}, std::chrono::seconds(60));
     ASSERT_TRUE(runUntil(
         loop, [&] { return atClient().failure && clientInbox.streams[ExchangeId{3}].failure; }));
     EXPECT_EQ(*atClient().failure, "Connection refused");
-    EXPECT_TRUE(client.idle());
+    EXPECT_TRUE(client.isIdle());
 }
 
-TEST_F(TcpChannels, GiveUpDiallingAtTheTimeout) {
+TEST_F(TcpChannelTest, DialTimesOut) {
     // A listener that never accepts, with its queue full, leaves further dials unanswered.
-    tcp::acceptor deaf(loop.context(), tcp::v4());
-    deaf.bind({asio::ip::address_v4::loopback(), 0});
-    deaf.listen(0);
-    const base::Endpoint to = fromAsio(deaf.local_endpoint());
+    tcp::acceptor stalled(loop.context(), tcp::v4());
+    stalled.bind({asio::ip::address_v4::loopback(), 0});
+    stalled.listen(0);
+    const base::Endpoint to = fromAsio(stalled.local_endpoint());
     for (std::uint64_t id = 1; id <= 9; id += 2) {
         client.open({id}, to, std::chrono::milliseconds(100));
     }
@@ -163,7 +163,7 @@ TEST_F(TcpChannels, GiveUpDiallingAtTheTimeout) {
               "the connection was not answered in time");
 }
 
-TEST_F(TcpChannels, FailAStreamWhoseReaderIsTooSlow) {
+TEST_F(TcpChannelTest, FailsStreamWithSlowReader) {
     connect();
     client.send(kFirst, base::Bytes(kMaxQueuedPerStream, 0));
     client.send(kFirst, base::Bytes(kMaxQueuedPerStream, 0));
@@ -171,18 +171,18 @@ TEST_F(TcpChannels, FailAStreamWhoseReaderIsTooSlow) {
     EXPECT_EQ(*atClient().failure, "the peer reads too slowly");
 }
 
-TEST_F(TcpChannels, ShowAResetOfThePeerAsAFailure) {
-    tcp::socket rude(loop.context());
+TEST_F(TcpChannelTest, ReportsPeerResetAsFailure) {
+    tcp::socket abrupt(loop.context());
     server.start();
-    rude.connect(tcp::endpoint(*toAsio(at.ip), at.port));
+    abrupt.connect(tcp::endpoint(*toAsio(at.ip), at.port));
     ASSERT_TRUE(runUntil(loop, [&] { return serverInbox.last.value != 0; }));
-    rude.set_option(asio::socket_base::linger(true, 0));
-    rude.close();
+    abrupt.set_option(asio::socket_base::linger(true, 0));
+    abrupt.close();
     EXPECT_TRUE(runUntil(loop, [&] { return atServer().failure; }));
-    EXPECT_TRUE(server.idle());
+    EXPECT_TRUE(server.isIdle());
 }
 
-TEST_F(TcpChannels, TheSilentMakeRoomForThoseWhoCome) {
+TEST_F(TcpChannelTest, EvictsIdleConnectionsAtLimit) {
     server.start();
     std::vector<tcp::socket> peers;
     const auto dial = [&](std::size_t count) {
@@ -212,14 +212,14 @@ TEST_F(TcpChannels, TheSilentMakeRoomForThoseWhoCome) {
     EXPECT_EQ(error, asio::error::connection_reset) << "an ordinary end would pass for a receipt";
 }
 
-TEST_F(TcpChannels, ForgetEverythingWhenDestroyed) {
+TEST_F(TcpChannelTest, DestructionCancelsPendingWork) {
     connect();
     {
         StreamInbox inbox;
-        TcpChannel brief(loop, listening(), inbox);
-        brief.start();
-        brief.open({1}, at, std::chrono::seconds(60));
-        brief.send({1}, pattern(100));
+        TcpChannel shortLived(loop, listening(), inbox);
+        shortLived.start();
+        shortLived.open({1}, at, std::chrono::seconds(60));
+        shortLived.send({1}, pattern(100));
     }
     client.send(kFirst, base::toBytes("still here"));
     EXPECT_TRUE(runUntil(loop, [&] {

@@ -16,18 +16,18 @@ namespace {
 using asio::ip::tcp;
 
 /// A stream on one end, a bare socket on the other.
-struct Streams : testing::Test, TcpStream::Owner {
+struct TcpStreamTest : testing::Test, TcpStream::Owner {
     void streamOpened(TcpStream&) override { opened = true; }
     void streamData(TcpStream&, base::BytesView bytes) override { received += base::asText(bytes); }
     void streamEnded(TcpStream&) override { ended = true; }
     void streamFailed(TcpStream& stream, const machine::NetworkError& error) override {
-        EXPECT_TRUE(stream.dead());
-        failure = error.why;
+        EXPECT_TRUE(stream.isClosed());
+        failure = error.reason;
     }
-    void streamGone(TcpStream&) override { ++gone; }
+    void streamClosed(TcpStream&) override { ++closeCount; }
     std::span<std::uint8_t> readBuffer() override { return buffer; }
 
-    std::shared_ptr<TcpStream> dialled() {
+    std::shared_ptr<TcpStream> dialPeer() {
         auto stream =
             std::make_shared<TcpStream>(*this, machine::ExchangeId{1}, tcp::socket(loop.context()));
         stream->dial(acceptor.local_endpoint(), std::chrono::seconds(60));
@@ -47,13 +47,13 @@ struct Streams : testing::Test, TcpStream::Owner {
     std::array<std::uint8_t, 16> buffer{};
     bool opened = false;
     bool ended = false;
-    int gone = 0;
+    int closeCount = 0;
     std::string received;
     std::optional<std::string> failure;
 };
 
-TEST_F(Streams, CarryMoreThanTheBufferHoldsAndSeeTheEnd) {
-    const auto stream = dialled();
+TEST_F(TcpStreamTest, ReadsBeyondBufferSizeUntilEof) {
+    const auto stream = dialPeer();
     const std::string text(1000, 'x');
     asio::write(peer, asio::buffer(text));
     peer.shutdown(tcp::socket::shutdown_send);
@@ -62,47 +62,47 @@ TEST_F(Streams, CarryMoreThanTheBufferHoldsAndSeeTheEnd) {
     EXPECT_EQ(received, text);
     stream->append(base::toBytes("answer"));
     stream->close();
-    ASSERT_TRUE(runUntil(loop, [&] { return gone == 1; }));
+    ASSERT_TRUE(runUntil(loop, [&] { return closeCount == 1; }));
     EXPECT_EQ(readAtPeer(100), "answer");
     EXPECT_FALSE(failure);
 }
 
-TEST_F(Streams, WaitForThePeersEndBeforeTheyAreGone) {
-    const auto stream = dialled();
+TEST_F(TcpStreamTest, WaitsForPeerBeforeClosing) {
+    const auto stream = dialPeer();
     stream->append(base::toBytes("all"));
     stream->close();
     stream->append(base::toBytes("dropped"));
     ASSERT_TRUE(runUntil(loop, [&] { return peer.available() == 3; }));
-    EXPECT_EQ(gone, 0);
+    EXPECT_EQ(closeCount, 0);
     peer.close();
-    EXPECT_TRUE(runUntil(loop, [&] { return gone == 1; }));
+    EXPECT_TRUE(runUntil(loop, [&] { return closeCount == 1; }));
 }
 
-TEST_F(Streams, GiveUpDiallingWhenClosedWithNothingToSay) {
-    const auto stream = dialled();
+TEST_F(TcpStreamTest, CloseAbortsDialWithEmptyQueue) {
+    const auto stream = dialPeer();
     stream->close();
-    EXPECT_EQ(gone, 1);
-    EXPECT_TRUE(stream->dead());
+    EXPECT_EQ(closeCount, 1);
+    EXPECT_TRUE(stream->isClosed());
 }
 
-TEST_F(Streams, FailOutsideOfTheCallThatFailedThem) {
-    const auto stream = dialled();
+TEST_F(TcpStreamTest, ReportsFailureAsynchronously) {
+    const auto stream = dialPeer();
     stream->append(base::Bytes(kMaxQueuedPerStream + 1, 0));
     EXPECT_FALSE(failure);
     ASSERT_TRUE(runUntil(loop, [&] { return failure.has_value(); }));
     EXPECT_EQ(*failure, "the peer reads too slowly");
-    EXPECT_EQ(gone, 1);
+    EXPECT_EQ(closeCount, 1);
 }
 
-TEST_F(Streams, SayNothingMoreOnceDead) {
-    const auto stream = dialled();
+TEST_F(TcpStreamTest, NoCallbacksAfterClose) {
+    const auto stream = dialPeer();
     ASSERT_TRUE(runUntil(loop, [&] { return opened; }));
-    stream->die();
-    stream->die();
+    stream->closeNow();
+    stream->closeNow();
     asio::error_code ignored;
     asio::write(peer, asio::buffer("late", 4), ignored);
     loop.context().poll();
-    EXPECT_EQ(gone, 1);
+    EXPECT_EQ(closeCount, 1);
     EXPECT_EQ(received, "");
     EXPECT_FALSE(failure);
 }

@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::size_t kBytes = 1u << 20;
 
-Report sample(const std::string& node, int milliseconds) {
+EventRecord sample(const std::string& node, int milliseconds) {
     return {0,
             {},
             {},
@@ -15,237 +15,240 @@ Report sample(const std::string& node, int milliseconds) {
                 node, swim::ProbeKind::Direct, std::chrono::milliseconds(milliseconds), {}})};
 }
 
-Report notice(const std::string& text) {
-    return {0, {}, {}, Notice{Notice::Severity::Info, base::verbatim(text)}};
+EventRecord notice(const std::string& text) {
+    return {0, {}, {}, SessionNotice{SessionNotice::Severity::Info, base::verbatim(text)}};
 }
 
-Roster rosterOfOne() {
-    Roster roster;
-    roster.members.resize(1);
-    return roster;
+MemberListing makeListing() {
+    MemberListing listing;
+    listing.members.resize(1);
+    return listing;
 }
 
-std::string textOf(const Report& report) {
-    return std::get<Notice>(report.event).text;
+std::string noticeText(const EventRecord& record) {
+    return std::get<SessionNotice>(record.event).text;
 }
 
-TEST(Mailbox, HandsReportsOverInOrderAndOnlyOnce) {
-    Mailbox mailbox(100, kBytes, rosterOfOne, [] {});
-    Batch batch;
-    EXPECT_FALSE(mailbox.take(batch));
-    mailbox.put(notice("a"));
-    mailbox.put(notice("b"));
-    ASSERT_TRUE(mailbox.take(batch));
-    ASSERT_EQ(batch.reports.size(), 2u);
-    EXPECT_EQ(textOf(batch.reports[0]), "a");
-    EXPECT_EQ(textOf(batch.reports[1]), "b");
+TEST(EventQueue, DeliversEventsOnceInOrder) {
+    EventQueue queue(100, kBytes, makeListing, [] {});
+    EventBatch batch;
+    EXPECT_FALSE(queue.take(batch));
+    queue.put(notice("a"));
+    queue.put(notice("b"));
+    ASSERT_TRUE(queue.take(batch));
+    ASSERT_EQ(batch.records.size(), 2u);
+    EXPECT_EQ(noticeText(batch.records[0]), "a");
+    EXPECT_EQ(noticeText(batch.records[1]), "b");
     EXPECT_EQ(batch.dropped, 0u);
-    EXPECT_FALSE(mailbox.take(batch));
-    EXPECT_TRUE(batch.reports.empty());
+    EXPECT_FALSE(queue.take(batch));
+    EXPECT_TRUE(batch.records.empty());
 }
 
-TEST(Mailbox, WakesOncePerDrainedBatch) {
+TEST(EventQueue, WakesOncePerDrainedBatch) {
     int wakes = 0;
-    Mailbox mailbox(100, kBytes, rosterOfOne, [&] { ++wakes; });
-    Batch batch;
-    mailbox.put(notice("a"));
-    mailbox.put(notice("b"));
+    EventQueue queue(100, kBytes, makeListing, [&] { ++wakes; });
+    EventBatch batch;
+    queue.put(notice("a"));
+    queue.put(notice("b"));
     EXPECT_EQ(wakes, 1);
-    mailbox.take(batch);
-    mailbox.put(notice("c"));
+    queue.take(batch);
+    queue.put(notice("c"));
     EXPECT_EQ(wakes, 2);
 }
 
-TEST(Mailbox, KeepsEverySampleWhileTheReaderKeepsUp) {
-    Mailbox mailbox(100, kBytes, rosterOfOne, [] {});
-    mailbox.put(sample("n1", 1));
-    mailbox.put(sample("n1", 2));
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    EXPECT_EQ(batch.reports.size(), 2u);
+TEST(EventQueue, RetainsAllSamplesWithoutBacklog) {
+    EventQueue queue(100, kBytes, makeListing, [] {});
+    queue.put(sample("n1", 1));
+    queue.put(sample("n1", 2));
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    EXPECT_EQ(batch.records.size(), 2u);
 }
 
-TEST(Mailbox, MergesSamplesOfOneNodeIntoTheLatestWhenItIsCrowded) {
-    Mailbox mailbox(4, kBytes, rosterOfOne, [] {});
-    mailbox.put(notice("a"));
-    mailbox.put(notice("b"));
+TEST(EventQueue, MergesSamplesPerNodeWhenHalfFull) {
+    EventQueue queue(4, kBytes, makeListing, [] {});
+    queue.put(notice("a"));
+    queue.put(notice("b"));
     for (int i = 1; i <= 50; ++i) {
-        mailbox.put(sample("n1", i));
+        queue.put(sample("n1", i));
     }
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    ASSERT_EQ(batch.reports.size(), 3u);
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    ASSERT_EQ(batch.records.size(), 3u);
     EXPECT_EQ(batch.dropped, 49u);
-    const auto& event = std::get<swim::Event>(batch.reports[2].event);
+    const auto& event = std::get<swim::Event>(batch.records[2].event);
     EXPECT_EQ(std::get<swim::ProbeAnswered>(event).rtt, std::chrono::milliseconds(50));
 }
 
-TEST(Mailbox, DropsSamplesBeforeAnythingThatMatters) {
-    Mailbox mailbox(16, kBytes, rosterOfOne, [] {});
+TEST(EventQueue, DropsSamplesFirst) {
+    EventQueue queue(16, kBytes, makeListing, [] {});
     for (int i = 0; i < 8; ++i) {
-        mailbox.put(sample("n" + std::to_string(i), 1));
+        queue.put(sample("n" + std::to_string(i), 1));
     }
     for (int i = 0; i < 10; ++i) {
-        mailbox.put(notice(std::to_string(i)));
+        queue.put(notice(std::to_string(i)));
     }
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    ASSERT_EQ(batch.reports.size(), 10u);
-    EXPECT_EQ(textOf(batch.reports[0]), "0");
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    ASSERT_EQ(batch.records.size(), 10u);
+    EXPECT_EQ(noticeText(batch.records[0]), "0");
     EXPECT_EQ(batch.dropped, 8u);
-    EXPECT_EQ(mailbox.dropped(), 8u);
+    EXPECT_EQ(queue.dropped(), 8u);
 }
 
-TEST(Mailbox, BecomesARosterWhenWhatMattersWouldOverflow) {
-    Mailbox mailbox(8, kBytes, rosterOfOne, [] {});
+TEST(EventQueue, ResyncsOnOverflow) {
+    EventQueue queue(8, kBytes, makeListing, [] {});
     for (int i = 0; i < 9; ++i) {
-        mailbox.put(notice(std::to_string(i)));
+        queue.put(notice(std::to_string(i)));
     }
-    mailbox.put(notice("after"));
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    ASSERT_EQ(batch.reports.size(), 2u);
-    const auto& roster = std::get<Roster>(batch.reports[0].event);
-    EXPECT_TRUE(roster.resync);
-    EXPECT_EQ(roster.members.size(), 1u);
-    EXPECT_EQ(textOf(batch.reports[1]), "after");
+    queue.put(notice("after"));
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    ASSERT_EQ(batch.records.size(), 2u);
+    const auto& listing = std::get<MemberListing>(batch.records[0].event);
+    EXPECT_TRUE(listing.resync);
+    EXPECT_EQ(listing.members.size(), 1u);
+    EXPECT_EQ(noticeText(batch.records[1]), "after");
     EXPECT_EQ(batch.dropped, 9u);
 }
 
-Report message(std::size_t bytes) {
-    dialect::Message said;
-    said.bytes.resize(bytes);
-    return {0, {}, {}, dialect::Event(said)};
+EventRecord message(std::size_t bytes) {
+    dialect::AppMessage appMessage;
+    appMessage.bytes.resize(bytes);
+    return {0, {}, {}, dialect::AppEvent(appMessage)};
 }
 
-const dialect::Message& messageIn(const Report& report) {
-    return std::get<dialect::Message>(std::get<dialect::Event>(report.event));
+const dialect::AppMessage& messageIn(const EventRecord& record) {
+    return std::get<dialect::AppMessage>(std::get<dialect::AppEvent>(record.event));
 }
 
-TEST(Mailbox, PayloadsBeyondTheBudgetAreCutAndSaySo) {
-    Mailbox mailbox(1000, kBytes, rosterOfOne, [] {});
+TEST(EventQueue, TruncatesPayloadsOverByteLimit) {
+    EventQueue queue(1000, kBytes, makeListing, [] {});
     for (int i = 0; i < 100; ++i) {
-        mailbox.put(message(100'000));
+        queue.put(message(100'000));
     }
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    ASSERT_EQ(batch.reports.size(), 100u) << "that there was a message is never lost";
-    std::size_t held = 0;
-    for (const Report& report : batch.reports) {
-        held += messageIn(report).bytes.size();
-        EXPECT_EQ(messageIn(report).bytes.size() + messageIn(report).omitted, 100'000u);
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    ASSERT_EQ(batch.records.size(), 100u) << "that there was a message is never lost";
+    std::size_t totalBytes = 0;
+    for (const EventRecord& record : batch.records) {
+        totalBytes += messageIn(record).bytes.size();
+        EXPECT_EQ(messageIn(record).bytes.size() + messageIn(record).omitted, 100'000u);
     }
-    EXPECT_LE(held, kBytes);
-    EXPECT_EQ(messageIn(batch.reports.front()).omitted, 0u);
-    EXPECT_EQ(messageIn(batch.reports.back()).bytes.size(), Mailbox::kKeptPayload);
+    EXPECT_LE(totalBytes, kBytes);
+    EXPECT_EQ(messageIn(batch.records.front()).omitted, 0u);
+    EXPECT_EQ(messageIn(batch.records.back()).bytes.size(), EventQueue::kTruncatedPayloadSize);
     // With the queue empty there is room again, for a payload of any size.
-    mailbox.put(message(3 * kBytes));
-    ASSERT_TRUE(mailbox.take(batch));
-    EXPECT_EQ(messageIn(batch.reports.front()).omitted, 0u);
+    queue.put(message(3 * kBytes));
+    ASSERT_TRUE(queue.take(batch));
+    EXPECT_EQ(messageIn(batch.records.front()).omitted, 0u);
 }
 
-TEST(Mailbox, BeginningsOfPayloadsThatPassTheBudgetBecomeOneResync) {
-    Mailbox mailbox(100'000, kBytes, rosterOfOne, [] {});
+TEST(EventQueue, ResyncsWhenTruncatedPayloadsOverflow) {
+    EventQueue queue(100'000, kBytes, makeListing, [] {});
     for (int i = 0; i < 4000; ++i) {
-        mailbox.put(message(1000));
+        queue.put(message(1000));
     }
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    std::size_t held = 0;
-    for (const Report& report : batch.reports) {
-        held += std::holds_alternative<Roster>(report.event) ? 0 : messageIn(report).bytes.size();
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    std::size_t totalBytes = 0;
+    for (const EventRecord& record : batch.records) {
+        totalBytes += std::holds_alternative<MemberListing>(record.event)
+                          ? 0
+                          : messageIn(record).bytes.size();
     }
-    EXPECT_LE(held, kBytes);
+    EXPECT_LE(totalBytes, kBytes);
     EXPECT_GT(batch.dropped, 0u);
 }
 
-TEST(Mailbox, RejectionsGoBeforeAnythingThatCounts) {
-    Mailbox mailbox(16, kBytes, rosterOfOne, [] {});
-    mailbox.put(notice("kept"));
+TEST(EventQueue, DropsRejectionsFirst) {
+    EventQueue queue(16, kBytes, makeListing, [] {});
+    queue.put(notice("kept"));
     for (int i = 0; i < 1000; ++i) {
-        mailbox.put({0, {}, {}, swim::Event(swim::Rejected{{}, base::verbatim("garbage")})});
+        queue.put({0, {}, {}, swim::Event(swim::Rejected{{}, base::verbatim("garbage")})});
     }
-    mailbox.put(notice("too"));
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    EXPECT_EQ(textOf(batch.reports.front()), "kept");
-    EXPECT_EQ(textOf(batch.reports.back()), "too");
-    EXPECT_LE(batch.reports.size(), 16u);
-    EXPECT_EQ(batch.dropped + batch.reports.size(), 1002u);
+    queue.put(notice("too"));
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    EXPECT_EQ(noticeText(batch.records.front()), "kept");
+    EXPECT_EQ(noticeText(batch.records.back()), "too");
+    EXPECT_LE(batch.records.size(), 16u);
+    EXPECT_EQ(batch.dropped + batch.records.size(), 1002u);
 }
 
-TEST(Mailbox, PayloadsOfAcksCountAndGoWithTheirSamples) {
-    Mailbox mailbox(1000, kBytes, rosterOfOne, [] {});
-    mailbox.put(notice("kept"));
+TEST(EventQueue, CountsAckPayloadsTowardByteLimit) {
+    EventQueue queue(1000, kBytes, makeListing, [] {});
+    queue.put(notice("kept"));
     for (int i = 0; i < 500; ++i) {
-        Report report = sample("n" + std::to_string(i), 1);
-        std::get<swim::ProbeAnswered>(std::get<swim::Event>(report.event)).payload.resize(50'000);
-        mailbox.put(std::move(report));
+        EventRecord record = sample("n" + std::to_string(i), 1);
+        std::get<swim::ProbeAnswered>(std::get<swim::Event>(record.event)).payload.resize(50'000);
+        queue.put(std::move(record));
     }
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    EXPECT_LE(batch.reports.size(), 1 + kBytes / 50'000);
-    EXPECT_EQ(textOf(batch.reports.front()), "kept");
-    EXPECT_EQ(batch.dropped + batch.reports.size(), 501u);
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    EXPECT_LE(batch.records.size(), 1 + kBytes / 50'000);
+    EXPECT_EQ(noticeText(batch.records.front()), "kept");
+    EXPECT_EQ(batch.dropped + batch.records.size(), 501u);
 }
 
-TEST(Mailbox, WhatAWatcherWillSayAgainGoesFirst) {
-    Mailbox mailbox(16, kBytes, rosterOfOne, [] {});
-    mailbox.put(notice("kept"));
+TEST(EventQueue, DropsPeriodicPollerEventsFirst) {
+    EventQueue queue(16, kBytes, makeListing, [] {});
+    queue.put(notice("kept"));
     for (int i = 0; i < 300; ++i) {
-        mailbox.put({0, {}, {}, watch::Event(watch::Pinged{"n", {}, {}, {}})});
-        mailbox.put({0, {}, {}, watch::Event(watch::SweepProgress{})});
-        mailbox.put({0, {}, {}, watch::Event(watch::Rejected{{}, base::verbatim("garbage")})});
-        mailbox.put({0, {}, {}, WatchCost{}});
+        queue.put({0, {}, {}, watch::PollerEvent(watch::PingCompleted{"n", {}, {}, {}})});
+        queue.put({0, {}, {}, watch::PollerEvent(watch::PollProgress{})});
+        queue.put(
+            {0, {}, {}, watch::PollerEvent(watch::InputRejected{{}, base::verbatim("garbage")})});
+        queue.put({0, {}, {}, PollerMetrics{}});
     }
-    watch::SweepProgress over;
-    over.done = true;
-    mailbox.put({0, {}, {}, watch::Event(over)});
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    EXPECT_EQ(textOf(batch.reports.front()), "kept");
-    const auto& last = std::get<watch::Event>(batch.reports.back().event);
-    EXPECT_TRUE(std::get<watch::SweepProgress>(last).done);
+    watch::PollProgress finished;
+    finished.done = true;
+    queue.put({0, {}, {}, watch::PollerEvent(finished)});
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    EXPECT_EQ(noticeText(batch.records.front()), "kept");
+    const auto& last = std::get<watch::PollerEvent>(batch.records.back().event);
+    EXPECT_TRUE(std::get<watch::PollProgress>(last).done);
 }
 
-Report status(std::uint32_t member) {
+EventRecord status(std::uint32_t member) {
     auto known = std::make_shared<diagnosis::ClusterStatus>();
     known->counts.alive = member;
-    return {0, {}, {}, Concluded{std::move(known)}};
+    return {0, {}, {}, StatusUpdated{std::move(known)}};
 }
 
-std::vector<std::size_t> statusesOf(const Batch& batch) {
+std::vector<std::size_t> aliveCounts(const EventBatch& batch) {
     std::vector<std::size_t> all;
-    for (const Report& report : batch.reports) {
-        if (const auto* concluded = std::get_if<Concluded>(&report.event)) {
-            all.push_back(concluded->status->counts.alive);
+    for (const EventRecord& record : batch.records) {
+        if (const auto* update = std::get_if<StatusUpdated>(&record.event)) {
+            all.push_back(update->status->counts.alive);
         }
     }
     return all;
 }
 
-TEST(Mailbox, OfSeveralStatusesOnlyTheLastOneWaits) {
-    Mailbox mailbox(100, kBytes, rosterOfOne, [] {});
-    mailbox.put(status(1));
-    mailbox.put(notice("a"));
-    mailbox.put(status(2));
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    EXPECT_EQ(statusesOf(batch), std::vector<std::size_t>{2});
-    mailbox.put(status(3));
-    ASSERT_TRUE(mailbox.take(batch));
-    EXPECT_EQ(statusesOf(batch), std::vector<std::size_t>{3});
+TEST(EventQueue, RetainsOnlyLatestStatus) {
+    EventQueue queue(100, kBytes, makeListing, [] {});
+    queue.put(status(1));
+    queue.put(notice("a"));
+    queue.put(status(2));
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    EXPECT_EQ(aliveCounts(batch), std::vector<std::size_t>{2});
+    queue.put(status(3));
+    ASSERT_TRUE(queue.take(batch));
+    EXPECT_EQ(aliveCounts(batch), std::vector<std::size_t>{3});
 }
 
-TEST(Mailbox, TheStatusOutlivesAnOverflow) {
-    Mailbox mailbox(4, kBytes, rosterOfOne, [] {});
-    mailbox.put(status(7));
+TEST(EventQueue, StatusSurvivesOverflow) {
+    EventQueue queue(4, kBytes, makeListing, [] {});
+    queue.put(status(7));
     for (int i = 0; i < 20; ++i) {
-        mailbox.put(notice("a"));
+        queue.put(notice("a"));
     }
-    Batch batch;
-    ASSERT_TRUE(mailbox.take(batch));
-    EXPECT_EQ(statusesOf(batch), std::vector<std::size_t>{7});
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    EXPECT_EQ(aliveCounts(batch), std::vector<std::size_t>{7});
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 namespace swimscope::proto {
 namespace {
 
-base::Bytes captured(const std::string& name, const char* field) {
+base::Bytes capturedAlertmanagerBytes(const std::string& name, const char* field) {
     std::ifstream file(std::string(SWIMSCOPE_VECTORS) + "/captures_alertmanager.json");
     const auto vectors = nlohmann::json::parse(file)["vectors"];
     base::Bytes bytes;
@@ -21,8 +21,8 @@ base::Bytes captured(const std::string& name, const char* field) {
     return bytes;
 }
 
-TEST(Alertmanager, ReadsACapturedSilence) {
-    const auto part = decodePart(captured("part-silence", "part_hex"));
+TEST(Alertmanager, DecodesCapturedSilence) {
+    const auto part = decodePart(capturedAlertmanagerBytes("part-silence", "part_hex"));
     ASSERT_TRUE(part) << part.error();
     EXPECT_EQ(part->key, "sil");
     const auto silences = decodeSilences(part->data);
@@ -38,15 +38,15 @@ TEST(Alertmanager, ReadsACapturedSilence) {
     EXPECT_TRUE(silence.startsAt && silence.endsAt && silence.expiresAt);
 }
 
-TEST(Alertmanager, PartsAreWrittenAsCaptured) {
-    const base::Bytes bytes = captured("part-silence", "part_hex");
+TEST(Alertmanager, EncodedPartMatchesCapture) {
+    const base::Bytes bytes = capturedAlertmanagerBytes("part-silence", "part_hex");
     const auto part = decodePart(bytes);
     ASSERT_TRUE(part);
     EXPECT_EQ(encode(*part), bytes);
 }
 
-TEST(Alertmanager, AnEmptyStateHasBothParts) {
-    const base::Bytes bytes = captured("full-state-empty", "user_state_hex");
+TEST(Alertmanager, EmptyStateHasBothParts) {
+    const base::Bytes bytes = capturedAlertmanagerBytes("full-state-empty", "user_state_hex");
     const auto parts = decodeFullState(bytes);
     ASSERT_TRUE(parts) << parts.error();
     ASSERT_EQ(parts->size(), 2u);
@@ -55,15 +55,16 @@ TEST(Alertmanager, AnEmptyStateHasBothParts) {
     EXPECT_EQ(encodeFullState({{"nfl", {}}, {"sil", {}}}).size(), 14u);
 }
 
-TEST(Alertmanager, ReadsAStateWithTwoSilences) {
-    const auto parts = decodeFullState(captured("full-state-two-silences", "user_state_hex"));
+TEST(Alertmanager, DecodesStateWithTwoSilences) {
+    const auto parts =
+        decodeFullState(capturedAlertmanagerBytes("full-state-two-silences", "user_state_hex"));
     ASSERT_TRUE(parts) << parts.error();
     const auto silences = decodeSilences(parts->back().data);
     ASSERT_TRUE(silences) << silences.error();
     EXPECT_EQ(silences->size(), 2u);
 }
 
-TEST(Alertmanager, ReadsANotification) {
+TEST(Alertmanager, DecodesNotification) {
     // One entry: group_key "g", receiver {"team", "web"}, firing [1, 2], resolved_alerts [3].
     base::Bytes data;
     ASSERT_TRUE(
@@ -78,32 +79,32 @@ TEST(Alertmanager, ReadsANotification) {
     EXPECT_EQ(notifications->front().resolved, 1u);
 }
 
-TEST(Alertmanager, GrafanasKeysNameTheOrganisation) {
-    const auto own = readPartKey("sil");
-    ASSERT_TRUE(own);
-    EXPECT_EQ(own->organisation, "");
-    const auto grafana = readPartKey("notificationlog:17");
+TEST(Alertmanager, ParsesOrganizationFromGrafanaKeys) {
+    const auto standalone = parsePartKey("sil");
+    ASSERT_TRUE(standalone);
+    EXPECT_EQ(standalone->organization, "");
+    const auto grafana = parsePartKey("notificationlog:17");
     ASSERT_TRUE(grafana);
-    EXPECT_EQ(grafana->holds, AlertmanagerKey::Holds::Notifications);
-    EXPECT_EQ(grafana->organisation, "17");
+    EXPECT_EQ(grafana->kind, AlertmanagerKey::Kind::Notifications);
+    EXPECT_EQ(grafana->organization, "17");
     for (const char* key : {"", "silences", "silences:", "silences:x", "nfl:1"}) {
-        EXPECT_FALSE(readPartKey(key)) << key;
+        EXPECT_FALSE(parsePartKey(key)) << key;
     }
 }
 
-TEST(Alertmanager, NoMoreRecordsAreReadThanAskedFor) {
+TEST(Alertmanager, RespectsRecordLimit) {
     const base::Bytes empty(5, 0);
     EXPECT_EQ(decodeSilences(empty)->size(), 5u);
-    EXPECT_EQ(decodeSilences(empty, /*most=*/2)->size(), 2u);
+    EXPECT_EQ(decodeSilences(empty, /*limit=*/2)->size(), 2u);
 }
 
-TEST(Alertmanager, OtherProgramsMessagesAreNoParts) {
+TEST(Alertmanager, RejectsUnrelatedMessages) {
     EXPECT_FALSE(decodePart({}));
     EXPECT_FALSE(decodePart(base::asBytes("hello")));
     EXPECT_FALSE(decodePart(encode(AlertmanagerPart{"abc", {}})));
 }
 
-TEST(Alertmanager, CutOffRecordsAreAnError) {
+TEST(Alertmanager, RejectsTruncatedRecords) {
     EXPECT_FALSE(decodeSilences(base::Bytes{0x05, 0x0a}));
     EXPECT_FALSE(
         decodeSilences(base::Bytes{0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff}));

@@ -7,10 +7,10 @@
 namespace swimscope::session {
 namespace {
 
-TEST(Entropy, DrawsAnotherSeedEachTime) {
+TEST(Entropy, ReturnsDistinctSeeds) {
     std::set<std::uint64_t> seeds;
     for (int i = 0; i < 16; ++i) {
-        seeds.insert(drawSeed());
+        seeds.insert(randomSeed());
     }
     EXPECT_EQ(seeds.size(), 16u);
 }

@@ -24,13 +24,13 @@ struct KeyFile {
     const std::string path = testing::TempDir() + "key-file-" + std::to_string(getpid());
 };
 
-std::string keyErrorOf(const KeySources& sources,
-                       const std::optional<std::string>& environment = {}) {
+std::string keyError(const KeySources& sources,
+                     const std::optional<std::string>& environment = {}) {
     const auto keys = readKeySources(sources, environment);
     return keys ? std::string() : keys.error().text();
 }
 
-TEST(KeySources, AreTheLineThenTheFileThenTheEnvironment) {
+TEST(KeySources, ReadsCommandLineThenFileThenEnvironment) {
     const KeyFile file(std::string("[\"") + kTwo + "\"]");
     const auto keys = readKeySources({{kOne}, file.path}, std::string(kThree));
     ASSERT_TRUE(keys) << keys.error();
@@ -41,16 +41,16 @@ TEST(KeySources, AreTheLineThenTheFileThenTheEnvironment) {
     EXPECT_TRUE(readKeySources({}, std::nullopt)->empty());
 }
 
-TEST(KeySources, WithoutAKeyAreAnErrorWhateverTheyAre) {
-    EXPECT_NE(keyErrorOf({{"secret!"}, {}}), "");
-    EXPECT_EQ(keyErrorOf({{"secret!"}, {}}).find("secret"), std::string::npos);
-    EXPECT_NE(keyErrorOf({{""}, {}}), "");
-    EXPECT_EQ(keyErrorOf({}, ""), "SWIMSCOPE_KEYS is set: there is no key in it");
+TEST(KeySources, RejectsSourceWithoutValidKey) {
+    EXPECT_NE(keyError({{"secret!"}, {}}), "");
+    EXPECT_EQ(keyError({{"secret!"}, {}}).find("secret"), std::string::npos);
+    EXPECT_NE(keyError({{""}, {}}), "");
+    EXPECT_EQ(keyError({}, ""), "SWIMSCOPE_KEYS is set: there is no key in it");
     for (const std::string& path : {std::string("/nonexistent/keys"), testing::TempDir(),
                                     std::string("/dev/zero"), std::string("/dev/null")}) {
-        EXPECT_NE(keyErrorOf({{}, path}), "") << path;
+        EXPECT_NE(keyError({{}, path}), "") << path;
     }
-    EXPECT_NE(keyErrorOf({{}, KeyFile(std::string(kMaxKeyFile + 1, '\n')).path}), "");
+    EXPECT_NE(keyError({{}, KeyFile(std::string(kMaxKeyFile + 1, '\n')).path}), "");
 }
 
 }  // namespace

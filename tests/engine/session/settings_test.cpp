@@ -5,36 +5,36 @@
 namespace swimscope::session {
 namespace {
 
-std::string errorOf(const LiveSettings& settings) {
+std::string validationError(const LiveSettings& settings) {
     const auto checked = checkSettings(settings);
     return checked ? std::string() : checked.error().text();
 }
 
-LiveSettings joining() {
+LiveSettings joinSettings() {
     LiveSettings settings;
-    settings.contact = ContactLevel::Join;
+    settings.mode = AccessMode::Join;
     return settings;
 }
 
-LiveSettings reading() {
+LiveSettings observeSettings() {
     LiveSettings settings;
     settings.seeds = {"127.0.0.1"};
     return settings;
 }
 
-TEST(Settings, FillInWhatIsLeftOut) {
-    const auto checked = checkSettings(joining());
+TEST(Settings, FillsInDefaults) {
+    const auto checked = checkSettings(joinSettings());
     ASSERT_TRUE(checked);
-    EXPECT_TRUE(checked->given.name.starts_with("swimscope-")) << checked->given.name;
+    EXPECT_TRUE(checked->settings.name.starts_with("swimscope-")) << checked->settings.name;
     EXPECT_EQ(checked->listen.front().toString(), "0.0.0.0:7946");
     EXPECT_FALSE(checked->advertise);
-    LiveSettings demo = joining();
+    LiveSettings demo = joinSettings();
     demo.demoNodes = 5;
     EXPECT_EQ(checkSettings(demo)->listen.front().toString(), "127.0.0.1:0");
 }
 
-TEST(Settings, MakeOptionsOfWhatANodeMayDoDifferently) {
-    LiveSettings settings = joining();
+TEST(Settings, MapsToNodeOptions) {
+    LiveSettings settings = joinSettings();
     settings.name = "n1";
     settings.protocolVersion = 1;
     settings.udpBufferSize = 9000;
@@ -45,7 +45,7 @@ TEST(Settings, MakeOptionsOfWhatANodeMayDoDifferently) {
     settings.allow = {"10.0.0.0/8"};
     settings.verifyIncoming = false;
     settings.skipInboundLabelCheck = true;
-    settings.tune = [](swim::Options& options) { options.suspicionMult = 9; };
+    settings.tuneNode = [](swim::Options& options) { options.suspicionMult = 9; };
     ASSERT_TRUE(checkSettings(settings));
     const auto options = makeOptions(settings);
     ASSERT_TRUE(options);
@@ -67,36 +67,36 @@ TEST(Settings, MakeOptionsOfWhatANodeMayDoDifferently) {
     EXPECT_EQ(security->protocolVersion, 1);
 }
 
-TEST(Settings, RefuseOptionsThatCannotWork) {
-    LiveSettings settings = joining();
+TEST(Settings, RejectsInvalidOptions) {
+    LiveSettings settings = joinSettings();
     settings.allow = {"10.0.0.0"};
-    EXPECT_NE(errorOf(settings).find("10.0.0.0"), std::string::npos);
-    settings = joining();
+    EXPECT_NE(validationError(settings).find("10.0.0.0"), std::string::npos);
+    settings = joinSettings();
     settings.protocolVersion = 6;
-    EXPECT_NE(errorOf(settings).find("protocol"), std::string::npos);
-    settings = joining();
+    EXPECT_NE(validationError(settings).find("protocol"), std::string::npos);
+    settings = joinSettings();
     settings.udpBufferSize = 1;
-    EXPECT_NE(errorOf(settings).find("UDP buffer"), std::string::npos);
-    settings = joining();
+    EXPECT_NE(validationError(settings).find("UDP buffer"), std::string::npos);
+    settings = joinSettings();
     settings.bind = "127.0.0.1 :1";
-    EXPECT_NE(errorOf(settings).find("names no address"), std::string::npos);
+    EXPECT_NE(validationError(settings).find("names no address"), std::string::npos);
 }
 
-TEST(Settings, OfWhoOnlyReadsNeedASeedUnlessOnlyCommandsAreWanted) {
-    const auto checked = checkSettings(reading());
+TEST(Settings, ObservingRequiresSeedWhenAutoStarting) {
+    const auto checked = checkSettings(observeSettings());
     ASSERT_TRUE(checked);
     EXPECT_EQ(checked->bind.toString(), "0.0.0.0:0");
     LiveSettings settings;
-    EXPECT_EQ(errorOf(settings), "watching begins at a member: give at least one address");
-    settings.begins = false;
-    EXPECT_EQ(errorOf(settings), "");
-    settings = reading();
-    settings.every = std::chrono::seconds(-1);
-    EXPECT_NE(errorOf(settings), "");
+    EXPECT_EQ(validationError(settings), "watching begins at a member: give at least one address");
+    settings.autoStart = false;
+    EXPECT_EQ(validationError(settings), "");
+    settings = observeSettings();
+    settings.pollInterval = std::chrono::seconds(-1);
+    EXPECT_NE(validationError(settings), "");
 }
 
-TEST(Settings, OfWhoOnlyReadsLeaveTheUsualPortToAMember) {
-    LiveSettings settings = reading();
+TEST(Settings, PollerDoesNotUseDefaultPort) {
+    LiveSettings settings = observeSettings();
     settings.bind = "127.0.0.9";
     const auto checked = checkSettings(settings);
     ASSERT_TRUE(checked);
@@ -104,34 +104,35 @@ TEST(Settings, OfWhoOnlyReadsLeaveTheUsualPortToAMember) {
     EXPECT_EQ(checked->listen.front().toString(), "127.0.0.9:7946");
 }
 
-TEST(Settings, KeepAGivenPortForTheNodeThatMayJoin) {
-    LiveSettings settings = reading();
+TEST(Settings, ReservesConfiguredPortForLocalNode) {
+    LiveSettings settings = observeSettings();
     settings.bind = "127.0.0.9:99";
     EXPECT_EQ(checkSettings(settings)->bind.toString(), "127.0.0.9:0");
     EXPECT_EQ(checkSettings(settings)->listen.front().toString(), "127.0.0.9:99");
-    settings.contact = observe::ContactLevel::Tap;
+    settings.mode = observe::AccessMode::Observe;
     EXPECT_EQ(checkSettings(settings)->bind.toString(), "127.0.0.9:99") << "members ping us there";
 }
 
-TEST(Settings, RefuseToMakeUsAServerOfAProductWithoutAWord) {
+TEST(Settings, RejectsServerRolesUnlessAllowed) {
     for (const char* role : {"consul", "nomad"}) {
-        LiveSettings settings = joining();
-        settings.dialect = "serf";
+        LiveSettings settings = joinSettings();
+        settings.app = "serf";
         settings.tags = {{"role", role}};
-        EXPECT_NE(errorOf(settings).find("take us for one of their servers"), std::string::npos);
+        EXPECT_NE(validationError(settings).find("take us for one of their servers"),
+                  std::string::npos);
         settings.allowServerTags = true;
-        EXPECT_EQ(errorOf(settings), "");
+        EXPECT_EQ(validationError(settings), "");
     }
 }
 
-TEST(Settings, ListenOnIpv6WhereTheClusterDoes) {
-    LiveSettings settings = joining();
+TEST(Settings, ListensOnIpv6ForIpv6Seed) {
+    LiveSettings settings = joinSettings();
     settings.seeds = {"[2001:db8::1]:7946"};
     EXPECT_EQ(checkSettings(settings)->listen.front().toString(), "[::]:7946");
 }
 
-TEST(Settings, ListenOnFurtherAddressesWithTheSamePort) {
-    LiveSettings settings = joining();
+TEST(Settings, AdditionalAddressesInheritPort) {
+    LiveSettings settings = joinSettings();
     settings.bind = "127.0.0.1:99, ::1 127.0.0.2:98";
     const auto checked = checkSettings(settings);
     ASSERT_TRUE(checked);
@@ -140,65 +141,66 @@ TEST(Settings, ListenOnFurtherAddressesWithTheSamePort) {
     EXPECT_EQ(checked->listen[2].toString(), "127.0.0.2:98");
 }
 
-TEST(Settings, RefuseKeysAndLabelsOfAWrongLengthWithTheLength) {
-    LiveSettings settings = joining();
+TEST(Settings, RejectsInvalidKeyAndLabelLengths) {
+    LiveSettings settings = joinSettings();
     settings.keys = {base::Bytes(16, 1), base::Bytes(17, 1)};
-    EXPECT_EQ(errorOf(settings), "a gossip key has 16, 24 or 32 bytes, this one has 17");
+    EXPECT_EQ(validationError(settings), "a gossip key has 16, 24 or 32 bytes, this one has 17");
     settings.keys = {base::Bytes(16, 1), base::Bytes(24, 2), base::Bytes(32, 3)};
-    EXPECT_EQ(errorOf(settings), "");
+    EXPECT_EQ(validationError(settings), "");
     settings.label = std::string(256, 'x');
-    EXPECT_EQ(errorOf(settings), "a label has at most 255 bytes, this one has 256");
+    EXPECT_EQ(validationError(settings), "a label has at most 255 bytes, this one has 256");
 }
 
-TEST(Settings, RefuseMetadataThatCannotBeAnnounced) {
-    LiveSettings settings = joining();
+TEST(Settings, RejectsInvalidMetadata) {
+    LiveSettings settings = joinSettings();
     settings.meta = base::Bytes(513, 'x');
-    EXPECT_EQ(errorOf(settings), "metadata has at most 512 bytes, this has 513");
+    EXPECT_EQ(validationError(settings), "metadata has at most 512 bytes, this has 513");
     settings.meta = base::toBytes("x");
     settings.tags = {{"a", "b"}};
-    EXPECT_NE(errorOf(settings), "");
+    EXPECT_NE(validationError(settings), "");
     settings.meta.reset();
     settings.tags = {{"a", std::string(600, 'x')}};
-    EXPECT_NE(errorOf(settings), "");
+    EXPECT_NE(validationError(settings), "");
     settings.tags.clear();
-    settings.dialect = "serf";
+    settings.app = "serf";
     settings.meta = base::toBytes("x");
-    EXPECT_EQ(errorOf(settings), "");
+    EXPECT_EQ(validationError(settings), "");
     settings.meta = base::toBytes("consul");
-    EXPECT_NE(errorOf(settings), "") << "Serf reads this metadata as role=consul";
+    EXPECT_NE(validationError(settings), "") << "Serf reads this metadata as role=consul";
     settings.meta.reset();
-    settings.dialect = "auto";
+    settings.app = "auto";
     settings.tags = {{"a", std::string(510, 'x')}};
-    EXPECT_NE(errorOf(settings), "") << "the tag fits as text, but not as a Serf tag map";
+    EXPECT_NE(validationError(settings), "") << "the tag fits as text, but not as a Serf tag map";
 }
 
-TEST(Settings, RefuseUnknownDialectsNamesSeedsAndAddresses) {
-    LiveSettings settings = joining();
-    settings.dialect = "klingon";
-    EXPECT_EQ(errorOf(settings),
+TEST(Settings, RejectsInvalidAppNameSeedAndAddress) {
+    LiveSettings settings = joinSettings();
+    settings.app = "klingon";
+    EXPECT_EQ(validationError(settings),
               "there is no dialect \"klingon\"; they are auto, plain, serf and alertmanager");
-    settings = joining();
+    settings = joinSettings();
     settings.name = std::string(256, 'x');
-    EXPECT_NE(errorOf(settings), "");
+    EXPECT_NE(validationError(settings), "");
     settings.name = "a\x01";
-    EXPECT_NE(errorOf(settings), "");
-    settings = joining();
+    EXPECT_NE(validationError(settings), "");
+    settings = joinSettings();
     settings.seeds = {""};
-    EXPECT_NE(errorOf(settings), "");
+    EXPECT_NE(validationError(settings), "");
     settings.seeds = {"/host"};
-    EXPECT_NE(errorOf(settings), "");
-    settings = joining();
+    EXPECT_NE(validationError(settings), "");
+    settings = joinSettings();
     settings.bind = "nonsense";
-    EXPECT_EQ(errorOf(settings), "the bind address is wrong: \"nonsense\" is not an IP address");
-    settings = joining();
+    EXPECT_EQ(validationError(settings),
+              "the bind address is wrong: \"nonsense\" is not an IP address");
+    settings = joinSettings();
     settings.advertise = "0.0.0.0";
-    EXPECT_NE(errorOf(settings), "");
-    settings = joining();
+    EXPECT_NE(validationError(settings), "");
+    settings = joinSettings();
     settings.demoNodes = 100000;
-    EXPECT_NE(errorOf(settings), "");
+    EXPECT_NE(validationError(settings), "");
 }
 
-TEST(Settings, MakeARingWhosePrimaryIsTheFirstKey) {
+TEST(Settings, FirstKeyIsPrimary) {
     auto security = makeSecurity({base::Bytes(16, 1), base::Bytes(32, 2)}, "blue");
     ASSERT_TRUE(security);
     EXPECT_EQ(security->keyring.keys().size(), 2u);
@@ -207,20 +209,21 @@ TEST(Settings, MakeARingWhosePrimaryIsTheFirstKey) {
     EXPECT_FALSE(makeSecurity({}, "")->encryptionEnabled());
 }
 
-TEST(Settings, RefuseSeedsThatCanNeverBeJoined) {
+TEST(Settings, RejectsMalformedSeeds) {
     for (const char* seed : {"127.0.0.1:99999", "127.0.0.1:0", "x/", "/x", "host:", "a b:x", " "}) {
-        LiveSettings settings = joining();
+        LiveSettings settings = joinSettings();
         settings.seeds = {"fine:1", seed};
-        EXPECT_NE(errorOf(settings).find("is not an address of a member"), std::string::npos)
+        EXPECT_NE(validationError(settings).find("is not an address of a member"),
+                  std::string::npos)
             << seed;
     }
 }
 
-TEST(Settings, RefuseNamesOfMoreThanOneLine) {
+TEST(Settings, RejectsNameWithControlCharacters) {
     for (const char* name : {"a\nb", "a\tb", "a\rb"}) {
-        LiveSettings settings = joining();
+        LiveSettings settings = joinSettings();
         settings.name = name;
-        EXPECT_EQ(errorOf(settings), "a node name is printable text on one line");
+        EXPECT_EQ(validationError(settings), "a node name is printable text on one line");
     }
 }
 

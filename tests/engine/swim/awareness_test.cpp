@@ -7,7 +7,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST(Awareness, StaysBetweenZeroAndItsMaximum) {
+TEST(Awareness, ClampsScore) {
     Awareness awareness(8);
     EXPECT_FALSE(awareness.apply(-1));
     EXPECT_EQ(awareness.score(), 0u);
@@ -18,7 +18,7 @@ TEST(Awareness, StaysBetweenZeroAndItsMaximum) {
     EXPECT_FALSE(awareness.apply(1));
 }
 
-TEST(Awareness, AWorseScoreStretchesTheInterval) {
+TEST(Awareness, ScalesIntervalByScore) {
     Awareness awareness(8);
     EXPECT_EQ(awareness.scale(1s), 1s);
     awareness.apply(3);

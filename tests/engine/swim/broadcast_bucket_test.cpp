@@ -20,14 +20,14 @@ std::vector<std::uint32_t> slotsOf(const BroadcastBucket& bucket) {
 }
 
 /// The next one for a draw with so much room left.
-std::optional<std::uint32_t> take(BroadcastBucket& bucket, std::size_t room) {
+std::optional<std::uint32_t> take(BroadcastBucket& bucket, std::size_t space) {
     std::vector<BroadcastBucket::Item> taken;
-    const auto run = bucket.takeRun(room, /*overhead=*/0, /*max=*/1, taken);
+    const auto run = bucket.takeRun(space, /*overhead=*/0, /*max=*/1, taken);
     EXPECT_EQ(run.count, taken.size());
     return taken.empty() ? std::nullopt : std::optional(std::uint32_t{taken.front().slot});
 }
 
-TEST(BroadcastBucket, TheLongestThatFitsIsTakenAndOfThoseTheNewest) {
+TEST(BroadcastBucket, TakesLongestFittingThenNewest) {
     BroadcastBucket bucket;
     bucket.add(10, {1, 11});
     bucket.add(20, {2, 22});
@@ -46,7 +46,7 @@ TEST(BroadcastBucket, TheLongestThatFitsIsTakenAndOfThoseTheNewest) {
     EXPECT_TRUE(bucket.empty());
 }
 
-TEST(BroadcastBucket, WhatIsRemovedFromTheMiddleIsNeverMet) {
+TEST(BroadcastBucket, SkipsRemovedEntries) {
     BroadcastBucket bucket;
     for (std::uint32_t i = 1; i <= 5; ++i) {
         bucket.add(10, {i, i});
@@ -61,7 +61,7 @@ TEST(BroadcastBucket, WhatIsRemovedFromTheMiddleIsNeverMet) {
     EXPECT_TRUE(bucket.empty());
 }
 
-TEST(BroadcastBucket, EqualIdsAreToldApartByTheirSlots) {
+TEST(BroadcastBucket, DistinguishesEqualIdsBySlot) {
     BroadcastBucket bucket;
     bucket.add(10, {1, 7});
     bucket.add(10, {1, 8});
@@ -69,7 +69,7 @@ TEST(BroadcastBucket, EqualIdsAreToldApartByTheirSlots) {
     EXPECT_EQ(slotsOf(bucket), std::vector<std::uint32_t>{8});
 }
 
-TEST(BroadcastBucket, ARunIsOfOneLengthAndFillsTheRoom) {
+TEST(BroadcastBucket, RunHasOneLengthAndFillsSpace) {
     BroadcastBucket bucket;
     for (std::uint32_t i = 1; i <= 5; ++i) {
         bucket.add(10, {i, i});
@@ -95,7 +95,7 @@ TEST(BroadcastBucket, ARunIsOfOneLengthAndFillsTheRoom) {
 }
 
 /// Prints its seed when it fails.
-TEST(BroadcastBucket, ARunIsAddedAsItsItemsOneAfterTheOther) {
+TEST(BroadcastBucket, AddRunEqualsRepeatedAdd) {
     for (std::uint64_t seed = 1; seed <= 500; ++seed) {
         base::Random random(seed);
         BroadcastBucket together;
@@ -118,7 +118,7 @@ TEST(BroadcastBucket, ARunIsAddedAsItsItemsOneAfterTheOther) {
 }
 
 /// Against a plain sorted list; prints its seed when it fails.
-TEST(BroadcastBucket, DoesWhatASortedListDoes) {
+TEST(BroadcastBucket, MatchesSortedListModel) {
     constexpr std::uint64_t kSeed = 42;
     base::Random random(kSeed);
     struct Row {
@@ -138,16 +138,16 @@ TEST(BroadcastBucket, DoesWhatASortedListDoes) {
             bucket.remove(rows[which].length, rows[which].item);
             rows.erase(rows.begin() + static_cast<std::ptrdiff_t>(which));
         } else {
-            const std::size_t room = 19 + random.below(6);
-            const auto better = [room](const Row& a, const Row& b) {
-                const bool fitsA = a.length <= room;
-                const bool fitsB = b.length <= room;
+            const std::size_t space = 19 + random.below(6);
+            const auto better = [space](const Row& a, const Row& b) {
+                const bool fitsA = a.length <= space;
+                const bool fitsB = b.length <= space;
                 return std::tuple(fitsA, a.length, a.item.id) <
                        std::tuple(fitsB, b.length, b.item.id);
             };
             const auto best = std::max_element(rows.begin(), rows.end(), better);
-            const auto taken = take(bucket, room);
-            if (best->length > room) {
+            const auto taken = take(bucket, space);
+            if (best->length > space) {
                 ASSERT_EQ(taken, std::nullopt) << "seed " << kSeed << " step " << step;
             } else {
                 ASSERT_EQ(taken, best->item.slot) << "seed " << kSeed << " step " << step;

@@ -6,76 +6,79 @@ namespace swimscope::swim {
 namespace {
 
 /// The outcome of joining a node with one key and label by another with its own.
-std::string joinText(const HostPlan& seed, const HostPlan& newcomer) {
+std::string joinResultText(const HostConfig& seed, const HostConfig& newcomer) {
     VirtualNetwork network;
-    HostPlan first = seed;
+    HostConfig first = seed;
     first.name = "a";
-    HostPlan second = newcomer;
+    HostConfig second = newcomer;
     second.name = "b";
     Host& a = network.add(first);
     Host& b = network.add(second);
     const auto id = network.join(b, a);
     network.run(5s);
-    const auto outcome = b.outcome(id);
-    EXPECT_EQ(outcome && outcome->ok, b.node->livingCount() == 2);
-    return outcome ? outcome->text.text() : "no outcome";
+    const auto result = b.result(id);
+    EXPECT_EQ(result && result->ok, b.node->liveCount() == 2);
+    return result ? result->text.text() : "no outcome";
 }
 
-HostPlan keyed(std::uint8_t fill) {
-    HostPlan plan;
-    plan.keys = {base::Bytes(16, fill)};
-    return plan;
+HostConfig configWithKey(std::uint8_t fill) {
+    HostConfig config;
+    config.keys = {base::Bytes(16, fill)};
+    return config;
 }
 
-HostPlan labelled(std::string label) {
-    HostPlan plan;
-    plan.label = std::move(label);
-    return plan;
+HostConfig configWithLabel(std::string label) {
+    HostConfig config;
+    config.label = std::move(label);
+    return config;
 }
 
 bool mentions(const std::string& text, std::string_view part) {
     return text.find(part) != std::string::npos;
 }
 
-TEST(Joining, ASeedMakesBothKnowEachOther) {
-    EXPECT_TRUE(mentions(joinText({}, {}), "joined through 10.0.0.1:7946 (1 node known there)"));
+TEST(Joining, BothNodesLearnEachOther) {
+    EXPECT_TRUE(
+        mentions(joinResultText({}, {}), "joined through 10.0.0.1:7946 (1 node known there)"));
 }
 
-TEST(Joining, WithTheSameKeyAndLabelWorks) {
-    HostPlan plan = keyed(3);
-    plan.label = "blue";
-    EXPECT_TRUE(mentions(joinText(plan, plan), "joined through"));
+TEST(Joining, SucceedsWithMatchingKeyAndLabel) {
+    HostConfig config = configWithKey(3);
+    config.label = "blue";
+    EXPECT_TRUE(mentions(joinResultText(config, config), "joined through"));
 }
 
-TEST(Joining, KeyMismatchesAreClearSentences) {
-    EXPECT_TRUE(mentions(joinText(keyed(1), keyed(2)), "wrong key"));
-    EXPECT_TRUE(mentions(joinText(keyed(1), {}), "is encrypted, and we have no key"));
-    EXPECT_TRUE(mentions(joinText({}, keyed(2)), "is not encrypted, but we have a key"));
+TEST(Joining, ExplainsKeyMismatches) {
+    EXPECT_TRUE(mentions(joinResultText(configWithKey(1), configWithKey(2)), "wrong key"));
+    EXPECT_TRUE(mentions(joinResultText(configWithKey(1), {}), "is encrypted, and we have no key"));
+    EXPECT_TRUE(
+        mentions(joinResultText({}, configWithKey(2)), "is not encrypted, but we have a key"));
 }
 
-TEST(Joining, AnotherLabelIsRefused) {
-    EXPECT_TRUE(mentions(joinText(labelled("blue"), labelled("green")), "no seed could be joined"));
-    EXPECT_TRUE(mentions(joinText(labelled("blue"), {}), "another label"));
+TEST(Joining, RejectsDifferentLabel) {
+    EXPECT_TRUE(mentions(joinResultText(configWithLabel("blue"), configWithLabel("green")),
+                         "no seed could be joined"));
+    EXPECT_TRUE(mentions(joinResultText(configWithLabel("blue"), {}), "another label"));
 }
 
-TEST(Joining, SomeSeedsAreEnoughAndTheOthersAreNamed) {
+TEST(Joining, SucceedsPartiallyAndListsFailedSeeds) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
-    Host& b = network.add(named("b"));
+    Host& a = network.add(namedConfig("a"));
+    Host& b = network.add(namedConfig("b"));
     const auto id =
         network.submit(b, Join{{"10.99.0.1:7946", a.address.toString(), "missing.example"}});
     network.run(10s);
-    const auto outcome = b.outcome(id);
-    ASSERT_TRUE(outcome);
-    EXPECT_TRUE(outcome->ok);
-    EXPECT_TRUE(mentions(outcome->text, "could not reach 10.99.0.1:7946"));
-    EXPECT_TRUE(mentions(outcome->text, "missing.example: host not found"));
-    EXPECT_EQ(b.node->livingCount(), 2u);
+    const auto result = b.result(id);
+    ASSERT_TRUE(result);
+    EXPECT_TRUE(result->ok);
+    EXPECT_TRUE(mentions(result->text, "could not reach 10.99.0.1:7946"));
+    EXPECT_TRUE(mentions(result->text, "missing.example: host not found"));
+    EXPECT_EQ(b.node->liveCount(), 2u);
 }
 
-TEST(Joining, TheNameHintReachesTheTransport) {
+TEST(Joining, PassesNameHintToTransport) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
+    Host& a = network.add(namedConfig("a"));
     a.node->command(network.now(), 1, Join{{"n7/10.0.0.9:1"}});
     std::vector<machine::Action> actions;
     a.node->takeActions(actions);
@@ -83,56 +86,56 @@ TEST(Joining, TheNameHintReachesTheTransport) {
     EXPECT_EQ(std::get<machine::OpenStream>(actions[0]).node, "n7");
 }
 
-TEST(Joining, ANameIsResolved) {
+TEST(Joining, ResolvesHostName) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
-    Host& b = network.add(named("b"));
+    Host& a = network.add(namedConfig("a"));
+    Host& b = network.add(namedConfig("b"));
     network.names["seed.example"] = {a.address};
     const auto id = network.submit(b, Join{{"a/seed.example"}});
     network.run(2s);
-    EXPECT_TRUE(b.outcome(id)->ok);
+    EXPECT_TRUE(b.result(id)->ok);
 }
 
-TEST(Joining, ASilentSeedTimesOut) {
+TEST(Joining, UnresponsiveSeedTimesOut) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
-    Host& b = network.add(named("b"));
+    Host& a = network.add(namedConfig("a"));
+    Host& b = network.add(namedConfig("b"));
     network.freeze(a);
     const auto id = network.join(b, a);
     network.run(10s);
-    ASSERT_TRUE(b.outcome(id));
-    EXPECT_FALSE(b.outcome(id)->ok);
-    EXPECT_TRUE(mentions(b.outcome(id)->text, "no answer within 1000 ms"));
+    ASSERT_TRUE(b.result(id));
+    EXPECT_FALSE(b.result(id)->ok);
+    EXPECT_TRUE(mentions(b.result(id)->text, "no answer within 1000 ms"));
 }
 
-TEST(Joining, ADiedSeedIsSaid) {
+TEST(Joining, ReportsRefusedConnection) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
-    Host& b = network.add(named("b"));
+    Host& a = network.add(namedConfig("a"));
+    Host& b = network.add(namedConfig("b"));
     network.kill(a);
     const auto id = network.join(b, a);
     network.run(10s);
-    EXPECT_TRUE(mentions(b.outcome(id)->text, "connection refused"));
+    EXPECT_TRUE(mentions(b.result(id)->text, "connection refused"));
 }
 
-TEST(Joining, AfterLeavingThereIsNoWayBack) {
-    Gathered pair(2);
+TEST(Joining, FailsAfterLeave) {
+    TestCluster pair(2);
     pair.await(pair.b(), pair.network.submit(pair.b(), Leave{}));
-    const auto outcome = pair.await(pair.b(), pair.network.join(pair.b(), pair.a()));
-    ASSERT_TRUE(outcome);
-    EXPECT_FALSE(outcome->ok);
+    const auto result = pair.await(pair.b(), pair.network.join(pair.b(), pair.a()));
+    ASSERT_TRUE(result);
+    EXPECT_FALSE(result->ok);
 }
 
-TEST(Joining, SeveralJoinsMayRunAtOnce) {
+TEST(Joining, SupportsConcurrentJoins) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
-    Host& b = network.add(named("b"));
-    Host& c = network.add(named("c"));
+    Host& a = network.add(namedConfig("a"));
+    Host& b = network.add(namedConfig("b"));
+    Host& c = network.add(namedConfig("c"));
     const auto one = network.join(c, a);
     const auto other = network.join(c, b);
     EXPECT_TRUE(network.runUntil([&] { return network.converged(3); }, 10s));
-    EXPECT_TRUE(c.outcome(one)->ok);
-    EXPECT_TRUE(c.outcome(other)->ok);
+    EXPECT_TRUE(c.result(one)->ok);
+    EXPECT_TRUE(c.result(other)->ok);
 }
 
 }  // namespace

@@ -6,10 +6,10 @@
 namespace swimscope::swim {
 namespace {
 
-TEST(Probing, TheLivingAnswerAndTheRoundTripIsMeasured) {
-    Gathered pair(2);
+TEST(Probing, DirectAckMeasuresRoundTrip) {
+    TestCluster pair(2);
     pair.b().delegate.ack = base::Bytes{9};
-    ASSERT_TRUE(pair.soon([&] {
+    ASSERT_TRUE(pair.runUntil([&] {
         const auto answers = pair.a().all<ProbeAnswered>();
         return !answers.empty() && !answers.back().payload.empty();
     }));
@@ -20,39 +20,39 @@ TEST(Probing, TheLivingAnswerAndTheRoundTripIsMeasured) {
     EXPECT_EQ(base::toHex(answer.payload), "09");
 }
 
-TEST(Probing, AKilledNodeIsSuspectedAndDeadWithinTheBound) {
-    Gathered group(4);
-    ASSERT_TRUE(group.complete);
+TEST(Probing, DetectsFailureWithinBound) {
+    TestCluster group(4);
+    ASSERT_TRUE(group.converged);
     const auto killed = group.network.now();
     group.network.kill(group.b());
-    ASSERT_TRUE(group.soon([&] { return group.network.converged(3); }, 60s));
-    const auto took = group.network.now() - killed;
+    ASSERT_TRUE(group.runUntil([&] { return group.network.converged(3); }, 60s));
+    const auto elapsed = group.network.now() - killed;
     // At most one round of probes until somebody meets it, its probe, and the longest suspicion.
-    EXPECT_LT(took, 4s + 2s + 18s);
-    EXPECT_GE(took, 3s);
+    EXPECT_LT(elapsed, 4s + 2s + 18s);
+    EXPECT_GE(elapsed, 3s);
     for (Host* host : {group.hosts[0], group.hosts[2], group.hosts[3]}) {
         EXPECT_EQ(host->all<Died>().size(), 1u);
-        EXPECT_EQ(host->believes("b"), State::Dead);
+        EXPECT_EQ(host->stateOf("b"), State::Dead);
     }
 }
 
-TEST(Probing, AFrozenNodeRefutesWhenItWakes) {
-    HostPlan plan;
-    plan.options = Options::of(Timing::Lan);
-    Gathered group(4, plan);
+TEST(Probing, FrozenNodeRefutesAfterResuming) {
+    HostConfig config;
+    config.options = Options::preset(Timing::Lan);
+    TestCluster group(4, config);
     group.network.freeze(group.b());
-    ASSERT_TRUE(group.soon([&] { return group.a().saw<Suspected>(); }));
+    ASSERT_TRUE(group.runUntil([&] { return group.a().hasEvent<Suspected>(); }));
     group.network.thaw(group.b());
-    EXPECT_TRUE(group.soon([&] { return group.a().saw<Refuted>(); }));
-    EXPECT_TRUE(group.b().saw<SelfRefuted>());
-    EXPECT_FALSE(group.a().saw<Died>());
+    EXPECT_TRUE(group.runUntil([&] { return group.a().hasEvent<Refuted>(); }));
+    EXPECT_TRUE(group.b().hasEvent<SelfRefuted>());
+    EXPECT_FALSE(group.a().hasEvent<Died>());
     EXPECT_GT(group.a().node->find("b")->incarnation, 1u);
 }
 
-TEST(Probing, ACutLinkIsBridgedByOthers) {
-    Gathered group(3);
+TEST(Probing, IndirectProbeBypassesCutLink) {
+    TestCluster group(3);
     group.network.cut(group.a(), group.b());
-    ASSERT_TRUE(group.soon([&] {
+    ASSERT_TRUE(group.runUntil([&] {
         for (const auto& answer : group.a().all<ProbeAnswered>()) {
             if (answer.kind == ProbeKind::Indirect && answer.node == "b") {
                 return true;
@@ -61,108 +61,108 @@ TEST(Probing, ACutLinkIsBridgedByOthers) {
         return false;
     }));
     group.network.run(30s);
-    EXPECT_FALSE(group.a().saw<Died>());
-    EXPECT_FALSE(group.a().saw<UdpBlocked>());
+    EXPECT_FALSE(group.a().hasEvent<Died>());
+    EXPECT_FALSE(group.a().hasEvent<UdpBlocked>());
 }
 
-TEST(Probing, HelpersSayWhenTheyHearNothingEither) {
-    Gathered group(3);
+TEST(Probing, HelpersNackUnreachableTarget) {
+    TestCluster group(3);
     group.network.kill(group.b());
-    ASSERT_TRUE(group.soon([&] { return group.a().saw<ProbeFailed>(); }));
+    ASSERT_TRUE(group.runUntil([&] { return group.a().hasEvent<ProbeFailed>(); }));
     const auto failed = group.a().all<ProbeFailed>().front();
     EXPECT_EQ(failed.nacksExpected, 1u);
     EXPECT_EQ(failed.nacksReceived, 1u);
     EXPECT_EQ(group.a().node->counters().health, 0u);
 }
 
-TEST(Probing, WithoutNackersAFailureCostsHealth) {
-    Gathered pair(2);
+TEST(Probing, FailureWithoutHelpersRaisesHealthScore) {
+    TestCluster pair(2);
     pair.network.kill(pair.b());
-    ASSERT_TRUE(pair.soon([&] { return pair.a().saw<ProbeFailed>(); }));
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<ProbeFailed>(); }));
     EXPECT_EQ(pair.a().node->counters().health, 1u);
 }
 
-TEST(Probing, TheStreamPingKeepsANodeWithBlockedUdpAlive) {
-    Gathered pair(2);
+TEST(Probing, TcpFallbackKeepsNodeAliveWithoutUdp) {
+    TestCluster pair(2);
     pair.network.cutDatagrams(pair.a(), pair.b());
-    ASSERT_TRUE(pair.soon([&] { return pair.a().saw<UdpBlocked>(); }));
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<UdpBlocked>(); }));
     pair.network.run(30s);
-    EXPECT_FALSE(pair.a().saw<Suspected>());
-    EXPECT_EQ(pair.a().believes("b"), State::Alive);
+    EXPECT_FALSE(pair.a().hasEvent<Suspected>());
+    EXPECT_EQ(pair.a().stateOf("b"), State::Alive);
 }
 
-TEST(Probing, WithStreamPingsOffBlockedUdpIsDeath) {
-    HostPlan plan;
-    plan.options.disableTcpPings = true;
-    Gathered pair(2, plan);
+TEST(Probing, BlockedUdpIsFatalWithoutTcpFallback) {
+    HostConfig config;
+    config.options.disableTcpPings = true;
+    TestCluster pair(2, config);
     pair.network.cutDatagrams(pair.a(), pair.b());
-    EXPECT_TRUE(pair.soon([&] { return pair.a().saw<Died>(); }, 60s));
+    EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Died>(); }, 60s));
 }
 
 /// Whether a node that asks nothing learns of its suspicion from the ping of the one who suspects.
-bool suspectIsTold(bool buddySystem) {
+bool pingTriggersRefutation(bool buddySystem) {
     VirtualNetwork network;
-    HostPlan plan = named("a");
-    plan.options.gossipInterval = {};
-    plan.options.buddySystem = buddySystem;
-    Host& a = network.add(plan);
+    HostConfig config = namedConfig("a");
+    config.options.gossipInterval = {};
+    config.options.buddySystem = buddySystem;
+    Host& a = network.add(config);
     // b asks nothing, so that only the ping of a can tell it.
-    plan = named("b");
-    plan.options.gossipInterval = {};
-    plan.options.probeInterval = {};
-    plan.options.pushPullInterval = {};
-    Host& b = network.add(plan);
+    config = namedConfig("b");
+    config.options.gossipInterval = {};
+    config.options.probeInterval = {};
+    config.options.pushPullInterval = {};
+    Host& b = network.add(config);
     network.join(b, a);
     EXPECT_TRUE(network.runUntil([&] { return network.converged(2); }, 30s));
     // News that was waiting would take the place of the buddy system: pings carry it.
     EXPECT_TRUE(network.runUntil([&] { return a.node->counters().queued == 0; }, 60s));
-    network.inject(a, kStranger, wire::encoded(wire::Suspect{1, "b", "x"}));
-    EXPECT_EQ(a.believes("b"), State::Suspect);
-    network.runUntil([&] { return b.saw<SelfRefuted>(); }, 2s);
-    return b.saw<SelfRefuted>() && b.all<SelfRefuted>().front().accuser == "a";
+    network.inject(a, kExternalAddress, wire::encoded(wire::Suspect{1, "b", "x"}));
+    EXPECT_EQ(a.stateOf("b"), State::Suspect);
+    network.runUntil([&] { return b.hasEvent<SelfRefuted>(); }, 2s);
+    return b.hasEvent<SelfRefuted>() && b.all<SelfRefuted>().front().suspectedBy == "a";
 }
 
-TEST(Probing, ASuspectHearsOfItWithThePing) {
-    EXPECT_TRUE(suspectIsTold(/*buddySystem=*/true));
+TEST(Probing, BuddySystemNotifiesSuspect) {
+    EXPECT_TRUE(pingTriggersRefutation(/*buddySystem=*/true));
 }
 
-TEST(Probing, StreamPingsCanBeOffForOneNode) {
-    HostPlan plan;
-    plan.options.disableTcpPingsFor = [](std::string_view node) { return node == "b"; };
-    Gathered pair(2, plan);
+TEST(Probing, TcpFallbackCanBeDisabledPerNode) {
+    HostConfig config;
+    config.options.disableTcpPingsFor = [](std::string_view node) { return node == "b"; };
+    TestCluster pair(2, config);
     pair.network.cutDatagrams(pair.a(), pair.b());
-    EXPECT_TRUE(pair.soon([&] { return pair.a().saw<Died>(); }, 60s));
+    EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Died>(); }, 60s));
     // b may ping a by stream, and does.
-    EXPECT_TRUE(pair.b().saw<UdpBlocked>());
-    EXPECT_FALSE(pair.b().saw<Died>());
+    EXPECT_TRUE(pair.b().hasEvent<UdpBlocked>());
+    EXPECT_FALSE(pair.b().hasEvent<Died>());
 }
 
-TEST(Probing, ProbesAreTimedAndTheSlowedOnesCounted) {
-    Gathered pair(2);
+TEST(Probing, TimesProbesAndCountsDegradedOnes) {
+    TestCluster pair(2);
     pair.network.run(5s);
-    const Counters calm = pair.a().node->counters();
-    EXPECT_EQ(calm.probeTimes.longest, 2 * pair.network.delay);
-    EXPECT_EQ(calm.probesDegraded, 0u);
+    const Counters baseline = pair.a().node->counters();
+    EXPECT_EQ(baseline.probeTimes.max, 2 * pair.network.delay);
+    EXPECT_EQ(baseline.probesDegraded, 0u);
     pair.network.kill(pair.b());
-    ASSERT_TRUE(pair.soon([&] { return pair.a().node->counters().health > 0; }));
-    ASSERT_TRUE(pair.soon([&] { return pair.a().node->counters().probesDegraded > 0; }));
-    EXPECT_GE(pair.a().node->counters().probeTimes.longest, 1s);
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().node->counters().health > 0; }));
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().node->counters().probesDegraded > 0; }));
+    EXPECT_GE(pair.a().node->counters().probeTimes.max, 1s);
 }
 
-TEST(Probing, AFailedDatagramAsksTheOthersAtOnce) {
-    Gathered pair(2);
-    ASSERT_TRUE(pair.soon([&] { return pair.a().saw<ProbeAnswered>(); }));
+TEST(Probing, SendFailureStartsFallbackImmediately) {
+    TestCluster pair(2);
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<ProbeAnswered>(); }));
     pair.network.cutDatagrams(pair.a(), pair.b());
     const auto probes = pair.a().node->counters().probes;
-    ASSERT_TRUE(pair.soon([&] { return pair.a().node->counters().probes > probes; }));
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().node->counters().probes > probes; }));
     const auto streams = pair.a().node->counters().streamsOut;
     pair.a().node->datagramFailed(pair.network.now(), pair.b().address,
                                   {machine::Failure::Unreachable, base::verbatim("unreachable")});
     EXPECT_EQ(pair.a().node->counters().streamsOut, streams + 1);
 }
 
-TEST(Probing, TicksSleptThroughAreLost) {
-    Gathered pair(2);
+TEST(Probing, SkipsMissedTicks) {
+    TestCluster pair(2);
     const auto probes = pair.a().node->counters().probes;
     pair.network.freeze(pair.a());
     pair.network.run(100s);
@@ -170,23 +170,23 @@ TEST(Probing, TicksSleptThroughAreLost) {
     EXPECT_LE(pair.a().node->counters().probes, probes + 2);
 }
 
-TEST(ApplicationPing, TellsTheRoundTrip) {
-    Gathered pair(2);
-    const auto id = pair.network.submit(pair.a(), Ping{"b"});
-    const auto outcome = pair.await(pair.a(), id);
-    ASSERT_TRUE(outcome);
-    EXPECT_TRUE(outcome->ok);
-    EXPECT_EQ(outcome->took, 2ms);
+TEST(ApplicationPing, ReportsRoundTripTime) {
+    TestCluster pair(2);
+    const auto id = pair.network.submit(pair.a(), SendPing{"b"});
+    const auto result = pair.await(pair.a(), id);
+    ASSERT_TRUE(result);
+    EXPECT_TRUE(result->ok);
+    EXPECT_EQ(result->elapsed, 2ms);
 }
 
-TEST(ApplicationPing, SaysWhenNobodyAnswers) {
-    Gathered pair(2);
+TEST(ApplicationPing, FailsForDeadOrUnknownNode) {
+    TestCluster pair(2);
     pair.network.kill(pair.b());
-    const auto outcome = pair.await(pair.a(), pair.network.submit(pair.a(), Ping{"b"}));
-    ASSERT_TRUE(outcome);
-    EXPECT_FALSE(outcome->ok);
-    EXPECT_EQ(outcome->text, "no response from b");
-    const auto unknown = pair.await(pair.a(), pair.network.submit(pair.a(), Ping{"nobody"}));
+    const auto result = pair.await(pair.a(), pair.network.submit(pair.a(), SendPing{"b"}));
+    ASSERT_TRUE(result);
+    EXPECT_FALSE(result->ok);
+    EXPECT_EQ(result->text, "no response from b");
+    const auto unknown = pair.await(pair.a(), pair.network.submit(pair.a(), SendPing{"nobody"}));
     EXPECT_EQ(unknown->text, "there is no node named nobody");
 }
 

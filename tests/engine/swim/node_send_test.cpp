@@ -5,28 +5,28 @@
 namespace swimscope::swim {
 namespace {
 
-TEST(Gossip, ABroadcastIsToldAsOftenAsTheLimitSays) {
-    Gathered group(6);
-    ASSERT_TRUE(group.complete);
+TEST(Gossip, BroadcastRespectsRetransmitLimit) {
+    TestCluster group(6);
+    ASSERT_TRUE(group.converged);
     group.network.submit(group.a(), Broadcast{base::toBytes(std::string_view("news"))});
     group.network.run(10s);
     // The Local timing allows two tellings among six, each to a random peer, who does not retell.
-    std::size_t heard = 0;
+    std::size_t receivers = 0;
     for (std::size_t i = 1; i < group.hosts.size(); ++i) {
-        heard += group.hosts[i]->saw<MessageReceived>() ? 1 : 0;
+        receivers += group.hosts[i]->hasEvent<MessageReceived>() ? 1 : 0;
     }
-    EXPECT_GE(heard, 1u);
-    EXPECT_LE(heard, 2u);
+    EXPECT_GE(receivers, 1u);
+    EXPECT_LE(receivers, 2u);
 }
 
-TEST(Gossip, CompressionIsAChoice) {
+TEST(Gossip, CompressionIsOptional) {
     const auto sizeOf = [](bool compression) {
-        HostPlan plan;
-        plan.options.enableCompression = compression;
-        plan.options.probeInterval = {};
-        Gathered pair(2, plan);
+        HostConfig config;
+        config.options.enableCompression = compression;
+        config.options.probeInterval = {};
+        TestCluster pair(2, config);
         std::size_t size = 0;
-        pair.network.tap = [&](const auto&, const auto&, base::BytesView bytes) {
+        pair.network.onPacket = [&](const auto&, const auto&, base::BytesView bytes) {
             size = std::max(size, bytes.size());
         };
         pair.network.submit(pair.a(), SendBestEffort{"b", base::Bytes(1000, 'x')});
@@ -37,8 +37,8 @@ TEST(Gossip, CompressionIsAChoice) {
     EXPECT_GT(sizeOf(false), 1000u);
 }
 
-TEST(Gossip, RoundsThatTellSomethingAreCounted) {
-    Gathered pair(2);
+TEST(Gossip, CountsNonEmptyRounds) {
+    TestCluster pair(2);
     pair.network.run(30s);
     const auto before = pair.a().node->counters().gossipRounds;
     pair.network.submit(pair.a(), Broadcast{base::Bytes{1}});
@@ -47,8 +47,8 @@ TEST(Gossip, RoundsThatTellSomethingAreCounted) {
     EXPECT_EQ(pair.a().node->counters().gossipRounds - before, 2u);
 }
 
-TEST(Gossip, TheTickSleepsWhileNothingIsQueued) {
-    Gathered pair(2);
+TEST(Gossip, IsIdleWhileQueueIsEmpty) {
+    TestCluster pair(2);
     pair.network.run(30s);
     ASSERT_EQ(pair.a().node->counters().queued, 0u);
     const auto before = pair.a().node->counters().packetsOut;
@@ -57,21 +57,21 @@ TEST(Gossip, TheTickSleepsWhileNothingIsQueued) {
     EXPECT_LE(pair.a().node->counters().packetsOut - before, 22u);
 }
 
-TEST(Gossip, TheApplicationsBroadcastsRideAlong) {
-    Gathered pair(2);
+TEST(Gossip, PiggybacksDelegateBroadcasts) {
+    TestCluster pair(2);
     pair.network.run(10s);
     pair.a().delegate.pending = {base::toBytes(std::string_view("one")),
                                  base::toBytes(std::string_view("two"))};
-    EXPECT_TRUE(pair.soon([&] { return pair.b().all<MessageReceived>().size() >= 2; }, 2s));
+    EXPECT_TRUE(pair.runUntil([&] { return pair.b().all<MessageReceived>().size() >= 2; }, 2s));
     EXPECT_TRUE(pair.a().delegate.pending.empty());
 }
 
-TEST(Gossip, TheDeadHearNewsOnlyForAWhile) {
-    Gathered pair(2);
+TEST(Gossip, GossipsToDeadNodesForLimitedTime) {
+    TestCluster pair(2);
     std::size_t toB = 0;
     pair.network.kill(pair.b());
-    ASSERT_TRUE(pair.soon([&] { return pair.a().believes("b") == State::Dead; }));
-    pair.network.tap = [&](const auto&, const base::Endpoint& to, base::BytesView) {
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().stateOf("b") == State::Dead; }));
+    pair.network.onPacket = [&](const auto&, const base::Endpoint& to, base::BytesView) {
         toB += to == pair.b().address ? 1u : 0u;
     };
     pair.network.submit(pair.a(), UpdateNode{});
@@ -84,15 +84,15 @@ TEST(Gossip, TheDeadHearNewsOnlyForAWhile) {
     EXPECT_EQ(toB, 0u);
 }
 
-TEST(Packets, NoDatagramIsLargerThanTheBufferAllows) {
-    HostPlan plan;
-    plan.keys = {base::Bytes(32, 5)};
-    plan.label = "production";
-    plan.meta = std::string(300, 'm');
+TEST(Packets, RespectsUdpBufferSize) {
+    HostConfig config;
+    config.keys = {base::Bytes(32, 5)};
+    config.label = "production";
+    config.meta = std::string(300, 'm');
     std::size_t largest = 0;
-    Gathered group(8, plan);
-    ASSERT_TRUE(group.complete);
-    group.network.tap = [&](const auto&, const auto&, base::BytesView bytes) {
+    TestCluster group(8, config);
+    ASSERT_TRUE(group.converged);
+    group.network.onPacket = [&](const auto&, const auto&, base::BytesView bytes) {
         largest = std::max(largest, bytes.size());
     };
     for (Host* host : group.hosts) {
@@ -105,20 +105,20 @@ TEST(Packets, NoDatagramIsLargerThanTheBufferAllows) {
     EXPECT_LE(largest, 1405u);
 }
 
-TEST(Packets, ChecksumsGoOnlyToThoseWhoKnowThem) {
+TEST(Packets, AddsChecksumOnlyForSupportingPeers) {
     for (const std::uint8_t pMax : {std::uint8_t{4}, std::uint8_t{5}}) {
-        HostPlan plan;
-        plan.options.versions.pMax = pMax;
-        plan.options.enableCompression = false;
-        Gathered pair(2, plan);
+        HostConfig config;
+        config.options.versions.pMax = pMax;
+        config.options.enableCompression = false;
+        TestCluster pair(2, config);
         bool checksum = false;
-        pair.network.tap = [&](const auto&, const auto&, base::BytesView bytes) {
+        pair.network.onPacket = [&](const auto&, const auto&, base::BytesView bytes) {
             checksum = checksum || bytes[0] == 12;
         };
         pair.network.submit(pair.a(), SendBestEffort{"b", base::Bytes{1}});
         pair.network.run(1s);
         EXPECT_EQ(checksum, pMax == 5);
-        EXPECT_TRUE(pair.b().saw<MessageReceived>());
+        EXPECT_TRUE(pair.b().hasEvent<MessageReceived>());
     }
 }
 

@@ -11,22 +11,22 @@ namespace swimscope::swim {
 namespace {
 
 /// Whether the bytes are one readable answer, and its message.
-struct Answer {
+struct DecodedResponse {
     wire::Security security;
-    wire::StreamDecoder decoder{security, wire::StreamDecoder::Role::Dialler};
+    wire::StreamDecoder decoder{security, wire::StreamDecoder::Role::Dialer};
     bool done = false;
 
-    explicit Answer(const base::Bytes& bytes) {
+    explicit DecodedResponse(const base::Bytes& bytes) {
         done = decoder.feed(bytes) == wire::StreamDecoder::Progress::Done;
     }
 };
 
-TEST(Streams, AnAnonymousPeekIsAnsweredAndChangesNothing) {
-    Gathered pair(2);
+TEST(Streams, EmptyPushPullReturnsStateWithoutChanges) {
+    TestCluster pair(2);
     pair.a().delegate.state = base::Bytes{1, 2, 3};
     const auto events = pair.a().log.size();
-    const Answer answer(
-        pair.network.converse(pair.a(), kStranger, wire::encodePushPull(false, {}, {})));
+    const DecodedResponse answer(
+        pair.network.exchange(pair.a(), kExternalAddress, wire::encodePushPull(false, {}, {})));
     ASSERT_TRUE(answer.done);
     const auto* state = std::get_if<wire::PushPull>(&answer.decoder.message());
     ASSERT_NE(state, nullptr);
@@ -38,13 +38,14 @@ TEST(Streams, AnAnonymousPeekIsAnsweredAndChangesNothing) {
     EXPECT_EQ(pair.a().all<PushPullDone>().back().nodes, 0u);
 }
 
-TEST(Streams, WhatHasChangedIsToldToTheNextWhoAsks) {
-    Gathered pair(2);
-    const auto ask = [&] {
-        return pair.network.converse(pair.a(), kStranger, wire::encodePushPull(false, {}, {}));
+TEST(Streams, PushPullResponseReflectsChanges) {
+    TestCluster pair(2);
+    const auto request = [&] {
+        return pair.network.exchange(pair.a(), kExternalAddress,
+                                     wire::encodePushPull(false, {}, {}));
     };
-    const auto toldOfB = [&] {
-        const Answer answer(ask());
+    const auto reportedStateOfB = [&] {
+        const DecodedResponse answer(request());
         const auto& state = std::get<wire::PushPull>(answer.decoder.message());
         const auto rows = state.nodes.all();
         const auto b = std::find_if(rows.begin(), rows.end(),
@@ -52,79 +53,79 @@ TEST(Streams, WhatHasChangedIsToldToTheNextWhoAsks) {
         return std::string(base::asText(b->meta)) + " " + std::to_string(b->state) + " " +
                std::string(base::asText(state.userState));
     };
-    EXPECT_EQ(ask(), ask());
-    EXPECT_EQ(toldOfB(), " 0 ");
+    EXPECT_EQ(request(), request());
+    EXPECT_EQ(reportedStateOfB(), " 0 ");
     pair.a().delegate.state = base::toBytes(std::string_view("news"));
-    EXPECT_EQ(toldOfB(), " 0 news");
+    EXPECT_EQ(reportedStateOfB(), " 0 news");
     pair.b().delegate.meta = base::toBytes(std::string_view("v2"));
     pair.network.submit(pair.b(), UpdateNode{});
-    ASSERT_TRUE(pair.soon([&] { return pair.a().saw<Updated>(); }));
-    EXPECT_EQ(toldOfB(), "v2 0 news");
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Updated>(); }));
+    EXPECT_EQ(reportedStateOfB(), "v2 0 news");
     pair.network.submit(pair.b(), Leave{});
-    ASSERT_TRUE(pair.soon([&] { return pair.a().saw<Left>(); }));
-    EXPECT_EQ(toldOfB(), "v2 3 news");
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Left>(); }));
+    EXPECT_EQ(reportedStateOfB(), "v2 3 news");
 }
 
-TEST(Streams, AStreamPingIsAnsweredForUsAndForNobody) {
+TEST(Streams, AcksTcpPingForOwnOrEmptyName) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
-    const auto ask = [&](std::string_view node) {
+    Host& a = network.add(namedConfig("a"));
+    const auto request = [&](std::string_view node) {
         wire::Ping ping;
         ping.seqNo = 5;
         ping.node = node;
-        return network.converse(a, kStranger, wire::encoded(ping));
+        return network.exchange(a, kExternalAddress, wire::encoded(ping));
     };
     for (const char* node : {"a", ""}) {
-        const Answer answer(ask(node));
+        const DecodedResponse answer(request(node));
         ASSERT_TRUE(answer.done);
         EXPECT_EQ(std::get<wire::Ack>(answer.decoder.message()).seqNo, 5u);
     }
-    EXPECT_TRUE(ask("b").empty());
+    EXPECT_TRUE(request("b").empty());
 }
 
-TEST(Streams, AnEmptyUserMessageIsNotDelivered) {
+TEST(Streams, DropsEmptyUserMessage) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
-    network.converse(a, kStranger, wire::encodeUserStream({}));
-    EXPECT_FALSE(a.saw<MessageReceived>());
-    network.converse(a, kStranger, wire::encodeUserStream(base::Bytes{1}));
-    EXPECT_TRUE(a.saw<MessageReceived>());
+    Host& a = network.add(namedConfig("a"));
+    network.exchange(a, kExternalAddress, wire::encodeUserStream({}));
+    EXPECT_FALSE(a.hasEvent<MessageReceived>());
+    network.exchange(a, kExternalAddress, wire::encodeUserStream(base::Bytes{1}));
+    EXPECT_TRUE(a.hasEvent<MessageReceived>());
 }
 
-TEST(Streams, APlainStreamToAnEncryptedNodeGetsAnErr) {
+TEST(Streams, EncryptedNodeSendsErrForPlaintext) {
     VirtualNetwork network;
-    HostPlan plan = named("a");
-    plan.keys = {base::Bytes(16, 1)};
-    Host& a = network.add(plan);
-    const auto answer = network.converse(a, kStranger, wire::encodePushPull(false, {}, {}));
+    HostConfig config = namedConfig("a");
+    config.keys = {base::Bytes(16, 1)};
+    Host& a = network.add(config);
+    const auto answer = network.exchange(a, kExternalAddress, wire::encodePushPull(false, {}, {}));
     ASSERT_FALSE(answer.empty());
     EXPECT_EQ(answer[0], 10);
-    EXPECT_TRUE(a.saw<Rejected>());
+    EXPECT_TRUE(a.hasEvent<Rejected>());
     EXPECT_EQ(a.node->counters().streamFaults, 1u);
 }
 
-TEST(Streams, AnotherLabelIsClosedWithoutAByte) {
+TEST(Streams, ClosesWithoutResponseOnLabelMismatch) {
     VirtualNetwork network;
-    HostPlan plan = named("a");
-    plan.label = "blue";
-    Host& a = network.add(plan);
-    EXPECT_TRUE(network.converse(a, kStranger, wire::encodePushPull(false, {}, {})).empty());
+    HostConfig config = namedConfig("a");
+    config.label = "blue";
+    Host& a = network.add(config);
+    EXPECT_TRUE(network.exchange(a, kExternalAddress, wire::encodePushPull(false, {}, {})).empty());
 }
 
-TEST(Streams, ASilentPeerIsCutAfterTheTcpTimeout) {
+TEST(Streams, ClosesIdleStreamAfterTcpTimeout) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
-    a.node->streamAccepted(network.now(), {1000}, kStranger);
+    Host& a = network.add(namedConfig("a"));
+    a.node->streamAccepted(network.now(), {1000}, kExternalAddress);
     network.run(2s);
-    ASSERT_TRUE(a.saw<Rejected>());
+    ASSERT_TRUE(a.hasEvent<Rejected>());
     EXPECT_NE(a.all<Rejected>().back().reason.find("1000 ms"), std::string::npos);
 }
 
-TEST(Streams, OnlySoManyMayBeOpen) {
+TEST(Streams, LimitsInboundStreams) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
+    Host& a = network.add(namedConfig("a"));
     for (std::size_t i = 0; i < kMaxInboundStreams + 5; ++i) {
-        a.node->streamAccepted(network.now(), {1000 + 2 * i}, kStranger);
+        a.node->streamAccepted(network.now(), {1000 + 2 * i}, kExternalAddress);
     }
     std::vector<machine::Action> actions;
     a.node->takeActions(actions);
@@ -132,19 +133,19 @@ TEST(Streams, OnlySoManyMayBeOpen) {
 }
 
 /// The beginning of a push/pull that announces a node and never sends it.
-base::Bytes halfAPushPull() {
+base::Bytes truncatedPushPull() {
     wire::PushNodeState node;
     node.name = "x";
     const base::Bytes whole = wire::encodePushPull(false, std::vector{node}, {});
     return {whole.begin(), whole.end() - 4};
 }
 
-TEST(Streams, ThePushPullBeyondTheLimitIsClosedWithoutAnAnswer) {
+TEST(Streams, ClosesPushPullAboveLimit) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
+    Host& a = network.add(namedConfig("a"));
     const auto begin = [&](std::uint64_t id) {
-        a.node->streamAccepted(network.now(), {id}, kStranger);
-        a.node->streamData(network.now(), {id}, halfAPushPull());
+        a.node->streamAccepted(network.now(), {id}, kExternalAddress);
+        a.node->streamData(network.now(), {id}, truncatedPushPull());
     };
     for (std::uint64_t i = 0; i < kMaxServedPushPulls; ++i) {
         begin(1000 + 2 * i);
@@ -160,30 +161,30 @@ TEST(Streams, ThePushPullBeyondTheLimitIsClosedWithoutAnAnswer) {
     // Another kind of stream is served all the same, and one that ends makes room.
     wire::Ping ping;
     ping.seqNo = 5;
-    EXPECT_FALSE(network.converse(a, kStranger, wire::encoded(ping)).empty());
+    EXPECT_FALSE(network.exchange(a, kExternalAddress, wire::encoded(ping)).empty());
     a.node->streamFailed(network.now(), {1000}, {machine::Failure::Reset, base::verbatim("reset")});
     begin(5002);
     EXPECT_EQ(a.node->counters().pushPullsRefused, 1u);
     // Those that have fallen silent keep nobody out.
-    network.run(kPushPullPause);
+    network.run(kPushPullStallTime);
     begin(5004);
     EXPECT_EQ(a.node->counters().pushPullsRefused, 1u);
 }
 
-TEST(Streams, TheSizesOfBothStatesAreThoseOnTheWire) {
-    Gathered pair(2);
+TEST(Streams, StateSizeMetricsMatchWireBytes) {
+    TestCluster pair(2);
     const base::Bytes request = wire::encodePushPull(false, {}, {});
-    const base::Bytes answer = pair.network.converse(pair.a(), kStranger, request);
+    const base::Bytes answer = pair.network.exchange(pair.a(), kExternalAddress, request);
     const Counters counters = pair.a().node->counters();
     EXPECT_EQ(counters.sizeLocal, answer.size());
     EXPECT_EQ(counters.sizeRemote, request.size());
     EXPECT_GT(pair.b().node->counters().pushPullTimes.count, 0u);
-    EXPECT_GT(pair.b().node->counters().pushPullTimes.longest, base::Duration{});
+    EXPECT_GT(pair.b().node->counters().pushPullTimes.max, base::Duration{});
 }
 
-TEST(Streams, InputForUnknownStreamsIsIgnored) {
+TEST(Streams, IgnoresInputForUnknownStreams) {
     VirtualNetwork network;
-    Host& a = network.add(named("a"));
+    Host& a = network.add(namedConfig("a"));
     a.node->streamOpened(network.now(), {77});
     a.node->streamData(network.now(), {77}, base::Bytes{1});
     a.node->streamEnded(network.now(), {77});
@@ -191,47 +192,47 @@ TEST(Streams, InputForUnknownStreamsIsIgnored) {
     EXPECT_EQ(a.log.size(), 1u);
 }
 
-TEST(Reliable, AMessageIsWrittenAndItsCleanCloseIsTold) {
-    Gathered pair(2);
+TEST(Reliable, SucceedsAfterCleanClose) {
+    TestCluster pair(2);
     for (const std::size_t length : {std::size_t{1}, std::size_t{70000}, std::size_t{1} << 20}) {
         const base::Bytes bytes(length, 0x41);
-        const auto outcome =
+        const auto result =
             pair.await(pair.a(), pair.network.submit(pair.a(), SendReliable{"b", bytes}));
-        ASSERT_TRUE(outcome);
-        EXPECT_TRUE(outcome->ok) << outcome->text;
-        EXPECT_EQ(outcome->text.find("written to b, " + std::to_string(length) + " bytes"), 0u);
-        ASSERT_TRUE(pair.b().saw<MessageReceived>());
+        ASSERT_TRUE(result);
+        EXPECT_TRUE(result->ok) << result->text;
+        EXPECT_EQ(result->text.find("written to b, " + std::to_string(length) + " bytes"), 0u);
+        ASSERT_TRUE(pair.b().hasEvent<MessageReceived>());
         EXPECT_EQ(pair.b().all<MessageReceived>().back().bytes, bytes);
         EXPECT_EQ(pair.b().all<MessageReceived>().back().via, Via::Stream);
     }
 }
 
-TEST(Reliable, AFrozenPeerIsNotTakenForAReader) {
-    Gathered pair(2);
+TEST(Reliable, FailsIfPeerIsFrozen) {
+    TestCluster pair(2);
     pair.network.freeze(pair.b());
-    const auto outcome =
+    const auto result =
         pair.await(pair.a(), pair.network.submit(pair.a(), SendReliable{"b", base::Bytes{1}}));
-    ASSERT_TRUE(outcome);
-    EXPECT_FALSE(outcome->ok);
-    EXPECT_NE(outcome->text.find("may not have read"), std::string::npos);
+    ASSERT_TRUE(result);
+    EXPECT_FALSE(result->ok);
+    EXPECT_NE(result->text.find("may not have read"), std::string::npos);
 }
 
-TEST(Reliable, ADeadPeerIsAClearFailure) {
-    Gathered pair(2);
+TEST(Reliable, FailsIfPeerIsDead) {
+    TestCluster pair(2);
     pair.network.kill(pair.b());
-    const auto outcome =
+    const auto result =
         pair.await(pair.a(), pair.network.submit(pair.a(), SendReliable{"b", base::Bytes{1}}));
-    ASSERT_TRUE(outcome);
-    EXPECT_FALSE(outcome->ok);
-    EXPECT_NE(outcome->text.find("connection refused"), std::string::npos);
+    ASSERT_TRUE(result);
+    EXPECT_FALSE(result->ok);
+    EXPECT_NE(result->text.find("connection refused"), std::string::npos);
 }
 
-TEST(Streams, BeforeTheStartTheyAreClosedForThatReason) {
+TEST(Streams, RejectsStreamsBeforeStart) {
     test::FakeDelegate delegate;
-    Options options = Options::of(Timing::Local);
+    Options options = Options::preset(Timing::Local);
     options.name = "a";
     Node node(options, {}, delegate, /*seed=*/1);
-    node.streamAccepted(base::Instant{}, machine::ExchangeId{2}, kStranger);
+    node.streamAccepted(base::Instant{}, machine::ExchangeId{2}, kExternalAddress);
     std::vector<Event> events;
     node.takeEvents(events);
     ASSERT_EQ(events.size(), 1u);

@@ -7,25 +7,25 @@
 namespace swimscope::swim {
 namespace {
 
-std::shared_ptr<SharedPools> worldOfTables() {
-    auto pools = std::make_shared<SharedPools>(IdentityPool::Keep::Always);
+std::shared_ptr<SharedPools> makeTableExchangePools() {
+    auto pools = std::make_shared<SharedPools>(IdentityPool::Retention::Always);
     pools->exchangesTables = true;
     return pools;
 }
 
 /// A life with a join, gossip, a death, a restart and a leave; without compression, so that both
 /// forms of a push/pull take the same time on the virtual wire.
-struct Life {
+struct Scenario {
     VirtualNetwork network;
     std::vector<Host*> hosts;
 
-    explicit Life(std::shared_ptr<SharedPools> pools) {
+    explicit Scenario(std::shared_ptr<SharedPools> pools) {
         network.pools = std::move(pools);
         for (const char* name : {"a", "b", "c", "d", "e"}) {
-            HostPlan plan = named(name);
-            plan.options.enableCompression = false;
-            plan.meta = name;
-            hosts.push_back(&network.add(plan));
+            HostConfig config = namedConfig(name);
+            config.options.enableCompression = false;
+            config.meta = name;
+            hosts.push_back(&network.add(config));
             hosts.back()->delegate.state = base::toBytes(std::string_view(name));
             network.join(*hosts.back(), *hosts.front());
         }
@@ -39,7 +39,7 @@ struct Life {
         network.run(40s);
     }
     /// When each kind of event came at each host.
-    std::vector<std::pair<base::Instant, std::size_t>> story() const {
+    std::vector<std::pair<base::Instant, std::size_t>> eventTimeline() const {
         std::vector<std::pair<base::Instant, std::size_t>> all;
         for (const Host* host : hosts) {
             for (const auto& [when, event] : host->log) {
@@ -50,11 +50,11 @@ struct Life {
     }
 };
 
-TEST(NodeTables, ALifeWithTablesIsTheLifeWithTheirBytes) {
-    const Life tables(worldOfTables());
-    const Life bytes(std::make_shared<SharedPools>(IdentityPool::Keep::Always));
+TEST(NodeTables, TableExchangeMatchesByteExchange) {
+    const Scenario tables(makeTableExchangePools());
+    const Scenario bytes(std::make_shared<SharedPools>(IdentityPool::Retention::Always));
     EXPECT_GT(tables.hosts[0]->node->counters().pushPullTimes.count, 1u);
-    EXPECT_EQ(tables.story(), bytes.story());
+    EXPECT_EQ(tables.eventTimeline(), bytes.eventTimeline());
     for (std::size_t i = 0; i < tables.hosts.size(); ++i) {
         EXPECT_EQ(tables.hosts[i]->delegate.merged, bytes.hosts[i]->delegate.merged) << i;
         EXPECT_EQ(tables.hosts[i]->node->counters().streamBytesOut,
@@ -66,77 +66,77 @@ TEST(NodeTables, ALifeWithTablesIsTheLifeWithTheirBytes) {
     }
 }
 
-struct Two {
+struct TwoNodes {
     VirtualNetwork network;
     Host* a = nullptr;
     Host* b = nullptr;
 
-    explicit Two(HostPlan first, HostPlan second) {
-        network.pools = worldOfTables();
+    explicit TwoNodes(HostConfig first, HostConfig second) {
+        network.pools = makeTableExchangePools();
         a = &network.add(std::move(first));
         b = &network.add(std::move(second));
     }
     bool joined() {
         const CommandId id = network.join(*a, *b);
-        network.runUntil([&] { return a->outcome(id).has_value(); }, 60s);
-        return a->outcome(id).has_value() && a->outcome(id)->ok;
+        network.runUntil([&] { return a->result(id).has_value(); }, 60s);
+        return a->result(id).has_value() && a->result(id)->ok;
     }
 };
 
-TEST(NodeTables, AVetoRefusesATableToo) {
-    Two two(named("a"), named("b"));
+TEST(NodeTables, MergeVetoRejectsTable) {
+    TwoNodes two(namedConfig("a"), namedConfig("b"));
     two.b->delegate.mergeVeto = "not in this house";
     two.network.join(*two.a, *two.b);
     // Later a, which took the answer, would reach b by gossip.
-    two.network.runUntil([&] { return two.b->saw<Rejected>(); }, 30s);
-    EXPECT_EQ(two.b->delegate.mergesAsked, 1);
+    two.network.runUntil([&] { return two.b->hasEvent<Rejected>(); }, 30s);
+    EXPECT_EQ(two.b->delegate.mergeCheckCount, 1);
     EXPECT_FALSE(two.b->node->find("a"));
 }
 
-TEST(NodeTables, VersionsThatDoNotMeetRefuseATableToo) {
-    HostPlan odd = named("b");
-    odd.options.versions = {3, 5, 3, 0, 255, 0};
-    Two two(named("a"), odd);
+TEST(NodeTables, IncompatibleVersionsRejectTable) {
+    HostConfig unusual = namedConfig("b");
+    unusual.options.versions = {3, 5, 3, 0, 255, 0};
+    TwoNodes two(namedConfig("a"), unusual);
     EXPECT_FALSE(two.joined());
     EXPECT_FALSE(two.a->node->find("b"));
 }
 
-TEST(NodeTables, LabelsAndKeysKeepToBytes) {
-    HostPlan first = named("a");
+TEST(NodeTables, LabelsAndKeysFallBackToBytes) {
+    HostConfig first = namedConfig("a");
     first.label = "x";
-    HostPlan second = named("b");
+    HostConfig second = namedConfig("b");
     second.label = "x";
-    Two labelled(first, second);
-    EXPECT_TRUE(labelled.joined());
-    EXPECT_TRUE(labelled.b->node->find("a"));
+    TwoNodes labeled(first, second);
+    EXPECT_TRUE(labeled.joined());
+    EXPECT_TRUE(labeled.b->node->find("a"));
 
-    Two strangers(first, named("b"));
-    EXPECT_FALSE(strangers.joined());
-    EXPECT_FALSE(strangers.b->node->find("a"));
+    TwoNodes mismatched(first, namedConfig("b"));
+    EXPECT_FALSE(mismatched.joined());
+    EXPECT_FALSE(mismatched.b->node->find("a"));
 
     second.label = {};
     second.keys = {base::Bytes(16, 1)};
-    Two keyed(named("a"), second);
+    TwoNodes keyed(namedConfig("a"), second);
     EXPECT_FALSE(keyed.joined());
-    EXPECT_TRUE(keyed.b->saw<Rejected>());
+    EXPECT_TRUE(keyed.b->hasEvent<Rejected>());
 }
 
-TEST(NodeTables, ANameHeldElsewhereIsReported) {
-    Two two(named("a"), named("b"));
+TEST(NodeTables, ReportsNameConflict) {
+    TwoNodes two(namedConfig("a"), namedConfig("b"));
     ASSERT_TRUE(two.joined());
     two.network.kill(*two.a);
-    HostPlan again = named("a");
+    HostConfig again = namedConfig("a");
     Host& second = two.network.add(again);
     two.network.join(second, *two.b);
     two.network.run(1s);
-    EXPECT_TRUE(second.saw<NameTaken>());
+    EXPECT_TRUE(second.hasEvent<NameTaken>());
 }
 
-TEST(NodeTables, ANodeCanStartAmongOthersThatKnowIt) {
+TEST(NodeTables, StartsFromExistingTable) {
     VirtualNetwork network;
-    network.pools = worldOfTables();
+    network.pools = makeTableExchangePools();
     const auto options = [](std::string name) {
-        Options all = Options::of(Timing::Local);
+        Options all = Options::preset(Timing::Local);
         all.name = std::move(name);
         all.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
         return all;
@@ -150,7 +150,7 @@ TEST(NodeTables, ANodeCanStartAmongOthersThatKnowIt) {
     test::FakeDelegate delegate;
     Node node(options("b"), {}, delegate, 1, network.pools);
     node.start(base::Instant(5s), table);
-    EXPECT_EQ(node.livingCount(), 3u);
+    EXPECT_EQ(node.liveCount(), 3u);
     std::vector<Event> events;
     node.takeEvents(events);
     ASSERT_EQ(events.size(), 1u);

@@ -9,28 +9,28 @@ namespace {
 
 using namespace std::chrono_literals;
 using test::Host;
-using test::HostPlan;
+using test::HostConfig;
 using test::VirtualNetwork;
 
-HostPlan plan(std::string name) {
-    HostPlan plan;
-    plan.name = std::move(name);
-    return plan;
+HostConfig makeConfig(std::string name) {
+    HostConfig config;
+    config.name = std::move(name);
+    return config;
 }
 
-TEST(Node, StartsAloneAndAlive) {
+TEST(Node, StartsAsOnlyAliveMember) {
     VirtualNetwork network;
-    Host& a = network.add(plan("a"));
+    Host& a = network.add(makeConfig("a"));
     ASSERT_EQ(a.all<Joined>().size(), 1u);
     EXPECT_EQ(a.all<Joined>().front().member.name(), "a");
-    EXPECT_EQ(a.node->livingCount(), 1u);
+    EXPECT_EQ(a.node->liveCount(), 1u);
     EXPECT_EQ(a.node->find("a")->incarnation, 1u);
     EXPECT_FALSE(a.node->find("b"));
 }
 
-TEST(Node, AloneItOnlyWakesForItsSchedules) {
+TEST(Node, SendsNothingWithoutPeers) {
     VirtualNetwork network;
-    Host& a = network.add(plan("a"));
+    Host& a = network.add(makeConfig("a"));
     network.run(10s);
     const auto next = a.node->deadline();
     ASSERT_TRUE(next);
@@ -41,14 +41,14 @@ TEST(Node, AloneItOnlyWakesForItsSchedules) {
 
 TEST(Node, EarlyAndRepeatedExpireIsHarmless) {
     VirtualNetwork network;
-    Host& a = network.add(plan("a"));
+    Host& a = network.add(makeConfig("a"));
     for (int i = 0; i < 100; ++i) {
         a.node->expire(network.now());
     }
-    EXPECT_EQ(a.node->livingCount(), 1u);
+    EXPECT_EQ(a.node->liveCount(), 1u);
 }
 
-TEST(Node, BeforeItsStartItIgnoresEverything) {
+TEST(Node, IgnoresInputBeforeStart) {
     test::FakeDelegate delegate;
     Options options;
     options.name = "a";
@@ -63,25 +63,25 @@ TEST(Node, BeforeItsStartItIgnoresEverything) {
     EXPECT_TRUE(actions.empty());
 }
 
-TEST(Node, MetadataOverTheLimitIsCutAndSaid) {
+TEST(Node, TruncatesAndReportsOversizedMetadata) {
     VirtualNetwork network;
-    HostPlan big = plan("a");
+    HostConfig big = makeConfig("a");
     big.meta = std::string(600, 'm');
     Host& a = network.add(big);
     EXPECT_EQ(a.node->find("a")->identity->meta().size(), 512u);
-    EXPECT_TRUE(a.saw<Rejected>());
+    EXPECT_TRUE(a.hasEvent<Rejected>());
 }
 
-TEST(Node, TheSameSeedRepeatsARunByteForByte) {
+TEST(Node, SameSeedGivesIdenticalTraffic) {
     const auto run = [] {
         VirtualNetwork network;
         std::string trace;
-        network.tap = [&](const auto& from, const auto& to, base::BytesView bytes) {
+        network.onPacket = [&](const auto& from, const auto& to, base::BytesView bytes) {
             trace += from.toString() + ">" + to.toString() + " " + base::toHex(bytes) + "\n";
         };
         std::vector<Host*> hosts;
         for (int i = 0; i < 4; ++i) {
-            HostPlan one = plan("n" + std::to_string(i));
+            HostConfig one = makeConfig("n" + std::to_string(i));
             one.keys = {base::Bytes(16, 7)};
             hosts.push_back(&network.add(one));
         }
@@ -102,7 +102,7 @@ TEST(Cluster, TenNodesConverge) {
     VirtualNetwork network;
     std::vector<Host*> hosts;
     for (int i = 0; i < 10; ++i) {
-        hosts.push_back(&network.add(plan("n" + std::to_string(i))));
+        hosts.push_back(&network.add(makeConfig("n" + std::to_string(i))));
     }
     for (int i = 1; i < 10; ++i) {
         network.join(*hosts[i], *hosts[i - 1]);
@@ -111,17 +111,17 @@ TEST(Cluster, TenNodesConverge) {
     network.run(60s);
     EXPECT_TRUE(network.converged(10));
     for (const Host* host : hosts) {
-        EXPECT_FALSE(host->saw<Suspected>());
-        EXPECT_FALSE(host->saw<ProbeFailed>());
+        EXPECT_FALSE(host->hasEvent<Suspected>());
+        EXPECT_FALSE(host->hasEvent<ProbeFailed>());
     }
 }
 
-TEST(Cluster, TenNodesWithLossKeepEachOtherAlive) {
+TEST(Cluster, TenNodesToleratePacketLoss) {
     VirtualNetwork network;
     network.lossPercent = 10;
     std::vector<Host*> hosts;
     for (int i = 0; i < 10; ++i) {
-        hosts.push_back(&network.add(plan("n" + std::to_string(i))));
+        hosts.push_back(&network.add(makeConfig("n" + std::to_string(i))));
     }
     for (int i = 1; i < 10; ++i) {
         network.join(*hosts[i], *hosts[0]);
@@ -130,15 +130,15 @@ TEST(Cluster, TenNodesWithLossKeepEachOtherAlive) {
     network.run(120s);
     EXPECT_TRUE(network.converged(10));
     for (const Host* host : hosts) {
-        EXPECT_FALSE(host->saw<Died>());
+        EXPECT_FALSE(host->hasEvent<Died>());
     }
 }
 
-TEST(Cluster, SeveralDeathsAreSeenByAllSurvivors) {
+TEST(Cluster, AllSurvivorsDetectMultipleFailures) {
     VirtualNetwork network;
     std::vector<Host*> hosts;
     for (int i = 0; i < 10; ++i) {
-        hosts.push_back(&network.add(plan("n" + std::to_string(i))));
+        hosts.push_back(&network.add(makeConfig("n" + std::to_string(i))));
     }
     for (int i = 1; i < 10; ++i) {
         network.join(*hosts[i], *hosts[0]);

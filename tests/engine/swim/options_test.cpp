@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 
 class Formulas : public ::testing::TestWithParam<const char*> {};
 
-TEST_P(Formulas, RetransmitLimitsAreThoseOfTheLibrary) {
+TEST_P(Formulas, RetransmitLimitMatchesMemberlist) {
     const auto vectors = test::loadVectors(std::string(GetParam()) + "/formulas.json")["vectors"];
     ASSERT_FALSE(vectors["retransmit_limit"].empty());
     for (const auto& one : vectors["retransmit_limit"]) {
@@ -19,7 +19,7 @@ TEST_P(Formulas, RetransmitLimitsAreThoseOfTheLibrary) {
     }
 }
 
-TEST_P(Formulas, SuspicionTimeoutsAreThoseOfTheLibrary) {
+TEST_P(Formulas, SuspicionTimeoutMatchesMemberlist) {
     const auto vectors = test::loadVectors(std::string(GetParam()) + "/formulas.json")["vectors"];
     ASSERT_FALSE(vectors["suspicion_timeout"].empty());
     for (const auto& one : vectors["suspicion_timeout"]) {
@@ -30,7 +30,7 @@ TEST_P(Formulas, SuspicionTimeoutsAreThoseOfTheLibrary) {
     }
 }
 
-TEST_P(Formulas, PushPullIntervalsAreThoseOfTheLibrary) {
+TEST_P(Formulas, PushPullScaleMatchesMemberlist) {
     const auto vectors = test::loadVectors(std::string(GetParam()) + "/formulas.json")["vectors"];
     ASSERT_FALSE(vectors["push_pull_scale"].empty());
     for (const auto& one : vectors["push_pull_scale"]) {
@@ -49,47 +49,48 @@ Options valid() {
     return options;
 }
 
-TEST(Options, TheProfilesAreMemberlists) {
-    EXPECT_EQ(Options::of(Timing::Lan).probeTimeout, 500ms);
-    EXPECT_EQ(Options::of(Timing::Wan).gossipInterval, 500ms);
-    EXPECT_EQ(Options::of(Timing::Wan).suspicionMult, 6u);
-    EXPECT_EQ(Options::of(Timing::Local).retransmitMult, 2u);
-    EXPECT_EQ(Options::of(Timing::Local).pushPullInterval, 15s);
-    EXPECT_EQ(Options::of(Timing::Local).gossipToTheDeadTime, 15s);
+TEST(Options, PresetsMatchMemberlist) {
+    EXPECT_EQ(Options::preset(Timing::Lan).probeTimeout, 500ms);
+    EXPECT_EQ(Options::preset(Timing::Wan).gossipInterval, 500ms);
+    EXPECT_EQ(Options::preset(Timing::Wan).suspicionMult, 6u);
+    EXPECT_EQ(Options::preset(Timing::Local).retransmitMult, 2u);
+    EXPECT_EQ(Options::preset(Timing::Local).pushPullInterval, 15s);
+    EXPECT_EQ(Options::preset(Timing::Local).gossipToTheDeadTime, 15s);
 }
 
-TEST(Options, OrdinaryOptionsAreValid) {
+TEST(Options, DefaultsAreValid) {
     EXPECT_TRUE(valid().validate());
 }
 
-TEST(Options, AWrongSettingIsNamed) {
-    const auto complaint = [](auto change) {
+TEST(Options, ErrorNamesInvalidSetting) {
+    const auto validationError = [](auto change) {
         Options options = valid();
         change(options);
         const auto status = options.validate();
         return status ? std::string("accepted") : std::string(status.error());
     };
-    EXPECT_NE(complaint([](Options& o) { o.name.clear(); }).find("name"), std::string::npos);
-    EXPECT_NE(complaint([](Options& o) { o.advertise.port = 0; }).find("port"), std::string::npos);
-    EXPECT_NE(complaint([](Options& o) { o.advertise.ip = {}; }).find("address"),
+    EXPECT_NE(validationError([](Options& o) { o.name.clear(); }).find("name"), std::string::npos);
+    EXPECT_NE(validationError([](Options& o) { o.advertise.port = 0; }).find("port"),
               std::string::npos);
-    EXPECT_NE(complaint([](Options& o) { o.versions.pCur = 6; }).find("protocol"),
+    EXPECT_NE(validationError([](Options& o) { o.advertise.ip = {}; }).find("address"),
               std::string::npos);
-    EXPECT_NE(complaint([](Options& o) { o.versions.dMin = 9; }).find("delegate"),
+    EXPECT_NE(validationError([](Options& o) { o.versions.pCur = 6; }).find("protocol"),
               std::string::npos);
-    EXPECT_NE(complaint([](Options& o) { o.tcpTimeout = 0s; }).find("TCP timeout"),
+    EXPECT_NE(validationError([](Options& o) { o.versions.dMin = 9; }).find("delegate"),
               std::string::npos);
-    EXPECT_NE(complaint([](Options& o) { o.probeTimeout = -1s; }).find("probe timeout"),
+    EXPECT_NE(validationError([](Options& o) { o.tcpTimeout = 0s; }).find("TCP timeout"),
               std::string::npos);
-    EXPECT_NE(complaint([](Options& o) { o.gossipInterval = -1s; }).find("interval"),
+    EXPECT_NE(validationError([](Options& o) { o.probeTimeout = -1s; }).find("probe timeout"),
               std::string::npos);
-    EXPECT_NE(complaint([](Options& o) { o.retransmitMult = 0; }).find("retransmit"),
+    EXPECT_NE(validationError([](Options& o) { o.gossipInterval = -1s; }).find("interval"),
               std::string::npos);
-    EXPECT_NE(complaint([](Options& o) {
+    EXPECT_NE(validationError([](Options& o) { o.retransmitMult = 0; }).find("retransmit"),
+              std::string::npos);
+    EXPECT_NE(validationError([](Options& o) {
                   o.allowed = *base::AllowList::parse(std::vector<std::string>{"10.0.0.0/8"});
               }).find("allowed"),
               std::string::npos);
-    EXPECT_NE(complaint([](Options& o) { o.udpBufferSize = 10; }).find("UDP buffer"),
+    EXPECT_NE(validationError([](Options& o) { o.udpBufferSize = 10; }).find("UDP buffer"),
               std::string::npos);
 }
 

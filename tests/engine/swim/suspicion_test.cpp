@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 
 const base::Instant kSuspected(10s);
 
-TEST(Suspicion, RemainingTimesAreThoseOfTheLibrary) {
+TEST(Suspicion, RemainingTimeMatchesMemberlist) {
     for (const char* generation : {"v0.2.2", "head"}) {
         const auto vectors =
             test::loadVectors(std::string(generation) + "/formulas.json")["vectors"];
@@ -28,11 +28,11 @@ TEST(Suspicion, RemainingTimesAreThoseOfTheLibrary) {
     }
 }
 
-TEST(Suspicion, WithoutConfirmationsToHopeForItStartsAtTheMinimum) {
+TEST(Suspicion, StartsAtMinimumIfNoConfirmationsExpected) {
     EXPECT_EQ(Suspicion("a", kSuspected, 0, 4s, 24s).deadline(), kSuspected + 4s);
 }
 
-TEST(Suspicion, OtherwiseItStartsAtTheMaximumAndAccusersShortenIt) {
+TEST(Suspicion, ConfirmationsShortenMaximumTimeout) {
     Suspicion suspicion("a", kSuspected, 2, 4s, 24s);
     EXPECT_EQ(suspicion.deadline(), kSuspected + 24s);
     EXPECT_TRUE(suspicion.confirm("b", kSuspected + 1s));
@@ -41,7 +41,7 @@ TEST(Suspicion, OtherwiseItStartsAtTheMaximumAndAccusersShortenIt) {
     EXPECT_EQ(suspicion.deadline(), kSuspected + 4s);
 }
 
-TEST(Suspicion, RepeatedAndSurplusAccusersDoNotCount) {
+TEST(Suspicion, IgnoresDuplicateAndExcessConfirmations) {
     Suspicion suspicion("a", kSuspected, 1, 4s, 24s);
     EXPECT_FALSE(suspicion.confirm("a", kSuspected + 1s));
     EXPECT_TRUE(suspicion.confirm("b", kSuspected + 1s));
@@ -49,13 +49,13 @@ TEST(Suspicion, RepeatedAndSurplusAccusersDoNotCount) {
     EXPECT_EQ(suspicion.confirmations(), 1u);
 }
 
-TEST(Suspicion, ALateConfirmationEndsItAtOnceAndNotInThePast) {
+TEST(Suspicion, LateConfirmationExpiresImmediately) {
     Suspicion suspicion("a", kSuspected, 1, 4s, 24s);
     EXPECT_TRUE(suspicion.confirm("b", kSuspected + 20s));
     EXPECT_EQ(suspicion.deadline(), kSuspected + 20s);
 }
 
-TEST(Suspicion, SmallClustersHaveNobodyToConfirm) {
+TEST(Suspicion, SmallClustersExpectNoConfirmations) {
     EXPECT_EQ(expectedConfirmations(4, 2), 0u);
     EXPECT_EQ(expectedConfirmations(4, 3), 0u);
     EXPECT_EQ(expectedConfirmations(4, 4), 2u);

@@ -7,7 +7,7 @@
 namespace swimscope::swim {
 namespace {
 
-TEST(TableState, HasTheSizeOfItsBytes) {
+TEST(TableState, SizeMatchesEncodedMessage) {
     MemberTable table;
     base::Random random(1);
     const base::Bytes meta{1, 2, 3};
@@ -24,7 +24,7 @@ TEST(TableState, HasTheSizeOfItsBytes) {
     EXPECT_EQ(state.table.find("a"), table.find("a"));
 }
 
-TEST(TableState, IsTheTableOfItsMoment) {
+TEST(TableState, IsSnapshotOfTable) {
     MemberTable table;
     base::Random random(1);
     const Slot row = table.insert({"a", {}, {}, {}}, 1, State::Alive, base::Instant{}, random);

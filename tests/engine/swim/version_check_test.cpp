@@ -34,38 +34,38 @@ struct Cluster {
 
 constexpr Versions kObserver{1, 5, 2, 0, 255, 4};
 
-TEST(VersionCheck, AnObserverFitsSerf) {
+TEST(VersionCheck, WideRangeIsCompatibleWithSerf) {
     Cluster cluster;
     cluster.local("us", kObserver).peer("n1", {1, 5, 2, 2, 5, 4}).peer("n2", {1, 5, 2, 2, 5, 5});
     EXPECT_EQ(cluster.verdict(), "fine");
 }
 
-TEST(VersionCheck, APlainNodeDoesNotFitSerf) {
+TEST(VersionCheck, PlainNodeIsIncompatibleWithSerf) {
     Cluster cluster;
     cluster.local("us", {1, 5, 2, 0, 0, 0}).peer("n1", {1, 5, 2, 2, 5, 5});
     EXPECT_EQ(cluster.verdict(), "Node 'n1' delegate protocol version (5) is incompatible: [2, 0]");
 }
 
-TEST(VersionCheck, ADelegateVersionOutsideTheRangeIsRefused) {
+TEST(VersionCheck, RejectsDelegateVersionOutOfRange) {
     Cluster cluster;
     cluster.local("us", {1, 5, 2, 0, 255, 6}).peer("n1", {1, 5, 2, 2, 5, 5});
     EXPECT_EQ(cluster.verdict(), "Node 'us' delegate protocol version (6) is incompatible: [2, 5]");
 }
 
-TEST(VersionCheck, ANodeWithoutVersionsPoisonsAMergeEvenWhenDead) {
+TEST(VersionCheck, DeadNodeWithoutVersionsFailsMerge) {
     Cluster cluster;
     cluster.local("us", kObserver).peer("n1", {}, 2);
     EXPECT_EQ(cluster.verdict(), "Node 'n1' protocol version (0) is incompatible: [1, 5]");
 }
 
-TEST(VersionCheck, TheDeadDoNotNarrowTheRange) {
+TEST(VersionCheck, DeadNodesDoNotNarrowRange) {
     Cluster cluster;
     cluster.local("us", kObserver).peer("n1", {2, 2, 2, 4, 4, 4}, 3);
     cluster.local("n2", {1, 5, 3, 0, 255, 7});
     EXPECT_EQ(cluster.verdict(), "fine");
 }
 
-TEST(VersionCheck, ANarrowLivingNodeBreaksOthers) {
+TEST(VersionCheck, LiveNodeNarrowsRangeForAll) {
     Cluster cluster;
     cluster.local("us", kObserver)
         .peer("n1", {2, 2, 2, 0, 255, 4})
@@ -73,7 +73,7 @@ TEST(VersionCheck, ANarrowLivingNodeBreaksOthers) {
     EXPECT_EQ(cluster.verdict(), "Node 'n2' protocol version (5) is incompatible: [2, 2]");
 }
 
-TEST(VersionCheck, AnEmptyPeekAlwaysFits) {
+TEST(VersionCheck, EmptyRemoteListIsCompatible) {
     Cluster cluster;
     cluster.local("us", kObserver);
     EXPECT_EQ(cluster.verdict(), "fine");

@@ -5,29 +5,29 @@
 namespace swimscope::swim {
 namespace {
 
-TEST(SpareBytes, StorageComesBackOnce) {
-    SpareBytes spare;
+TEST(BufferPool, ReusesRecycledBufferOnce) {
+    BufferPool spare;
     EXPECT_EQ(spare.take().capacity(), 0u);
     base::Bytes bytes(1400);
-    const std::uint8_t* const place = bytes.data();
-    spare.give(std::move(bytes));
-    EXPECT_EQ(spare.take().data(), place);
+    const std::uint8_t* const position = bytes.data();
+    spare.recycle(std::move(bytes));
+    EXPECT_EQ(spare.take().data(), position);
     EXPECT_EQ(spare.take().capacity(), 0u);
 }
 
-TEST(SpareBytes, WhatIsLargeOrTooMuchIsNotKept) {
-    SpareBytes spare;
-    spare.give(base::Bytes(1 << 20));
+TEST(BufferPool, DiscardsLargeOrExcessBuffers) {
+    BufferPool spare;
+    spare.recycle(base::Bytes(1 << 20));
     EXPECT_EQ(spare.take().capacity(), 0u);
     for (int i = 0; i < 1000; ++i) {
-        spare.give(base::Bytes(100));
+        spare.recycle(base::Bytes(100));
     }
-    int kept = 0;
+    int retained = 0;
     while (spare.take().capacity() > 0) {
-        ++kept;
+        ++retained;
     }
-    EXPECT_GT(kept, 100);
-    EXPECT_LT(kept, 1000);
+    EXPECT_GT(retained, 100);
+    EXPECT_LT(retained, 1000);
 }
 
 }  // namespace

@@ -9,8 +9,8 @@ base::Bytes encodedAs(std::uint8_t byte) {
     return {byte};
 }
 
-TEST(AliveMessages, TheSameNewsIsEncodedOnce) {
-    AliveMessages messages(/*kept=*/true);
+TEST(AliveMessageCache, EncodesEachMessageOnce) {
+    AliveMessageCache messages(/*enabled=*/true);
     int encodings = 0;
     const auto encode = [&] { return encodedAs(static_cast<std::uint8_t>(++encodings)); };
     const SharedBytes first = messages.message(3, 1, encode);
@@ -22,10 +22,10 @@ TEST(AliveMessages, TheSameNewsIsEncodedOnce) {
     EXPECT_EQ(*first, encodedAs(1));
 }
 
-TEST(AliveMessages, WithoutAPoolThatKeepsNothingIsShared) {
+TEST(AliveMessageCache, IsDisabledByDefault) {
     SharedPools pools;
     const auto encode = [] { return encodedAs(1); };
-    EXPECT_NE(pools.alives.message(3, 1, encode), pools.alives.message(3, 1, encode));
+    EXPECT_NE(pools.aliveCache.message(3, 1, encode), pools.aliveCache.message(3, 1, encode));
 }
 
 }  // namespace

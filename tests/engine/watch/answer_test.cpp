@@ -18,8 +18,8 @@ wire::PushNodeState node(std::string_view name, std::int64_t state, std::uint32_
 base::Bytes body(const std::vector<wire::PushNodeState>& nodes, std::int64_t claimed,
                  std::string_view state = {}, std::int64_t stateLength = 0) {
     base::Bytes out = wire::encoded(wire::PushPullHeader{claimed, stateLength, false});
-    for (const auto& one : nodes) {
-        wire::encode(one, out);
+    for (const auto& entry : nodes) {
+        wire::encode(entry, out);
     }
     const auto bytes = base::asBytes(state);
     out.insert(out.end(), bytes.begin(), bytes.end());
@@ -27,44 +27,46 @@ base::Bytes body(const std::vector<wire::PushNodeState>& nodes, std::int64_t cla
     return out;
 }
 
-TEST(Answer, RowsComeInOrderOfNameAndStatesByTheirMeaning) {
+TEST(FetchResponse, SortsRowsByNameAndMapsStates) {
     IdentityCache identities;
-    const Answer answer =
-        readAnswer(body({node("d", 3), node("b", 1), node("c", 2), node("a", 0), node("e", 77)}, 5,
-                        "hello", 5),
-                   identities, 7946);
-    ASSERT_EQ(answer.rows.size(), 5u);
-    const Belief beliefs[] = {Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left,
-                              Belief::Unknown};
+    const FetchResponse response = parseFetchResponse(
+        body({node("d", 3), node("b", 1), node("c", 2), node("a", 0), node("e", 77)}, 5, "hello",
+             5),
+        identities, 7946);
+    ASSERT_EQ(response.rows.size(), 5u);
+    const ReportedState states[] = {ReportedState::Alive, ReportedState::Suspect,
+                                    ReportedState::Dead, ReportedState::Left,
+                                    ReportedState::Unknown};
     for (std::size_t i = 0; i < 5; ++i) {
-        EXPECT_EQ(answer.rows[i].name(), std::string(1, static_cast<char>('a' + i)));
-        EXPECT_EQ(answer.rows[i].belief, beliefs[i]);
+        EXPECT_EQ(response.rows[i].name(), std::string(1, static_cast<char>('a' + i)));
+        EXPECT_EQ(response.rows[i].state, states[i]);
     }
-    EXPECT_EQ(base::asText(answer.userState), "hello");
-    EXPECT_FALSE(answer.partial) << answer.why;
+    EXPECT_EQ(base::asText(response.userState), "hello");
+    EXPECT_FALSE(response.partial) << response.reason;
 }
 
-TEST(Answer, OfSeveralRowsWithOneNameTheLastCounts) {
+TEST(FetchResponse, LastDuplicateNameWins) {
     IdentityCache identities;
-    const Answer answer =
-        readAnswer(body({node("a", 0, 1), node("b", 0, 9), node("a", 2, 3)}, 3), identities, 7946);
-    ASSERT_EQ(answer.rows.size(), 2u);
-    EXPECT_EQ(answer.rows[0].incarnation, 3u);
-    EXPECT_EQ(answer.rows[1].incarnation, 9u);
+    const FetchResponse response = parseFetchResponse(
+        body({node("a", 0, 1), node("b", 0, 9), node("a", 2, 3)}, 3), identities, 7946);
+    ASSERT_EQ(response.rows.size(), 2u);
+    EXPECT_EQ(response.rows[0].incarnation, 3u);
+    EXPECT_EQ(response.rows[1].incarnation, 9u);
 }
 
-TEST(Answer, SaysWhatIsMissing) {
+TEST(FetchResponse, ReportsMissingData) {
     IdentityCache identities;
-    const Answer rows = readAnswer(body({node("a", 0)}, 1000000), identities, 7946);
+    const FetchResponse rows = parseFetchResponse(body({node("a", 0)}, 1000000), identities, 7946);
     EXPECT_TRUE(rows.partial);
-    EXPECT_EQ(rows.why, "999999 of 1000000 announced members did not come");
-    const Answer state = readAnswer(body({node("a", 0)}, 1, "hel", 5), identities, 7946);
+    EXPECT_EQ(rows.reason, "999999 of 1000000 announced members did not come");
+    const FetchResponse state =
+        parseFetchResponse(body({node("a", 0)}, 1, "hel", 5), identities, 7946);
     EXPECT_TRUE(state.partial);
-    EXPECT_EQ(state.why, "the application's state is cut");
+    EXPECT_EQ(state.reason, "the application's state is cut");
     EXPECT_EQ(base::asText(state.userState), "hel");
 }
 
-TEST(Answer, KeepsNoMoreRowsThanItsLimit) {
+TEST(FetchResponse, EnforcesRowLimit) {
     IdentityCache identities;
     base::Bytes bytes =
         wire::encoded(wire::PushPullHeader{static_cast<std::int64_t>(kMaxRows) + 10, 0, false});
@@ -72,31 +74,32 @@ TEST(Answer, KeepsNoMoreRowsThanItsLimit) {
     for (std::size_t i = 0; i < kMaxRows + 10; ++i) {
         wire::encode(node("n" + std::to_string(i), 0), bytes);
     }
-    const Answer answer = readAnswer(bytes, identities, 7946);
-    EXPECT_EQ(answer.rows.size(), kMaxRows);
-    EXPECT_TRUE(answer.partial);
-    EXPECT_NE(answer.why.find("are not shown"), std::string::npos);
+    const FetchResponse response = parseFetchResponse(bytes, identities, 7946);
+    EXPECT_EQ(response.rows.size(), kMaxRows);
+    EXPECT_TRUE(response.partial);
+    EXPECT_NE(response.reason.find("are not shown"), std::string::npos);
 }
 
-TEST(Answer, AnEndlessNameIsNotShownAndHidesNobody) {
+TEST(FetchResponse, SkipsOnlyOversizedRows) {
     IdentityCache identities;
     const std::string longest(kMaxNameBytes, 'n');
-    const std::string endless(3'000'000, 'n');
-    wire::PushNodeState talker = node("t", 0);
+    const std::string oversizedName(3'000'000, 'n');
+    wire::PushNodeState oversizedMeta = node("t", 0);
     const base::Bytes meta(kMaxMetaBytes + 1);
-    talker.meta = meta;
-    const Answer answer = readAnswer(
-        body({node(endless, 0), talker, node(longest, 0), node("z", 0)}, 4), identities, 7946);
-    ASSERT_EQ(answer.rows.size(), 2u);
-    EXPECT_EQ(answer.rows[0].name(), longest);
-    EXPECT_TRUE(answer.partial);
-    EXPECT_EQ(answer.why.text().substr(0, 25), "2 members are not shown: ");
+    oversizedMeta.meta = meta;
+    const FetchResponse response = parseFetchResponse(
+        body({node(oversizedName, 0), oversizedMeta, node(longest, 0), node("z", 0)}, 4),
+        identities, 7946);
+    ASSERT_EQ(response.rows.size(), 2u);
+    EXPECT_EQ(response.rows[0].name(), longest);
+    EXPECT_TRUE(response.partial);
+    EXPECT_EQ(response.reason.text().substr(0, 25), "2 members are not shown: ");
 }
 
-TEST(Answer, NothingIsReadOutOfNothing) {
+TEST(FetchResponse, EmptyInputIsPartial) {
     IdentityCache identities;
-    EXPECT_TRUE(readAnswer({}, identities, 7946).rows.empty());
-    EXPECT_TRUE(readAnswer({}, identities, 7946).partial);
+    EXPECT_TRUE(parseFetchResponse({}, identities, 7946).rows.empty());
+    EXPECT_TRUE(parseFetchResponse({}, identities, 7946).partial);
 }
 
 }  // namespace

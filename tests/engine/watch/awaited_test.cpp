@@ -9,29 +9,29 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST(Awaited, IsTakenOnceByNumberOrWhenDue) {
-    Awaited<std::string> awaited;
+TEST(PendingAcks, EntryIsTakenOnceBySeqNoOrTimeout) {
+    PendingAcks<std::string> pending;
     const base::Instant now{1h};
-    awaited.add(1, now + 1s, "one");
-    awaited.add(2, now + 2s, "two");
-    EXPECT_EQ(awaited.deadline(), now + 1s);
-    EXPECT_EQ(awaited.take(1), "one");
-    EXPECT_FALSE(awaited.take(1));
-    EXPECT_FALSE(awaited.takeDue(now + 1s));
-    EXPECT_EQ(awaited.takeDue(now + 2s), "two");
-    EXPECT_TRUE(awaited.empty());
-    EXPECT_FALSE(awaited.deadline());
+    pending.add(1, now + 1s, "one");
+    pending.add(2, now + 2s, "two");
+    EXPECT_EQ(pending.deadline(), now + 1s);
+    EXPECT_EQ(pending.take(1), "one");
+    EXPECT_FALSE(pending.take(1));
+    EXPECT_FALSE(pending.takeDue(now + 1s));
+    EXPECT_EQ(pending.takeDue(now + 2s), "two");
+    EXPECT_TRUE(pending.empty());
+    EXPECT_FALSE(pending.deadline());
 }
 
-TEST(Awaited, HasALimit) {
-    Awaited<int> awaited;
+TEST(PendingAcks, EnforcesCapacity) {
+    PendingAcks<int> pending;
     for (std::uint32_t i = 1; i <= kMaxWaiting; ++i) {
-        EXPECT_TRUE(awaited.add(i, {}, 0));
+        EXPECT_TRUE(pending.add(i, {}, 0));
     }
-    EXPECT_FALSE(awaited.add(0, {}, 0));
-    EXPECT_EQ(awaited.size(), kMaxWaiting);
-    awaited.clear();
-    EXPECT_TRUE(awaited.empty());
+    EXPECT_FALSE(pending.add(0, {}, 0));
+    EXPECT_EQ(pending.size(), kMaxWaiting);
+    pending.clear();
+    EXPECT_TRUE(pending.empty());
 }
 
 }  // namespace

@@ -9,168 +9,181 @@ namespace {
 
 using namespace std::chrono_literals;
 
-RawReaction raw(std::string_view hex, RawReaction::End end = RawReaction::End::Closed) {
-    RawReaction reaction;
-    reaction.end = end;
-    base::fromHex(hex, reaction.head);
-    reaction.received = reaction.head.size();
-    return reaction;
+RawCheckResponse raw(std::string_view hex,
+                     RawCheckResponse::End end = RawCheckResponse::End::Closed) {
+    RawCheckResponse response;
+    response.end = end;
+    base::fromHex(hex, response.head);
+    response.received = response.head.size();
+    return response;
 }
 
-Reply replyTo(const RawReaction& reaction) {
-    return readReaction(Experiment{}, reaction, nullptr).reply;
+CheckReply replyTo(const RawCheckResponse& response) {
+    return classifyResponse(CheckRequest{}, response, nullptr).reply;
 }
 
-TEST(DoctorReading, EndsWithoutBytesAreToldApart) {
-    RawReaction refused = raw("", RawReaction::End::NotOpened);
-    EXPECT_EQ(replyTo(refused), Reply::NotConnected);
-    EXPECT_EQ(replyTo(raw("", RawReaction::End::Quiet)), Reply::Unresponsive);
-    EXPECT_EQ(replyTo(raw("", RawReaction::End::Closed)), Reply::Closed);
+TEST(CheckAnalysis, ClassifiesEmptyResponses) {
+    RawCheckResponse refused = raw("", RawCheckResponse::End::NotOpened);
+    EXPECT_EQ(replyTo(refused), CheckReply::NotConnected);
+    EXPECT_EQ(replyTo(raw("", RawCheckResponse::End::TimedOut)), CheckReply::Unresponsive);
+    EXPECT_EQ(replyTo(raw("", RawCheckResponse::End::Closed)), CheckReply::Closed);
 }
 
-TEST(DoctorReading, FirstBytesTellWhoSpeaks) {
-    EXPECT_EQ(replyTo(raw("485454502f312e30")), Reply::Http);
-    EXPECT_EQ(replyTo(raw("000012040000000000")), Reply::Http2);
-    EXPECT_EQ(replyTo(raw("15030100020228")), Reply::Tls);
-    EXPECT_EQ(replyTo(raw("0a0000002d01aabb")), Reply::Sealed);
-    EXPECT_EQ(replyTo(raw("0a0000002d02aabb")), Reply::Garbage) << "no such block version";
-    EXPECT_EQ(replyTo(raw("0affffffff01aabb")), Reply::Garbage) << "longer than any stream";
-    EXPECT_EQ(replyTo(raw("2d45525220")), Reply::Text);
-    EXPECT_EQ(replyTo(raw("0683a44a")), Reply::BrokenOff);
-    EXPECT_EQ(replyTo(raw("ff00ff00")), Reply::Garbage);
+TEST(CheckAnalysis, DetectsProtocolFromFirstBytes) {
+    EXPECT_EQ(replyTo(raw("485454502f312e30")), CheckReply::Http);
+    EXPECT_EQ(replyTo(raw("000012040000000000")), CheckReply::Http2);
+    EXPECT_EQ(replyTo(raw("15030100020228")), CheckReply::Tls);
+    EXPECT_EQ(replyTo(raw("0a0000002d01aabb")), CheckReply::Encrypted);
+    EXPECT_EQ(replyTo(raw("0a0000002d02aabb")), CheckReply::Garbage) << "no such block version";
+    EXPECT_EQ(replyTo(raw("0affffffff01aabb")), CheckReply::Garbage) << "longer than any stream";
+    EXPECT_EQ(replyTo(raw("2d45525220")), CheckReply::Text);
+    EXPECT_EQ(replyTo(raw("0683a44a")), CheckReply::Truncated);
+    EXPECT_EQ(replyTo(raw("ff00ff00")), CheckReply::Garbage);
 }
 
-TEST(DoctorReading, WithAKeyABlockIsWrongOnlyWhenItDoesNotOpen) {
-    RawReaction block = raw("0a0000002d01aabb");
-    block.haveKey = true;
-    EXPECT_EQ(replyTo(block), Reply::BrokenOff);
+TEST(CheckAnalysis, ReportsWrongKeyOnlyIfDecryptionFails) {
+    RawCheckResponse block = raw("0a0000002d01aabb");
+    block.hasKey = true;
+    EXPECT_EQ(replyTo(block), CheckReply::Truncated);
     block.fault = wire::StreamFault::Undecryptable;
-    EXPECT_EQ(replyTo(block), Reply::WrongKey);
+    EXPECT_EQ(replyTo(block), CheckReply::WrongKey);
 }
 
-TEST(DoctorReading, EvidenceIsBounded) {
-    const RawReaction much = raw(std::string(4000, 'f'));
-    const Reaction reaction = readReaction(Experiment{}, much, nullptr);
-    EXPECT_EQ(reaction.bytes.size(), kMaxEvidence);
-    EXPECT_EQ(reaction.received, 2000u);
+TEST(CheckAnalysis, LimitsEvidenceSize) {
+    const RawCheckResponse large = raw(std::string(4000, 'f'));
+    const CheckResponse response = classifyResponse(CheckRequest{}, large, nullptr);
+    EXPECT_EQ(response.bytes.size(), kMaxEvidence);
+    EXPECT_EQ(response.received, 2000u);
 }
 
-Chart chartOf(std::initializer_list<std::pair<Opening, Reply>> reactions) {
-    Chart chart;
-    for (const auto& [opening, reply] : reactions) {
-        Reaction reaction;
-        reaction.tried.opening = opening;
-        reaction.reply = reply;
-        chart.reactions.push_back(reaction);
+EndpointCheckResult makeCheckResult(
+    std::initializer_list<std::pair<CheckKind, CheckReply>> responses) {
+    EndpointCheckResult result;
+    for (const auto& [kind, reply] : responses) {
+        CheckResponse response;
+        response.request.kind = kind;
+        response.reply = reply;
+        result.responses.push_back(response);
     }
-    return chart;
+    return result;
 }
 
-std::optional<Opening> nextOpening(const Chart& chart) {
-    const auto next = nextExperiment(chart);
-    return next ? std::optional(next->opening) : std::nullopt;
+std::optional<CheckKind> nextCheckKind(const EndpointCheckResult& result) {
+    const auto next = nextCheckRequest(result);
+    return next ? std::optional(next->kind) : std::nullopt;
 }
 
-void reply(Chart& chart, Experiment tried, Reply reply) {
-    Reaction reaction;
-    reaction.tried = std::move(tried);
-    reaction.reply = reply;
-    chart.reactions.push_back(reaction);
+void reply(EndpointCheckResult& result, CheckRequest request, CheckReply reply) {
+    CheckResponse response;
+    response.request = std::move(request);
+    response.reply = reply;
+    result.responses.push_back(response);
 }
 
-TEST(DoctorReading, WhoeverClosesIsAskedInEveryOtherWay) {
-    Chart chart = chartOf({});
-    EXPECT_EQ(nextOpening(chart), Opening::AsConfigured);
-    chart = chartOf({{Opening::AsConfigured, Reply::Closed}});
-    chart.label = "eu";
-    for (const Opening expected : {Opening::Ping, Opening::Unlabelled, Opening::HalfLabel,
-                                   Opening::Dskit, Opening::TlsHello}) {
-        EXPECT_EQ(nextOpening(chart), expected);
-        reply(chart, {expected}, Reply::Closed);
+TEST(CheckAnalysis, TriesAllFallbacksAfterClose) {
+    EndpointCheckResult result = makeCheckResult({});
+    EXPECT_EQ(nextCheckKind(result), CheckKind::AsConfigured);
+    result = makeCheckResult({{CheckKind::AsConfigured, CheckReply::Closed}});
+    result.label = "eu";
+    for (const CheckKind expected : {CheckKind::Ping, CheckKind::Unlabeled, CheckKind::PartialLabel,
+                                     CheckKind::Dskit, CheckKind::TlsHello}) {
+        EXPECT_EQ(nextCheckKind(result), expected);
+        reply(result, {expected}, CheckReply::Closed);
     }
-    EXPECT_FALSE(nextOpening(chart));
+    EXPECT_FALSE(nextCheckKind(result));
 }
 
-TEST(DoctorReading, WhoAcksPingsIsAskedForNoLabelNorTls) {
-    for (const Reply first : {Reply::Closed, Reply::Unresponsive}) {
-        Chart chart = chartOf({{Opening::AsConfigured, first}});
-        chart.unnamed.rtt = 1ms;
-        EXPECT_EQ(nextOpening(chart), Opening::Ping);
-        reply(chart, {Opening::Ping}, first);
-        EXPECT_FALSE(nextOpening(chart));
+TEST(CheckAnalysis, SkipsLabelAndTlsChecksAfterUdpAck) {
+    for (const CheckReply first : {CheckReply::Closed, CheckReply::Unresponsive}) {
+        EndpointCheckResult result = makeCheckResult({{CheckKind::AsConfigured, first}});
+        result.unnamedPing.rtt = 1ms;
+        EXPECT_EQ(nextCheckKind(result), CheckKind::Ping);
+        reply(result, {CheckKind::Ping}, first);
+        EXPECT_FALSE(nextCheckKind(result));
     }
 }
 
-TEST(DoctorReading, TheFirstWayThatIsUnderstoodEndsTheSearch) {
-    Chart chart = chartOf({{Opening::AsConfigured, Reply::Closed},
-                           {Opening::Ping, Reply::Closed},
-                           {Opening::HalfLabel, Reply::LabelRead}});
-    EXPECT_FALSE(nextOpening(chart));
+TEST(CheckAnalysis, StopsAtFirstRecognizedResponse) {
+    EndpointCheckResult result =
+        makeCheckResult({{CheckKind::AsConfigured, CheckReply::Closed},
+                         {CheckKind::Ping, CheckReply::Closed},
+                         {CheckKind::PartialLabel, CheckReply::LabelRead}});
+    EXPECT_FALSE(nextCheckKind(result));
 }
 
-TEST(DoctorReading, EachOfOurKeysIsTriedUntilOneIsRead) {
-    Chart chart = chartOf({{Opening::AsConfigured, Reply::KeyRefused}});
-    chart.keys = 3;
-    EXPECT_EQ(nextExperiment(chart), (Experiment{Opening::OtherKey, "", 1}));
-    reply(chart, *nextExperiment(chart), Reply::KeyRefused);
-    EXPECT_EQ(nextExperiment(chart), (Experiment{Opening::OtherKey, "", 2}));
-    reply(chart, *nextExperiment(chart), Reply::KeyRefused);
-    EXPECT_FALSE(nextExperiment(chart));
+TEST(CheckAnalysis, TriesEachConfiguredKey) {
+    EndpointCheckResult result =
+        makeCheckResult({{CheckKind::AsConfigured, CheckReply::KeyRefused}});
+    result.keys = 3;
+    EXPECT_EQ(nextCheckRequest(result), (CheckRequest{CheckKind::OtherKey, "", 1}));
+    reply(result, *nextCheckRequest(result), CheckReply::KeyRefused);
+    EXPECT_EQ(nextCheckRequest(result), (CheckRequest{CheckKind::OtherKey, "", 2}));
+    reply(result, *nextCheckRequest(result), CheckReply::KeyRefused);
+    EXPECT_FALSE(nextCheckRequest(result));
 }
 
-TEST(DoctorReading, WhoLivesThereIsAskedForByStreamOnlyWherePingsDoNotTell) {
-    Chart chart = chartOf({{Opening::AsConfigured, Reply::Table}});
-    chart.address = *base::Endpoint::parse("10.0.0.1:7946");
-    chart.here = {"a"};
-    chart.members = {{"a", chart.address}};
-    chart.living = 1;
-    chart.pinged = "a";
-    EXPECT_FALSE(nextExperiment(chart)) << "the pings may still be answered";
-    chart.pingsOver = true;
-    EXPECT_EQ(nextExperiment(chart), (Experiment{Opening::NamedPing, "a"}));
-    chart.named.rtt = 1ms;
-    EXPECT_FALSE(nextExperiment(chart));
-    EXPECT_EQ(namingOf(chart).who, "a");
+TEST(CheckAnalysis, UsesTcpPingOnlyIfUdpIsInconclusive) {
+    EndpointCheckResult result =
+        makeCheckResult({{CheckKind::AsConfigured, CheckReply::MemberList}});
+    result.address = *base::Endpoint::parse("10.0.0.1:7946");
+    result.namesAtAddress = {"a"};
+    result.members = {{"a", result.address}};
+    result.liveCount = 1;
+    result.pingedName = "a";
+    EXPECT_FALSE(nextCheckRequest(result)) << "the pings may still be answered";
+    result.pingsDone = true;
+    EXPECT_EQ(nextCheckRequest(result), (CheckRequest{CheckKind::NamedPing, "a"}));
+    result.namedPing.rtt = 1ms;
+    EXPECT_FALSE(nextCheckRequest(result));
+    EXPECT_EQ(lookUpName(result).name, "a");
 }
 
 /// Whatever a server says, and however often, it is left alone after a while.
-TEST(DoctorReading, EveryExaminationEnds) {
-    for (int kind = 0; kind <= static_cast<int>(Reply::Garbage); ++kind) {
+TEST(CheckAnalysis, AlwaysTerminates) {
+    for (int kind = 0; kind <= static_cast<int>(CheckReply::Garbage); ++kind) {
         for (const bool here : {false, true}) {
-            Chart chart = chartOf({{Opening::AsConfigured, Reply::Table}});
-            chart.address = *base::Endpoint::parse("10.0.0.1:7946");
-            chart.members = {{"a", chart.address}, {"b", *base::Endpoint::parse("10.0.0.2:7946")}};
-            chart.living = 2;
-            chart.here = here ? std::vector<std::string>{"a"} : std::vector<std::string>();
-            chart.pingsOver = true;
-            std::size_t asked = 0;
-            while (const auto next = nextExperiment(chart)) {
-                ASSERT_LT(++asked, 100u) << kind;
-                reply(chart, *next, static_cast<Reply>(kind));
+            EndpointCheckResult result =
+                makeCheckResult({{CheckKind::AsConfigured, CheckReply::MemberList}});
+            result.address = *base::Endpoint::parse("10.0.0.1:7946");
+            result.members = {{"a", result.address},
+                              {"b", *base::Endpoint::parse("10.0.0.2:7946")}};
+            result.liveCount = 2;
+            result.namesAtAddress =
+                here ? std::vector<std::string>{"a"} : std::vector<std::string>();
+            result.pingsDone = true;
+            std::size_t requests = 0;
+            while (const auto next = nextCheckRequest(result)) {
+                ASSERT_LT(++requests, 100u) << kind;
+                reply(result, *next, static_cast<CheckReply>(kind));
             }
         }
     }
 }
 
-TEST(DoctorReading, InALargeClusterNobodyIsGuessed) {
-    Chart chart = chartOf({{Opening::AsConfigured, Reply::Table}});
-    chart.pingsOver = true;
-    for (std::size_t i = 0; i <= kMaxNamesAsked; ++i) {
-        chart.members.push_back({"m" + std::to_string(i), {}});
+TEST(CheckAnalysis, DoesNotGuessNamesInLargeCluster) {
+    EndpointCheckResult result =
+        makeCheckResult({{CheckKind::AsConfigured, CheckReply::MemberList}});
+    result.pingsDone = true;
+    for (std::size_t i = 0; i <= kMaxNamesPinged; ++i) {
+        result.members.push_back({"m" + std::to_string(i), {}});
     }
-    chart.address = *base::Endpoint::parse("10.0.0.1:7946");
-    EXPECT_FALSE(nextExperiment(chart));
+    result.address = *base::Endpoint::parse("10.0.0.1:7946");
+    EXPECT_FALSE(nextCheckRequest(result));
 }
 
-TEST(DoctorReading, PingsMatterWhereTcpSaysTooLittle) {
-    EXPECT_TRUE(pingsMatter(chartOf({{Opening::AsConfigured, Reply::Table}})));
-    EXPECT_TRUE(pingsMatter(chartOf({{Opening::AsConfigured, Reply::Unresponsive}})));
-    Chart refused = chartOf({{Opening::AsConfigured, Reply::NotConnected}});
-    refused.unnamed.sent = 1;
-    EXPECT_TRUE(pingsMatter(refused));
-    refused.unnamed.sent = 2;
-    EXPECT_FALSE(pingsMatter(refused)) << "one lost ping is enough";
-    EXPECT_FALSE(pingsMatter(chartOf({{Opening::AsConfigured, Reply::Sealed}})));
+TEST(CheckAnalysis, NeedsPingsWhenTcpIsInconclusive) {
+    EXPECT_TRUE(
+        needsPingResults(makeCheckResult({{CheckKind::AsConfigured, CheckReply::MemberList}})));
+    EXPECT_TRUE(
+        needsPingResults(makeCheckResult({{CheckKind::AsConfigured, CheckReply::Unresponsive}})));
+    EndpointCheckResult refused =
+        makeCheckResult({{CheckKind::AsConfigured, CheckReply::NotConnected}});
+    refused.unnamedPing.sent = 1;
+    EXPECT_TRUE(needsPingResults(refused));
+    refused.unnamedPing.sent = 2;
+    EXPECT_FALSE(needsPingResults(refused)) << "one lost ping is enough";
+    EXPECT_FALSE(
+        needsPingResults(makeCheckResult({{CheckKind::AsConfigured, CheckReply::Encrypted}})));
 }
 
 }  // namespace

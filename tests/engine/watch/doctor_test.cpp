@@ -8,46 +8,46 @@
 namespace swimscope::watch {
 namespace {
 
-using test::MemberScript;
+using test::FakeMember;
 using test::ScriptedPeer;
 
-constexpr const char* kThere = "10.0.0.1:7946";
+constexpr const char* kTargetAddress = "10.0.0.1:7946";
 
-TEST(Doctor, EachDiagnosisEndsInOneOutcome) {
+TEST(EndpointChecker, EmitsOneResultPerCommand) {
     ScriptedPeer peer;
-    MemberScript member;
-    member.play(peer);
-    ASSERT_TRUE(peer.examine(kThere));
-    std::size_t outcomes = 0;
-    for (const Event& event : peer.events) {
-        const auto* outcome = std::get_if<Outcome>(&event);
-        outcomes += outcome != nullptr && outcome->id == 1 && outcome->final && outcome->ok;
+    FakeMember member;
+    member.attachTo(peer);
+    ASSERT_TRUE(peer.checkEndpoint(kTargetAddress));
+    std::size_t results = 0;
+    for (const PollerEvent& event : peer.events) {
+        const auto* result = std::get_if<PollerResult>(&event);
+        results += result != nullptr && result->id == 1 && result->final && result->ok;
     }
-    EXPECT_EQ(outcomes, 1u);
-    EXPECT_FALSE(peer.watcher.deadline()) << "nothing is left to wait for";
+    EXPECT_EQ(results, 1u);
+    EXPECT_FALSE(peer.poller.deadline()) << "nothing is left to wait for";
 }
 
-TEST(Doctor, StoppedItSaysSo) {
+TEST(EndpointChecker, StopCompletesPendingChecks) {
     ScriptedPeer peer;
-    peer.command(1, Diagnose{kThere, ""});
-    peer.command(2, Stop{});
-    std::size_t outcomes = 0;
-    for (const Event& event : peer.events) {
-        outcomes += std::holds_alternative<Outcome>(event);
+    peer.command(1, CheckEndpoint{kTargetAddress, ""});
+    peer.command(2, StopPolling{});
+    std::size_t results = 0;
+    for (const PollerEvent& event : peer.events) {
+        results += std::holds_alternative<PollerResult>(event);
     }
-    EXPECT_EQ(outcomes, 2u);
-    EXPECT_FALSE(peer.watcher.deadline());
+    EXPECT_EQ(results, 2u);
+    EXPECT_FALSE(peer.poller.deadline());
 }
 
-TEST(Doctor, TooManyAtOnceAreRefused) {
+TEST(EndpointChecker, RejectsTooManyConcurrentChecks) {
     ScriptedPeer peer;
-    for (CommandId id = 1; id <= kMaxExaminations + 1; ++id) {
-        peer.command(id, Diagnose{kThere, ""});
+    for (PollerCommandId id = 1; id <= kMaxEndpointChecks + 1; ++id) {
+        peer.command(id, CheckEndpoint{kTargetAddress, ""});
     }
-    const auto* outcome = std::get_if<Outcome>(&peer.events.back());
-    ASSERT_NE(outcome, nullptr);
-    EXPECT_EQ(outcome->id, kMaxExaminations + 1);
-    EXPECT_FALSE(outcome->ok);
+    const auto* result = std::get_if<PollerResult>(&peer.events.back());
+    ASSERT_NE(result, nullptr);
+    EXPECT_EQ(result->id, kMaxEndpointChecks + 1);
+    EXPECT_FALSE(result->ok);
 }
 
 }  // namespace

@@ -18,15 +18,15 @@
 namespace swimscope::watch {
 namespace {
 
-using test::WatchedCluster;
+using test::PolledCluster;
 using namespace std::chrono_literals;
 
 /// Reads what leaves a watcher, byte for byte, as the member would that gets it.
-class Censor final : public wire::PacketSink {
+class TrafficValidator final : public wire::PacketSink {
 public:
-    explicit Censor(const sim::Secrets& secrets) : m_security(secrets.security()) {}
+    explicit TrafficValidator(const sim::Secrets& secrets) : m_security(secrets.security()) {}
 
-    void see(const machine::Action& action) {
+    void inspect(const machine::Action& action) {
         if (const auto* datagram = std::get_if<machine::SendDatagram>(&action)) {
             ++datagrams;
             m_messages = 0;
@@ -55,19 +55,19 @@ public:
         } else {
             EXPECT_EQ(type, wire::MessageType::IndirectPing) << static_cast<int>(type);
             EXPECT_TRUE(wire::decodeIndirectPing(body, scratch));
-            ++borrowed;
+            ++indirectPings;
         }
     }
-    void fault(wire::PacketFault, const base::Words& why, base::BytesView) override {
-        ADD_FAILURE() << "a datagram that nobody can read: " << why;
+    void fault(wire::PacketFault, const base::LocalizedText& reason, base::BytesView) override {
+        ADD_FAILURE() << "a datagram that nobody can read: " << reason;
     }
 
     std::uint64_t datagrams = 0;
     std::uint64_t pings = 0;
-    std::uint64_t borrowed = 0;
+    std::uint64_t indirectPings = 0;
     std::uint64_t pushPulls = 0;
     std::uint64_t streamPings = 0;
-    std::uint64_t knocks = 0;
+    std::uint64_t protocolChecks = 0;
 
 private:
     void finish(machine::ExchangeId id) {
@@ -78,14 +78,15 @@ private:
         const base::Bytes bytes = std::move(found->second);
         m_streams.erase(found);
         const wire::Security plain;
-        if (bytes.empty() || reads(bytes, m_security) || reads(bytes, plain) || isKnock(bytes)) {
+        if (bytes.empty() || isSingleRequest(bytes, m_security) || isSingleRequest(bytes, plain) ||
+            isProtocolCheck(bytes)) {
             return;
         }
         ADD_FAILURE() << "a stream that is no question: " << base::toHex(bytes);
     }
 
     /// True when the stream is one question, the whole of it and nothing else.
-    bool reads(const base::Bytes& bytes, const wire::Security& security) {
+    bool isSingleRequest(const base::Bytes& bytes, const wire::Security& security) {
         using Decoder = wire::StreamDecoder;
         Decoder decoder(security, Decoder::Role::Acceptor);
         if (decoder.feed(base::BytesView(bytes).first(bytes.size() - 1)) !=
@@ -107,16 +108,16 @@ private:
     }
 
     /// What the doctor tries on somebody who may speak something else: no memberlist message.
-    bool isKnock(const base::Bytes& bytes) {
+    bool isProtocolCheck(const base::Bytes& bytes) {
         const std::string_view text = base::asText(bytes);
         const bool lines =
             std::all_of(text.begin(), text.end(), [](char c) { return c == '\r' || c == '\n'; });
         const bool tls = bytes.size() > 2 && bytes[0] == 0x16 && bytes[1] == 0x03;
         const bool dskit =
             bytes[0] == 0x02 &&
-            (bytes.size() == 1 || reads({bytes.begin() + 1, bytes.end()}, m_security));
+            (bytes.size() == 1 || isSingleRequest({bytes.begin() + 1, bytes.end()}, m_security));
         const bool halfLabel = bytes == base::Bytes{0xf4} || bytes == base::Bytes{0xf4, 1, 1};
-        ++knocks;
+        ++protocolChecks;
         return lines || tls || dskit || halfLabel;
     }
 
@@ -127,34 +128,35 @@ private:
 };
 
 /// What happens to the members, without what is said about visitors.
-class MembersOnly final : public sim::RunListener {
+class MemberEventHasher final : public sim::RunListener {
 public:
-    void reported(const observe::Report& report) override {
-        const auto* event = std::get_if<swim::Event>(&report.event);
+    void onEvent(const observe::EventRecord& record) override {
+        const auto* event = std::get_if<swim::Event>(&record.event);
         if (event == nullptr || std::holds_alternative<swim::PushPullDone>(*event) ||
             std::holds_alternative<swim::Rejected>(*event)) {
             return;
         }
-        hash.add(report.instant, report.observer, *event);
+        hash.add(record.instant, record.observer, *event);
     }
     sim::TraceHash hash;
 };
 
 /// Everything that a member table says.
-using Table = std::vector<std::tuple<std::string, std::string, std::uint32_t, int, std::string>>;
-std::map<std::string, Table> tables(const sim::Cluster& cluster) {
-    std::map<std::string, Table> all;
+using MemberListSnapshot =
+    std::vector<std::tuple<std::string, std::string, std::uint32_t, int, std::string>>;
+std::map<std::string, MemberListSnapshot> memberLists(const sim::Cluster& cluster) {
+    std::map<std::string, MemberListSnapshot> all;
     for (sim::HostId id = 1; id <= cluster.size(); ++id) {
         const sim::Host& host = cluster.host(id);
         if (!host.running()) {
             continue;
         }
-        Table& table = all[host.name()];
+        MemberListSnapshot& table = all[host.name()];
         for (const swim::Member& member : host.node().members()) {
             table.emplace_back(member.identity->name(), member.identity->address().toString(),
                                member.incarnation, static_cast<int>(member.state),
                                base::toHex(member.identity->meta()));
-            EXPECT_NE(member.identity->address().ip, test::kWatcherAddress.ip)
+            EXPECT_NE(member.identity->address().ip, test::kPollerAddress.ip)
                 << host.name() << " lists the watcher";
         }
         std::sort(table.begin(), table.end());
@@ -162,7 +164,7 @@ std::map<std::string, Table> tables(const sim::Cluster& cluster) {
     return all;
 }
 
-sim::ClusterOptions thirty(std::vector<base::Bytes> keys = {}, std::string label = {}) {
+sim::ClusterOptions thirtyNodeCluster(std::vector<base::Bytes> keys = {}, std::string label = {}) {
     auto options = test::convergedCluster(30, /*seed=*/11);
     options.secrets.keys = std::move(keys);
     options.secrets.label = std::move(label);
@@ -182,7 +184,7 @@ void planFaults(sim::Cluster& cluster, bool hangs = true) {
         at(start, sim::Kill{host});
         at(start + 40s, sim::SetMeta{static_cast<sim::HostId>(host + 1), base::Bytes{1, 2, 3}});
         at(start + 2min, sim::Restart{host, round % 2 == 1, std::nullopt});
-        at(start + 3min, sim::Leave{static_cast<sim::HostId>(host + 2)});
+        at(start + 3min, sim::LeaveGracefully{static_cast<sim::HostId>(host + 2)});
         at(start + 4min,
            sim::BroadcastText{host, base::Bytes{7, static_cast<std::uint8_t>(round)}});
         at(start + 5min, sim::Restart{static_cast<sim::HostId>(host + 2), false, std::nullopt});
@@ -193,80 +195,84 @@ void planFaults(sim::Cluster& cluster, bool hangs = true) {
     }
 }
 
-TEST(Emission, AnHourOfPeeksChangesNothingThatEverHappensToTheMembers) {
-    const auto run = [](bool watched) {
+TEST(OutgoingTraffic, PollingDoesNotAffectMemberEvents) {
+    const auto run = [](bool polled) {
         sim::Cluster* cluster = nullptr;
-        std::unique_ptr<WatchedCluster> with;
+        std::unique_ptr<PolledCluster> with;
         std::unique_ptr<sim::Cluster> without;
-        MembersOnly members;
-        Censor censor({});
-        if (watched) {
-            with = std::make_unique<WatchedCluster>(thirty());
-            with->keeps = false;
-            with->shown.show = [&censor](const machine::Action& action) { censor.see(action); };
+        MemberEventHasher members;
+        TrafficValidator validator({});
+        if (polled) {
+            with = std::make_unique<PolledCluster>(thirtyNodeCluster());
+            with->recordsEvents = false;
+            with->spy.onAction = [&validator](const machine::Action& action) {
+                validator.inspect(action);
+            };
             cluster = &with->cluster;
         } else {
-            without = std::make_unique<sim::Cluster>(thirty());
+            without = std::make_unique<sim::Cluster>(thirtyNodeCluster());
             cluster = without.get();
         }
-        cluster->watch(&members);
+        cluster->addListener(&members);
         // Whoever hangs is pinged, and gossip rides on its ack when it goes on.
         planFaults(*cluster, /*hangs=*/false);
-        if (watched) {
-            with->command(Sweep{{with->addressOf(1)}, 5s});
+        if (polled) {
+            with->command(PollCluster{{with->addressOf(1)}, 5s});
         }
         cluster->runFor(1h);
-        censor.finish();
-        EXPECT_EQ(censor.pushPulls > 5000, watched);
-        EXPECT_EQ(censor.datagrams, censor.pings);
+        validator.finish();
+        EXPECT_EQ(validator.pushPulls > 5000, polled);
+        EXPECT_EQ(validator.datagrams, validator.pings);
         EXPECT_GT(members.hash.events(), 1000u);
-        return std::pair(members.hash.value(), tables(*cluster));
+        return std::pair(members.hash.value(), memberLists(*cluster));
     };
     EXPECT_TRUE(run(false) == run(true));
 }
 
 /// Does everything that a watcher can do for `length`, reads all that it says meanwhile, and
 /// compares what the members believe in the end with a run that nobody watched.
-void askEverything(const sim::ClusterOptions& clusterOptions, base::Duration length) {
-    sim::Cluster unwatched(clusterOptions);
-    planFaults(unwatched);
-    unwatched.runFor(length);
+void runAllActivities(const sim::ClusterOptions& clusterOptions, base::Duration length) {
+    sim::Cluster baseline(clusterOptions);
+    planFaults(baseline);
+    baseline.runFor(length);
 
-    Options options;
-    options.self = test::kWatcherAddress;
-    Censor censor(clusterOptions.secrets);
-    WatchedCluster watched(clusterOptions, options);
-    watched.keeps = false;
-    watched.shown.show = [&censor](const machine::Action& action) { censor.see(action); };
-    planFaults(watched.cluster);
-    watched.command(Sweep{{watched.addressOf(1)}, 20s});
-    watched.command(Tap{});
-    watched.command(MeasureLinks{60s});
-    watched.command(TakePulses{30s});
+    PollerOptions options;
+    options.self = test::kPollerAddress;
+    TrafficValidator validator(clusterOptions.secrets);
+    PolledCluster polled(clusterOptions, options);
+    polled.recordsEvents = false;
+    polled.spy.onAction = [&validator](const machine::Action& action) {
+        validator.inspect(action);
+    };
+    planFaults(polled.cluster);
+    polled.command(PollCluster{{polled.addressOf(1)}, 20s});
+    polled.command(SampleGossip{});
+    polled.command(MeasureConnectivity{60s});
+    polled.command(RunReverseProbes{30s});
     for (int minute = 1; minute < 60; minute += 7) {
-        watched.cluster.at(base::Instant{} + minute * 1min, [&watched, minute] {
+        polled.cluster.at(base::Instant{} + minute * 1min, [&polled, minute] {
             const auto host = static_cast<sim::HostId>(1 + minute % 30);
-            watched.command(Diagnose{watched.addressOf(host), minute % 2 == 0 ? "wrong" : ""});
-            watched.command(Peek{watched.addressOf(host)});
+            polled.command(CheckEndpoint{polled.addressOf(host), minute % 2 == 0 ? "wrong" : ""});
+            polled.command(FetchMembers{polled.addressOf(host)});
         });
     }
-    watched.cluster.runFor(length);
-    censor.finish();
+    polled.cluster.runFor(length);
+    validator.finish();
     const auto minutes = static_cast<std::uint64_t>(length / 1min);
-    EXPECT_GT(censor.pushPulls, 50 * minutes);
-    EXPECT_GT(censor.pings, 200 * minutes);
-    EXPECT_GT(censor.borrowed, 200 * minutes);
-    EXPECT_EQ(censor.pings + censor.borrowed, censor.datagrams);
-    EXPECT_EQ(censor.datagrams, watched.watcher().counters().datagramsSent);
-    EXPECT_EQ(tables(watched.cluster), tables(unwatched));
+    EXPECT_GT(validator.pushPulls, 50 * minutes);
+    EXPECT_GT(validator.pings, 200 * minutes);
+    EXPECT_GT(validator.indirectPings, 200 * minutes);
+    EXPECT_EQ(validator.pings + validator.indirectPings, validator.datagrams);
+    EXPECT_EQ(validator.datagrams, polled.poller().counters().datagramsSent);
+    EXPECT_EQ(memberLists(polled.cluster), memberLists(baseline));
 }
 
-TEST(Emission, AnHourOfEverythingAsksAndSaysNothingElse) {
-    askEverything(thirty(), 1h);
+TEST(OutgoingTraffic, AllActivitiesSendOnlyRequests) {
+    runAllActivities(thirtyNodeCluster(), 1h);
 }
 
-TEST(Emission, UnderKeyAndLabelItSaysNoMore) {
-    askEverything(thirty({base::Bytes(16, 'k')}, "lab"), 20min);
+TEST(OutgoingTraffic, SendsOnlyRequestsWithKeyAndLabel) {
+    runAllActivities(thirtyNodeCluster({base::Bytes(16, 'k')}, "lab"), 20min);
 }
 
 }  // namespace

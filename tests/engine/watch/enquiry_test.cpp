@@ -12,59 +12,60 @@ namespace {
 
 using namespace std::chrono_literals;
 using test::convergedCluster;
-using test::WatchedCluster;
+using test::PolledCluster;
 
-constexpr std::uint8_t kAnswer = 5;
+constexpr std::uint8_t kResponseType = 5;
 
 /// A watcher that asked host 1, and what left it.
-struct Asking {
-    Asking() {
-        watched.shown.show = [this](const machine::Action& action) {
+struct AppQueryFixture {
+    AppQueryFixture() {
+        polled.spy.onAction = [this](const machine::Action& action) {
             if (const auto* datagram = std::get_if<machine::SendDatagram>(&action)) {
                 sent.push_back(*datagram);
             }
         };
-        watched.command(Enquire{at, {4, 'w', 'h', 'o'}, kAnswer});
+        polled.command(SendAppQuery{address, {4, 'w', 'h', 'o'}, kResponseType});
     }
-    void hear(const base::Endpoint& from, std::uint8_t begins) {
-        const base::Bytes message{static_cast<std::uint8_t>(wire::MessageType::User), begins, 'x'};
-        watched.shown.datagram(watched.cluster.now(), from, message);
-        watched.cluster.attend(watched.id());
-        watched.cluster.runFor(1ms);
+    void receive(const base::Endpoint& from, std::uint8_t firstByte) {
+        const base::Bytes message{static_cast<std::uint8_t>(wire::MessageType::User), firstByte,
+                                  'x'};
+        polled.spy.datagram(polled.cluster.now(), from, message);
+        polled.cluster.drainActions(polled.id());
+        polled.cluster.runFor(1ms);
     }
 
-    WatchedCluster watched{convergedCluster(2)};
-    const base::Endpoint at = watched.cluster.host(1).address();
+    PolledCluster polled{convergedCluster(2)};
+    const base::Endpoint address = polled.cluster.host(1).address();
     std::vector<machine::SendDatagram> sent;
 };
 
-TEST(Enquiry, IsOneMessageToOneMember) {
-    Asking asking;
-    asking.watched.cluster.runFor(1min);
-    ASSERT_EQ(asking.sent.size(), 1u);
-    EXPECT_EQ(asking.sent[0].to, asking.at);
+TEST(AppQuery, SendsOneMessageToTarget) {
+    AppQueryFixture fixture;
+    fixture.polled.cluster.runFor(1min);
+    ASSERT_EQ(fixture.sent.size(), 1u);
+    EXPECT_EQ(fixture.sent[0].to, fixture.address);
     const base::Bytes expected{static_cast<std::uint8_t>(wire::MessageType::User), 4, 'w', 'h',
                                'o'};
-    EXPECT_EQ(asking.sent[0].bytes, expected);
+    EXPECT_EQ(fixture.sent[0].bytes, expected);
 }
 
-TEST(Enquiry, ItsAnswerIsTold) {
-    Asking asking;
-    asking.hear(asking.at, kAnswer);
-    const auto heard = asking.watched.all<Heard>();
-    ASSERT_EQ(heard.size(), 1u);
-    EXPECT_EQ(heard[0].kind, GossipKind::User);
-    EXPECT_EQ(heard[0].tellerAddress, asking.at);
-    EXPECT_EQ(heard[0].bytes, (base::Bytes{kAnswer, 'x'}));
+TEST(AppQuery, EmitsResponse) {
+    AppQueryFixture fixture;
+    fixture.receive(fixture.address, kResponseType);
+    const auto gossip = fixture.polled.all<GossipReceived>();
+    ASSERT_EQ(gossip.size(), 1u);
+    EXPECT_EQ(gossip[0].kind, GossipKind::User);
+    EXPECT_EQ(gossip[0].senderAddress, fixture.address);
+    EXPECT_EQ(gossip[0].bytes, (base::Bytes{kResponseType, 'x'}));
 }
 
-TEST(Enquiry, WhatNobodyAskedForIsNone) {
-    Asking asking;
-    asking.hear(asking.watched.cluster.host(2).address(), kAnswer);
-    asking.hear(asking.at, kAnswer + 1);
-    asking.watched.cluster.runFor(kEnquiryTimeout + 1s);
-    asking.hear(asking.at, kAnswer);
-    EXPECT_TRUE(asking.watched.all<Heard>().empty());
+TEST(AppQuery, IgnoresUnsolicitedMessages) {
+    AppQueryFixture fixture;
+    fixture.receive(fixture.polled.cluster.host(2).address(), kResponseType);
+    fixture.receive(fixture.address, kResponseType + 1);
+    fixture.polled.cluster.runFor(kAppQueryTimeout + 1s);
+    fixture.receive(fixture.address, kResponseType);
+    EXPECT_TRUE(fixture.polled.all<GossipReceived>().empty());
 }
 
 }  // namespace

@@ -11,20 +11,20 @@ namespace {
 
 using namespace std::chrono_literals;
 
-class Examinations : public testing::Test {
+class EndpointCheckTest : public testing::Test {
 protected:
-    Context context{Options{}, wire::Security{}, /*seed=*/1};
+    PollerContext context{PollerOptions{}, wire::Security{}, /*seed=*/1};
     base::Instant now{1h};
 
     std::vector<machine::Action> actions() {
         std::vector<machine::Action> out;
-        context.sender.take(out);
+        context.sender.takeActions(out);
         return out;
     }
-    machine::ExchangeId openedStream(Examination& one) {
+    machine::ExchangeId openedStream(EndpointCheck& check) {
         for (const machine::Action& action : actions()) {
             if (const auto* open = std::get_if<machine::OpenStream>(&action)) {
-                one.opened(now, open->id);
+                check.handleOpened(now, open->id);
                 return open->id;
             }
         }
@@ -33,62 +33,62 @@ protected:
     }
 };
 
-TEST_F(Examinations, BeginWithAStreamAndPingsAtOnce) {
-    Examination one(context, Diagnose{"10.0.0.1", "a"});
-    one.begin(now);
-    const auto asked = actions();
-    ASSERT_EQ(asked.size(), 3u);
-    EXPECT_EQ(std::get<machine::SendDatagram>(asked[0]).to.port, 7946) << "the default port";
-    EXPECT_TRUE(std::holds_alternative<machine::SendDatagram>(asked[1]));
-    EXPECT_TRUE(std::holds_alternative<machine::OpenStream>(asked[2]));
-    EXPECT_TRUE(one.deadline());
+TEST_F(EndpointCheckTest, StartsTcpRequestAndPingsTogether) {
+    EndpointCheck check(context, CheckEndpoint{"10.0.0.1", "a"});
+    check.begin(now);
+    const auto requests = actions();
+    ASSERT_EQ(requests.size(), 3u);
+    EXPECT_EQ(std::get<machine::SendDatagram>(requests[0]).to.port, 7946) << "the default port";
+    EXPECT_TRUE(std::holds_alternative<machine::SendDatagram>(requests[1]));
+    EXPECT_TRUE(std::holds_alternative<machine::OpenStream>(requests[2]));
+    EXPECT_TRUE(check.deadline());
 }
 
-TEST_F(Examinations, InputsOfOthersAreLeftAlone) {
-    Examination one(context, Diagnose{"10.0.0.1", ""});
-    one.begin(now);
-    EXPECT_FALSE(one.data(now, {999}, base::asBytes("x")));
-    EXPECT_FALSE(one.ended(now, {999}));
-    EXPECT_FALSE(one.failed(now, {999}, {machine::Failure::Reset, base::verbatim("x")}));
-    EXPECT_FALSE(one.ack(now, wire::Ack{1, {}}));
-    EXPECT_FALSE(one.undelivered(now, *base::Endpoint::parse("10.0.0.2:7946"),
-                                 {machine::Failure::Forbidden, base::verbatim("x")}));
-    EXPECT_FALSE(one.resolved(now, {7}, {}, base::verbatim("x")));
+TEST_F(EndpointCheckTest, IgnoresUnrelatedInput) {
+    EndpointCheck check(context, CheckEndpoint{"10.0.0.1", ""});
+    check.begin(now);
+    EXPECT_FALSE(check.handleData(now, {999}, base::asBytes("x")));
+    EXPECT_FALSE(check.handleEnded(now, {999}));
+    EXPECT_FALSE(check.handleFailed(now, {999}, {machine::Failure::Reset, base::verbatim("x")}));
+    EXPECT_FALSE(check.handleAck(now, wire::Ack{1, {}}));
+    EXPECT_FALSE(check.handleSendError(now, *base::Endpoint::parse("10.0.0.2:7946"),
+                                       {machine::Failure::Forbidden, base::verbatim("x")}));
+    EXPECT_FALSE(check.handleResolved(now, {7}, {}, base::verbatim("x")));
 }
 
-TEST_F(Examinations, AnEndlessAnswerIsCutAtItsLimit) {
-    Examination one(context, Diagnose{"10.0.0.1", ""});
-    one.begin(now);
-    const machine::ExchangeId id = openedStream(one);
+TEST_F(EndpointCheckTest, TruncatesOversizedResponse) {
+    EndpointCheck check(context, CheckEndpoint{"10.0.0.1", ""});
+    check.begin(now);
+    const machine::ExchangeId id = openedStream(check);
     base::Bytes head;
     base::fromHex("0683a44a6f696ec2a54e6f646573ce00100000ac557365725374617465", head);
     head.insert(head.end(), {'L', 'e', 'n', 0});
-    one.data(now, id, head);
+    check.handleData(now, id, head);
     base::Bytes node;
     base::fromHex("81a44e616d65da0400", node);
     node.resize(node.size() + 1024, 'x');
     std::size_t sent = 0;
-    while (one.chart().reactions.empty() && sent < 2 * kMaxExamined) {
-        one.data(now, id, node);
+    while (check.result().responses.empty() && sent < 2 * kMaxCheckResponseBytes) {
+        check.handleData(now, id, node);
         sent += node.size();
     }
-    ASSERT_EQ(one.chart().reactions.size(), 1u);
-    EXPECT_EQ(one.chart().reactions[0].reply, Reply::BrokenOff);
-    EXPECT_LE(sent, kMaxExamined + 2 * node.size());
+    ASSERT_EQ(check.result().responses.size(), 1u);
+    EXPECT_EQ(check.result().responses[0].reply, CheckReply::Truncated);
+    EXPECT_LE(sent, kMaxCheckResponseBytes + 2 * node.size());
 }
 
-TEST_F(Examinations, AbandonedOnesCloseTheirStream) {
-    Examination one(context, Diagnose{"10.0.0.1", ""});
-    one.begin(now);
-    const machine::ExchangeId id = openedStream(one);
-    one.abandon();
-    const auto asked = actions();
-    EXPECT_TRUE(std::any_of(asked.begin(), asked.end(), [&](const machine::Action& action) {
+TEST_F(EndpointCheckTest, CancelClosesStream) {
+    EndpointCheck check(context, CheckEndpoint{"10.0.0.1", ""});
+    check.begin(now);
+    const machine::ExchangeId id = openedStream(check);
+    check.cancel();
+    const auto requests = actions();
+    EXPECT_TRUE(std::any_of(requests.begin(), requests.end(), [&](const machine::Action& action) {
         const auto* close = std::get_if<machine::CloseStream>(&action);
         return close != nullptr && close->id == id;
     }));
-    EXPECT_TRUE(one.over());
-    EXPECT_FALSE(one.deadline());
+    EXPECT_TRUE(check.isDone());
+    EXPECT_FALSE(check.deadline());
 }
 
 }  // namespace

@@ -7,60 +7,60 @@
 namespace swimscope::watch {
 namespace {
 
-Heard suspicion(std::uint32_t incarnation, std::uint8_t teller) {
-    Heard heard;
-    heard.kind = GossipKind::Suspect;
-    heard.node = "c";
-    heard.from = "a";
-    heard.incarnation = incarnation;
-    heard.tellerAddress = {base::IpAddress::v4(10, 0, 0, teller), 7946};
-    return heard;
+GossipReceived suspicion(std::uint32_t incarnation, std::uint8_t sender) {
+    GossipReceived gossip;
+    gossip.kind = GossipKind::Suspect;
+    gossip.node = "c";
+    gossip.from = "a";
+    gossip.incarnation = incarnation;
+    gossip.senderAddress = {base::IpAddress::v4(10, 0, 0, sender), 7946};
+    return gossip;
 }
 
-TEST(GossipBook, CountsTheTellersOfAGossipMessage) {
-    GossipBook book;
-    Heard first = suspicion(1, 1);
-    book.enter(first);
-    EXPECT_TRUE(first.first);
-    EXPECT_EQ(first.tellers, 1u);
-    Heard again = suspicion(1, 1);
-    book.enter(again);
-    EXPECT_FALSE(again.first);
-    EXPECT_EQ(again.tellers, 1u);
-    Heard other = suspicion(1, 2);
-    book.enter(other);
-    EXPECT_EQ(other.tellers, 2u);
-    Heard newer = suspicion(2, 2);
-    book.enter(newer);
-    EXPECT_TRUE(newer.first) << "another incarnation is another message";
+TEST(GossipDeduplicator, CountsDistinctSenders) {
+    GossipDeduplicator deduplicator;
+    GossipReceived first = suspicion(1, 1);
+    deduplicator.record(first);
+    EXPECT_TRUE(first.isFirst);
+    EXPECT_EQ(first.senderCount, 1u);
+    GossipReceived again = suspicion(1, 1);
+    deduplicator.record(again);
+    EXPECT_FALSE(again.isFirst);
+    EXPECT_EQ(again.senderCount, 1u);
+    GossipReceived other = suspicion(1, 2);
+    deduplicator.record(other);
+    EXPECT_EQ(other.senderCount, 2u);
+    GossipReceived newer = suspicion(2, 2);
+    deduplicator.record(newer);
+    EXPECT_TRUE(newer.isFirst) << "another incarnation is another message";
 }
 
-TEST(GossipBook, PartsDoNotRunIntoEachOther) {
-    GossipBook book;
-    Heard one = suspicion(1, 1);
-    Heard two = suspicion(1, 1);
-    one.node = "ab";
-    one.from = "c";
-    two.node = "a";
-    two.from = "bc";
-    book.enter(one);
-    book.enter(two);
-    EXPECT_TRUE(two.first);
+TEST(GossipDeduplicator, HashSeparatesFields) {
+    GossipDeduplicator deduplicator;
+    GossipReceived first = suspicion(1, 1);
+    GossipReceived second = suspicion(1, 1);
+    first.node = "ab";
+    first.from = "c";
+    second.node = "a";
+    second.from = "bc";
+    deduplicator.record(first);
+    deduplicator.record(second);
+    EXPECT_TRUE(second.isFirst);
 }
 
-TEST(GossipBook, ForgetsTheOldestBeyondItsLimit) {
-    GossipBook book;
+TEST(GossipDeduplicator, EvictsOldestMessage) {
+    GossipDeduplicator deduplicator;
     for (std::uint32_t i = 0; i <= kMaxGossip; ++i) {
-        Heard heard = suspicion(i, 1);
-        book.enter(heard);
+        GossipReceived gossip = suspicion(i, 1);
+        deduplicator.record(gossip);
     }
-    EXPECT_EQ(book.size(), kMaxGossip);
-    Heard oldest = suspicion(0, 1);
-    book.enter(oldest);
-    EXPECT_TRUE(oldest.first);
-    Heard newest = suspicion(kMaxGossip, 1);
-    book.enter(newest);
-    EXPECT_FALSE(newest.first);
+    EXPECT_EQ(deduplicator.size(), kMaxGossip);
+    GossipReceived oldest = suspicion(0, 1);
+    deduplicator.record(oldest);
+    EXPECT_TRUE(oldest.isFirst);
+    GossipReceived newest = suspicion(kMaxGossip, 1);
+    deduplicator.record(newest);
+    EXPECT_FALSE(newest.isFirst);
 }
 
 }  // namespace

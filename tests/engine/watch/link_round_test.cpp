@@ -16,12 +16,12 @@ TEST(LinkRound, VisitsEachOrderedPairOnceAndEachHelperInTurn) {
         EXPECT_NE(task->from, task->to);
         EXPECT_EQ(task->from, expectedHelper++ % kMembers);
         EXPECT_TRUE(seen.insert({task->from, task->to}).second);
-        round.pass();
+        round.advance();
     }
     EXPECT_EQ(seen.size(), kMembers * (kMembers - 1));
 }
 
-TEST(LinkRound, NobodyAndOneAreNoPair) {
+TEST(LinkRound, FewerThanTwoMembersYieldNoPairs) {
     EXPECT_FALSE(LinkRound(0).next());
     EXPECT_FALSE(LinkRound(1).next());
     EXPECT_EQ(LinkRound().pairs(), 0u);

@@ -5,10 +5,10 @@
 namespace swimscope::watch {
 namespace {
 
-TEST(Options, AMemberIsAskedToPingAnAddressOfItsFamily) {
+TEST(PollerOptions, SelfAddressMatchesMemberIpFamily) {
     const base::Endpoint four{base::IpAddress::v4(10, 0, 0, 1), 9000};
     const base::Endpoint six{*base::IpAddress::parse("fd00::1"), 9000};
-    Options options;
+    PollerOptions options;
     options.self = four;
     EXPECT_EQ(options.selfFor(six), four) << "there is no other";
     options.otherSelf = six;

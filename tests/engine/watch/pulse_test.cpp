@@ -12,103 +12,103 @@ namespace {
 
 using namespace std::chrono_literals;
 using test::convergedCluster;
-using test::WatchedCluster;
+using test::PolledCluster;
 
-Options pulseOptions() {
-    Options options;
-    options.self = test::kWatcherAddress;
+PollerOptions reverseProbeOptions() {
+    PollerOptions options;
+    options.self = test::kPollerAddress;
     return options;
 }
 
-CommandId taking(WatchedCluster& watched) {
-    watched.run(Peek{watched.addressOf(sim::HostId{1})});
-    return watched.command(TakePulses{2s});
+PollerCommandId startReverseProbes(PolledCluster& polled) {
+    polled.run(FetchMembers{polled.addressOf(sim::HostId{1})});
+    return polled.command(RunReverseProbes{2s});
 }
 
-TEST(Pulse, ShowsTheNameTheAddressAndTheRateOfEachMember) {
-    WatchedCluster watched(convergedCluster(4), pulseOptions());
-    taking(watched);
-    watched.cluster.runFor(30s);
+TEST(ReverseProbe, ReportsNameAddressAndProbeRate) {
+    PolledCluster polled(convergedCluster(4), reverseProbeOptions());
+    startReverseProbes(polled);
+    polled.cluster.runFor(30s);
     std::set<std::string> names;
-    for (const PulseTaken& pulse : watched.all<PulseTaken>()) {
-        names.insert(pulse.node);
-        EXPECT_EQ(pulse.claimedName, pulse.node);
-        EXPECT_EQ(pulse.claimedAddress, pulse.source);
-        EXPECT_FALSE(pulse.restarted);
-        ASSERT_TRUE(pulse.probeTimeout);
-        EXPECT_NEAR(base::toMilliseconds(*pulse.probeTimeout), 500, 5) << "of the LAN profile";
+    for (const ReverseProbeReceived& probe : polled.all<ReverseProbeReceived>()) {
+        names.insert(probe.node);
+        EXPECT_EQ(probe.advertisedName, probe.node);
+        EXPECT_EQ(probe.advertisedAddress, probe.source);
+        EXPECT_FALSE(probe.restarted);
+        ASSERT_TRUE(probe.probeTimeout);
+        EXPECT_NEAR(base::toMilliseconds(*probe.probeTimeout), 500, 5) << "of the LAN profile";
     }
     EXPECT_EQ(names.size(), 4u);
-    const auto last = watched.all<PulseTaken>().back();
-    ASSERT_TRUE(last.probed);
-    EXPECT_GE(last.probed->perSecond(), 0.4);
-    EXPECT_LE(last.probed->perSecond(), 1.6);
+    const auto last = polled.all<ReverseProbeReceived>().back();
+    ASSERT_TRUE(last.probeCount);
+    EXPECT_GE(last.probeCount->perSecond(), 0.4);
+    EXPECT_LE(last.probeCount->perSecond(), 1.6);
 }
 
-TEST(Pulse, OurOwnRequestsAreNotCountedAsProbes) {
-    WatchedCluster watched(convergedCluster(3), pulseOptions());
-    taking(watched);
-    watched.command(MeasureLinks{1s});
-    watched.cluster.runFor(40s);
+TEST(ReverseProbe, ExcludesRequestedPingsFromProbeRate) {
+    PolledCluster polled(convergedCluster(3), reverseProbeOptions());
+    startReverseProbes(polled);
+    polled.command(MeasureConnectivity{1s});
+    polled.cluster.runFor(40s);
     double sum = 0;
     double count = 0;
-    for (const PulseTaken& pulse : watched.all<PulseTaken>()) {
-        sum += pulse.probed ? pulse.probed->perSecond() : 0;
-        count += pulse.probed ? 1 : 0;
+    for (const ReverseProbeReceived& probe : polled.all<ReverseProbeReceived>()) {
+        sum += probe.probeCount ? probe.probeCount->perSecond() : 0;
+        count += probe.probeCount ? 1 : 0;
     }
     ASSERT_GT(count, 5);
     EXPECT_GE(sum / count, 0.7);
     EXPECT_LE(sum / count, 1.3) << "one probe a second in the LAN profile";
 }
 
-TEST(Pulse, ANewProcessUnderTheOldNameIsSeen) {
-    WatchedCluster watched(convergedCluster(3), pulseOptions());
-    taking(watched);
-    watched.cluster.runFor(30s);
-    ASSERT_TRUE(watched.cluster.apply(sim::Kill{sim::HostId{2}}));
-    ASSERT_TRUE(watched.cluster.apply(sim::Restart{sim::HostId{2}, false, {}}));
-    const std::string name = sim::usualHostName(sim::HostId{2});
-    EXPECT_TRUE(watched.cluster.runUntil(
+TEST(ReverseProbe, DetectsRestart) {
+    PolledCluster polled(convergedCluster(3), reverseProbeOptions());
+    startReverseProbes(polled);
+    polled.cluster.runFor(30s);
+    ASSERT_TRUE(polled.cluster.apply(sim::Kill{sim::HostId{2}}));
+    ASSERT_TRUE(polled.cluster.apply(sim::Restart{sim::HostId{2}, false, {}}));
+    const std::string name = sim::defaultHostName(sim::HostId{2});
+    EXPECT_TRUE(polled.cluster.runUntil(
         [&] {
-            const auto all = watched.all<PulseTaken>();
-            return std::any_of(all.begin(), all.end(), [&](const PulseTaken& pulse) {
-                return pulse.node == name && pulse.restarted;
+            const auto all = polled.all<ReverseProbeReceived>();
+            return std::any_of(all.begin(), all.end(), [&](const ReverseProbeReceived& probe) {
+                return probe.node == name && probe.restarted;
             });
         },
         30s));
 }
 
-TEST(Pulse, WithoutAnAddressOfOursItIsRefused) {
-    WatchedCluster watched(convergedCluster(3));
-    const auto outcome = watched.run(TakePulses{});
-    ASSERT_TRUE(outcome);
-    EXPECT_FALSE(outcome->ok);
-    EXPECT_NE(outcome->text.find("address"), std::string::npos);
+TEST(ReverseProbe, FailsWithoutLocalAddress) {
+    PolledCluster polled(convergedCluster(3));
+    const auto result = polled.run(RunReverseProbes{});
+    ASSERT_TRUE(result);
+    EXPECT_FALSE(result->ok);
+    EXPECT_NE(result->text.find("address"), std::string::npos);
 }
 
-TEST(Pulse, PingsThatNeverArriveAreSaidOnce) {
-    Options options;
+TEST(ReverseProbe, WarnsOnceIfNoPingArrives) {
+    PollerOptions options;
     options.self = *base::Endpoint::parse("198.51.100.7:7946");
-    WatchedCluster watched(convergedCluster(3), options);
-    const CommandId id = taking(watched);
-    watched.cluster.runFor(60s);
-    EXPECT_TRUE(watched.all<PulseTaken>().empty());
-    const auto outcomes = watched.all<Outcome>();
-    EXPECT_EQ(std::count_if(outcomes.begin(), outcomes.end(),
-                            [&](const Outcome& outcome) {
-                                return outcome.id == id && !outcome.final && !outcome.ok;
+    PolledCluster polled(convergedCluster(3), options);
+    const PollerCommandId id = startReverseProbes(polled);
+    polled.cluster.runFor(60s);
+    EXPECT_TRUE(polled.all<ReverseProbeReceived>().empty());
+    const auto results = polled.all<PollerResult>();
+    EXPECT_EQ(std::count_if(results.begin(), results.end(),
+                            [&](const PollerResult& result) {
+                                return result.id == id && !result.final && !result.ok;
                             }),
               1);
 }
 
-TEST(Pulse, AStrangersPingIsNotOurs) {
-    Context context(pulseOptions(), wire::Security{}, /*seed=*/1);
-    PulseActivity room(context);
+TEST(ReverseProbe, IgnoresUnrelatedPings) {
+    PollerContext context(reverseProbeOptions(), wire::Security{}, /*seed=*/1);
+    ReverseProbeActivity activity(context);
     wire::Ping ping;
     ping.node = "somebody";
-    EXPECT_FALSE(room.ping({}, {}, ping));
+    EXPECT_FALSE(activity.handlePing({}, {}, ping));
     ping.node = "swimscope-pulse-12";
-    EXPECT_TRUE(room.ping({}, {}, ping));
+    EXPECT_TRUE(activity.handlePing({}, {}, ping));
     EXPECT_TRUE(context.events.empty());
 }
 

@@ -10,14 +10,14 @@ namespace {
 
 const base::Endpoint kPeer{base::IpAddress::v4(127, 0, 0, 1), 7946};
 
-TEST(Sender, AnEmptyPushPullIsTheAnonymousPeek) {
+TEST(Sender, EncodesEmptyPushPull) {
     wire::Security plain;
     Sender sender(plain, /*compression=*/false, /*seed=*/1);
     const auto id = sender.open(kPeer, std::chrono::seconds(1));
     sender.label(id);
     sender.emptyPushPull(id);
     std::vector<machine::Action> actions;
-    sender.take(actions);
+    sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 2u);
     const auto& sent = std::get<machine::SendOnStream>(actions[1]);
     EXPECT_EQ(base::toHex(sent.bytes),
@@ -25,42 +25,42 @@ TEST(Sender, AnEmptyPushPullIsTheAnonymousPeek) {
               "4c656e00");
 }
 
-TEST(Sender, ALabelGoesFirst) {
-    wire::Security labelled;
-    labelled.label = "eu";
-    Sender sender(labelled, /*compression=*/false, /*seed=*/1);
+TEST(Sender, SendsLabelHeaderFirst) {
+    wire::Security labeled;
+    labeled.label = "eu";
+    Sender sender(labeled, /*compression=*/false, /*seed=*/1);
     const auto id = sender.open(kPeer, std::chrono::seconds(1));
     sender.label(id);
     std::vector<machine::Action> actions;
-    sender.take(actions);
+    sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 2u);
     EXPECT_EQ(base::toHex(std::get<machine::SendOnStream>(actions[1]).bytes), "f4026575");
 }
 
-TEST(Sender, NumbersItsPingsOneByOneAndCountsWhatLeaves) {
+TEST(Sender, IncrementsSeqNoAndCountsTraffic) {
     wire::Security plain;
     Sender sender(plain, /*compression=*/false, /*seed=*/7);
     const std::uint32_t first = sender.nextSeqNo();
     EXPECT_NE(first, 0u);
     EXPECT_EQ(sender.nextSeqNo(), first + 1);
     sender.ping(kPeer, first, "a");
-    sender.borrowedPing(kPeer, first + 1, kPeer, "b");
+    sender.indirectPing(kPeer, first + 1, kPeer, "b");
     EXPECT_EQ(sender.datagrams(), 2u);
     std::vector<machine::Action> actions;
-    sender.take(actions);
+    sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 2u);
     EXPECT_EQ(std::get<machine::SendDatagram>(actions[0]).bytes.size() +
                   std::get<machine::SendDatagram>(actions[1]).bytes.size(),
               sender.bytes());
 }
 
-TEST(Sender, APingMayAskForItsAnswerElsewhere) {
+TEST(Sender, PingCanSetReplyAddress) {
     wire::Security plain;
     Sender sender(plain, /*compression=*/false, /*seed=*/1);
     const base::Endpoint other{base::IpAddress::v4(10, 0, 0, 2), 7947};
-    sender.pingAnsweredTo(kPeer, 5, "b", other, "a");
+    sender.pingWithReplyTo(kPeer, 5, "b", other, "a");
     std::vector<machine::Action> actions;
-    sender.take(actions);
+    sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 1u);
     const auto& sent = std::get<machine::SendDatagram>(actions[0]);
     EXPECT_EQ(sent.to, kPeer);
@@ -69,21 +69,21 @@ TEST(Sender, APingMayAskForItsAnswerElsewhere) {
     ASSERT_TRUE(ping);
     EXPECT_EQ(ping->seqNo, 5u);
     EXPECT_EQ(ping->node, "b");
-    EXPECT_TRUE(other.ip.consistsOf(ping->sourceAddr));
+    EXPECT_TRUE(other.ip.hasBytes(ping->sourceAddr));
     EXPECT_EQ(ping->sourcePort, 7947);
     EXPECT_EQ(ping->sourceNode, "a");
 }
 
-TEST(Sender, TheDoctorsTextsAreThese) {
+TEST(Sender, EncodesEndpointCheckBytes) {
     wire::Security plain;
     Sender sender(plain, /*compression=*/false, /*seed=*/1);
     sender.dskitStream({1});
-    sender.lineEnds({1});
+    sender.lineTerminators({1});
     sender.tlsHello({1});
-    sender.labelBegins({1});
-    sender.labelEnds({1});
+    sender.labelPrefix({1});
+    sender.labelSuffix({1});
     std::vector<machine::Action> actions;
-    sender.take(actions);
+    sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 5u);
     EXPECT_EQ(base::toHex(std::get<machine::SendOnStream>(actions[0]).bytes), "02");
     EXPECT_EQ(base::toHex(std::get<machine::SendOnStream>(actions[1]).bytes), "0d0a0d0a");

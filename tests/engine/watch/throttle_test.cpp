@@ -13,33 +13,33 @@ base::Endpoint host(std::uint8_t number) {
 
 const base::Instant kStart{1h};
 
-TEST(Throttle, AllowsSoManyAtOnce) {
-    Options options;
+TEST(Throttle, LimitsConcurrency) {
+    PollerOptions options;
     options.concurrent = 2;
     Throttle throttle(options);
-    throttle.begin(kStart);
-    throttle.begin(kStart);
-    EXPECT_FALSE(throttle.slotFrom(kStart));
+    throttle.acquire(kStart);
+    throttle.acquire(kStart);
+    EXPECT_FALSE(throttle.nextSlotTime(kStart));
     EXPECT_EQ(throttle.active(), 2u);
     throttle.release();
-    EXPECT_TRUE(throttle.slotFrom(kStart + 1s));
+    EXPECT_TRUE(throttle.nextSlotTime(kStart + 1s));
 }
 
-TEST(Throttle, AllowsSoManyASecond) {
-    Options options;
+TEST(Throttle, LimitsRate) {
+    PollerOptions options;
     options.concurrent = 1000;
-    options.peeksPerSecond = 10;
+    options.fetchesPerSecond = 10;
     Throttle throttle(options);
     base::Instant now = kStart;
     std::uint8_t begun = 0;
     while (now < kStart + 3s) {
-        const auto slot = throttle.slotFrom(now);
+        const auto slot = throttle.nextSlotTime(now);
         ASSERT_TRUE(slot);
         if (*slot > now) {
             now = *slot;
             continue;
         }
-        throttle.begin(now);
+        throttle.acquire(now);
         ++begun;
     }
     // What it may begin with at once, and then ten a second.
@@ -47,34 +47,34 @@ TEST(Throttle, AllowsSoManyASecond) {
     EXPECT_LE(begun, 41);
 }
 
-TEST(Throttle, WhereNobodyAnswersFewAreAsked) {
-    Throttle throttle(Options{});
+TEST(Throttle, SlowsDownAfterManyFailures) {
+    Throttle throttle(PollerOptions{});
     const auto begunWithin = [&throttle](base::Instant now, base::Duration time) {
         int begun = 0;
         for (const base::Instant end = now + time; now < end; ++begun) {
-            now = *throttle.slotFrom(now);
-            throttle.begin(now);
+            now = *throttle.nextSlotTime(now);
+            throttle.acquire(now);
             throttle.release();
         }
         return begun;
     };
     EXPECT_GE(begunWithin(kStart, 1s), 200);
     for (int i = 0; i < 100; ++i) {
-        throttle.askedInVain();
+        throttle.recordFailure();
     }
     EXPECT_LE(begunWithin(kStart + 10s, 1s), 40);
-    throttle.answered();
+    throttle.recordSuccess();
     EXPECT_GE(begunWithin(kStart + 20s, 1s), 200);
 }
 
-TEST(Throttle, AHostIsLeftAloneBetweenTwoVisits) {
-    Options options;
+TEST(Throttle, EnforcesPerHostInterval) {
+    PollerOptions options;
     options.minInterval = 500ms;
     Throttle throttle(options);
-    EXPECT_LE(throttle.hostFrom(host(1)), kStart);
-    throttle.visited(kStart, host(1));
-    EXPECT_EQ(throttle.hostFrom(host(1)), kStart + 500ms);
-    EXPECT_LE(throttle.hostFrom(host(2)), kStart);
+    EXPECT_LE(throttle.hostReadyAt(host(1)), kStart);
+    throttle.startCooldown(kStart, host(1));
+    EXPECT_EQ(throttle.hostReadyAt(host(1)), kStart + 500ms);
+    EXPECT_LE(throttle.hostReadyAt(host(2)), kStart);
 }
 
 }  // namespace

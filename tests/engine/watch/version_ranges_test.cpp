@@ -14,67 +14,67 @@ const base::Bytes kSerf5{1, 5, 2, 2, 5, 5};
 const base::Bytes kPlain{1, 5, 2, 0, 0, 0};
 const base::Bytes kObserver{1, 5, 2, 0, 255, 4};
 
-std::optional<VersionClash> clashOf(const ViewBuilder& builder) {
-    return findVersionClash(builder.build()->rows);
+std::optional<VersionConflict> findConflictIn(const ViewBuilder& builder) {
+    return findVersionConflict(builder.build()->rows);
 }
 
-TEST(VersionRanges, ThoseThatMeetAreNoClash) {
+TEST(VersionRanges, OverlappingRangesDoNotConflict) {
     ViewBuilder view("a");
     view.alive("a").versions(kSerf4).alive("b").versions(kSerf5).alive("c").versions(kObserver);
-    EXPECT_FALSE(clashOf(view));
-    EXPECT_FALSE(findVersionClash({}));
+    EXPECT_FALSE(findConflictIn(view));
+    EXPECT_FALSE(findVersionConflict({}));
 }
 
-TEST(VersionRanges, TheOneThatTheOthersWouldDoWithoutIsTheCulprit) {
+TEST(VersionRanges, IdentifiesIncompatibleNode) {
     ViewBuilder view("a");
     view.alive("a").versions(kSerf4).alive("b").versions(kSerf5).alive("odd").versions(kPlain);
-    const auto clash = clashOf(view);
-    ASSERT_TRUE(clash);
-    EXPECT_EQ(clash->culprits, std::vector<std::string>{"odd"});
-    EXPECT_EQ(clash->what.english(),
+    const auto conflict = findConflictIn(view);
+    ASSERT_TRUE(conflict);
+    EXPECT_EQ(conflict->incompatibleNodes, std::vector<std::string>{"odd"});
+    EXPECT_EQ(conflict->description.english(),
               "speaks application protocol 0 and understands 0, while the others meet in 2 to 5");
 }
 
-TEST(VersionRanges, ANewcomerFitsOrIsToldInWhatItDoesNot) {
+TEST(VersionRanges, ChecksJoiningNode) {
     ViewBuilder view("a");
     view.alive("a").versions(kSerf4).alive("b").versions(kSerf5);
-    const std::vector<Row> rows = view.build()->rows;
-    EXPECT_FALSE(findNewcomerClash(rows, kObserver));
-    const auto clash = findNewcomerClash(rows, {1, 5, 2, 0, 255, 0});
-    ASSERT_TRUE(clash);
+    const std::vector<ViewRow> rows = view.build()->rows;
+    EXPECT_FALSE(findJoinVersionConflict(rows, kObserver));
+    const auto conflict = findJoinVersionConflict(rows, {1, 5, 2, 0, 255, 0});
+    ASSERT_TRUE(conflict);
     EXPECT_EQ(
-        clash->english(),
+        conflict->english(),
         "speaks application protocol 0 and understands 0 to 255, while the others meet in 2 to 5");
     view.alive("odd").versions(kPlain);
-    EXPECT_FALSE(findNewcomerClash(view.build()->rows, kPlain)) << "nobody could join there";
+    EXPECT_FALSE(findJoinVersionConflict(view.build()->rows, kPlain)) << "nobody could join there";
 }
 
-TEST(VersionRanges, ADeadMemberWithoutVersionsPoisonsToo) {
+TEST(VersionRanges, DeadMemberWithoutVersionsConflicts) {
     ViewBuilder view("a");
     view.alive("a").versions(kSerf4).alive("b").versions(kSerf4);
     view.dead("old").versions({0, 0, 0, 0, 0, 0}).left("older").versions({});
-    const auto clash = clashOf(view);
-    ASSERT_TRUE(clash);
-    EXPECT_EQ(clash->culpritCount, 2u);
-    EXPECT_EQ(clash->what.english(), "names no protocol version at all");
+    const auto conflict = findConflictIn(view);
+    ASSERT_TRUE(conflict);
+    EXPECT_EQ(conflict->incompatibleCount, 2u);
+    EXPECT_EQ(conflict->description.english(), "names no protocol version at all");
 }
 
-TEST(VersionRanges, ADeadMembersRangeBindsNobody) {
+TEST(VersionRanges, IgnoresRangeOfDeadMember) {
     ViewBuilder view("a");
     view.alive("a").versions({1, 5, 4, 2, 5, 4}).dead("narrow").versions({1, 4, 4, 2, 5, 4});
-    EXPECT_FALSE(clashOf(view));
+    EXPECT_FALSE(findConflictIn(view));
 }
 
-TEST(VersionRanges, ANarrowLivingMemberIsNamed) {
+TEST(VersionRanges, IdentifiesLiveMemberWithNarrowRange) {
     ViewBuilder view("a");
     view.alive("a").versions({1, 5, 5, 2, 5, 4}).alive("b").versions({1, 5, 5, 2, 5, 4});
     view.alive("narrow").versions({2, 2, 2, 2, 5, 4});
-    const auto clash = clashOf(view);
-    ASSERT_TRUE(clash);
-    EXPECT_EQ(clash->culprits, std::vector<std::string>{"narrow"});
+    const auto conflict = findConflictIn(view);
+    ASSERT_TRUE(conflict);
+    EXPECT_EQ(conflict->incompatibleNodes, std::vector<std::string>{"narrow"});
 }
 
-TEST(VersionRanges, ManyCulpritsAreCountedAndSomeNamed) {
+TEST(VersionRanges, CountsAllIncompatibleNodesAndLimitsNames) {
     ViewBuilder view("a");
     for (std::size_t i = 0; i < 40; ++i) {
         view.alive("serf" + std::to_string(i)).versions(kSerf4);
@@ -82,20 +82,20 @@ TEST(VersionRanges, ManyCulpritsAreCountedAndSomeNamed) {
     for (std::size_t i = 0; i < 20; ++i) {
         view.alive("plain" + std::to_string(i)).versions(kPlain);
     }
-    const auto clash = clashOf(view);
-    ASSERT_TRUE(clash);
-    EXPECT_EQ(clash->culpritCount, 20u);
-    EXPECT_EQ(clash->culprits.size(), kMaxCulprits);
+    const auto conflict = findConflictIn(view);
+    ASSERT_TRUE(conflict);
+    EXPECT_EQ(conflict->incompatibleCount, 20u);
+    EXPECT_EQ(conflict->incompatibleNodes.size(), kMaxIncompatibleNodes);
 }
 
-TEST(VersionRanges, WhereNoOneGroupExplainsItNobodyIsNamed) {
+TEST(VersionRanges, NamesNoNodeIfSeveralGroupsConflict) {
     ViewBuilder view("a");
     view.alive("a").versions({1, 1, 1, 0, 0, 0}).alive("b").versions({2, 2, 2, 0, 0, 0});
     view.alive("c").versions({3, 3, 3, 0, 0, 0});
-    const auto clash = clashOf(view);
-    ASSERT_TRUE(clash);
-    EXPECT_TRUE(clash->culprits.empty());
-    EXPECT_FALSE(clash->what.empty());
+    const auto conflict = findConflictIn(view);
+    ASSERT_TRUE(conflict);
+    EXPECT_TRUE(conflict->incompatibleNodes.empty());
+    EXPECT_FALSE(conflict->description.empty());
 }
 
 }  // namespace

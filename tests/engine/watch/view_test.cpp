@@ -5,12 +5,12 @@
 namespace swimscope::watch {
 namespace {
 
-Row row(const char* name) {
-    return {wire::Identity::of({name}), 1, Belief::Alive};
+ViewRow row(const char* name) {
+    return {wire::Identity::create({name}), 1, ReportedState::Alive};
 }
 
-TEST(View, FindsARowByItsWholeName) {
-    View view;
+TEST(MemberView, FindsRowByExactName) {
+    MemberView view;
     view.rows.edit() = {row("a"), row("b-1"), row("b-2")};
     ASSERT_NE(view.find("b-1"), nullptr);
     EXPECT_EQ(view.find("b-1")->name(), "b-1");
@@ -18,12 +18,12 @@ TEST(View, FindsARowByItsWholeName) {
     EXPECT_EQ(view.find("c"), nullptr);
 }
 
-TEST(View, BeliefsHaveMemberlistsNames) {
-    EXPECT_STREQ(beliefName(Belief::Alive), "alive");
-    EXPECT_STREQ(beliefName(Belief::Suspect), "suspect");
-    EXPECT_STREQ(beliefName(Belief::Dead), "dead");
-    EXPECT_STREQ(beliefName(Belief::Left), "left");
-    EXPECT_STREQ(beliefName(Belief::Unknown), "unknown");
+TEST(MemberView, StateNamesMatchMemberlist) {
+    EXPECT_STREQ(reportedStateName(ReportedState::Alive), "alive");
+    EXPECT_STREQ(reportedStateName(ReportedState::Suspect), "suspect");
+    EXPECT_STREQ(reportedStateName(ReportedState::Dead), "dead");
+    EXPECT_STREQ(reportedStateName(ReportedState::Left), "left");
+    EXPECT_STREQ(reportedStateName(ReportedState::Unknown), "unknown");
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ using test::Json;
 using Role = StreamDecoder::Role;
 
 /// The listed messages; one string may hold a compound, which is cut into its parts.
-std::vector<base::Bytes> peeledMessages(const Json& peeled) {
+std::vector<base::Bytes> innerMessages(const Json& peeled) {
     std::vector<base::Bytes> out;
     const Json list = peeled.is_array() ? peeled : Json::array({peeled});
     for (const Json& item : list) {
@@ -62,7 +62,7 @@ bool decodes(const base::Bytes& message) {
 void expectPacket(const Json& capture, const Security& security) {
     const auto seen = test::decodePacket(hexBytes(capture.at("hex")), security);
     EXPECT_TRUE(seen.faults.empty());
-    EXPECT_EQ(seen.messages, peeledMessages(capture.at("peeled_hex")));
+    EXPECT_EQ(seen.messages, innerMessages(capture.at("peeled_hex")));
     for (const base::Bytes& message : seen.messages) {
         EXPECT_TRUE(decodes(message)) << base::toHex(message);
     }
@@ -73,8 +73,8 @@ void expectSamePushPull(const base::Bytes& stream, const base::Bytes& peeled,
     const Security none;
     StreamDecoder whole(security, Role::Acceptor);
     StreamDecoder bare(none, Role::Acceptor);
-    ASSERT_EQ(whole.feed(stream), StreamDecoder::Progress::Done) << whole.why();
-    ASSERT_EQ(bare.feed(peeled), StreamDecoder::Progress::Done) << bare.why();
+    ASSERT_EQ(whole.feed(stream), StreamDecoder::Progress::Done) << whole.reason();
+    ASSERT_EQ(bare.feed(peeled), StreamDecoder::Progress::Done) << bare.reason();
     const auto& a = std::get<PushPull>(whole.message());
     const auto& b = std::get<PushPull>(bare.message());
     EXPECT_EQ(a.header, b.header);
@@ -91,13 +91,13 @@ void expectCaptures(const Json& file, const std::vector<base::Bytes>& keys) {
         SCOPED_TRACE(capture.dump());
         if (!capture.contains("hex")) {
             // Our own query before any layer was put around it.
-            for (const base::Bytes& message : peeledMessages(capture.at("peeled_hex"))) {
+            for (const base::Bytes& message : innerMessages(capture.at("peeled_hex"))) {
                 EXPECT_TRUE(decodes(message));
             }
         } else if (capture.at("transport") == "tcp") {
             const base::Bytes stream = hexBytes(capture.at("hex"));
             const Json peeled = capture.value("peeled_hex", Json(base::toHex(stream)));
-            expectSamePushPull(stream, peeledMessages(peeled).at(0), security);
+            expectSamePushPull(stream, innerMessages(peeled).at(0), security);
             ++streams;
         } else {
             expectPacket(capture, security);
@@ -108,11 +108,11 @@ void expectCaptures(const Json& file, const std::vector<base::Bytes>& keys) {
     EXPECT_EQ(streams, 2u);
 }
 
-TEST(Captures, EverythingASerfAgentSentIsUnderstood) {
+TEST(Captures, DecodesSerfTraffic) {
     expectCaptures(test::loadVectors("captures_serf.json"), {});
 }
 
-TEST(Captures, EverythingAnEncryptedSerfAgentSentIsUnderstood) {
+TEST(Captures, DecodesEncryptedSerfTraffic) {
     const Json file = test::loadVectors("captures_serf_encrypted.json");
     std::vector<base::Bytes> keys;
     for (const Json& key : file.at("keys_hex")) {
@@ -122,7 +122,7 @@ TEST(Captures, EverythingAnEncryptedSerfAgentSentIsUnderstood) {
     expectCaptures(file, keys);
 }
 
-TEST(Captures, TheTableOfAnAlertmanagerSurvivesAPushPull) {
+TEST(Captures, RoundTripsAlertmanagerState) {
     const Json file = test::loadVectors("captures_alertmanager.json");
     std::deque<test::MessageFields> fields;
     std::vector<PushNodeState> nodes;
@@ -136,7 +136,7 @@ TEST(Captures, TheTableOfAnAlertmanagerSurvivesAPushPull) {
         }
         const base::Bytes state = hexBytes(vector.at("user_state_hex"));
         const Security security;
-        StreamDecoder decoder(security, Role::Dialler);
+        StreamDecoder decoder(security, Role::Dialer);
         ASSERT_EQ(decoder.feed(encodePushPull(/*join=*/false, nodes, state)),
                   StreamDecoder::Progress::Done);
         const auto& pushPull = std::get<PushPull>(decoder.message());

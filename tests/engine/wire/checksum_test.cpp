@@ -24,7 +24,7 @@ std::uint32_t slowCrc(base::BytesView bytes) {
     return ~crc;
 }
 
-TEST(Checksum, IsTheSameForEveryLengthAndPlaceInMemory) {
+TEST(Checksum, MatchesReferenceForAnyLengthAndAlignment) {
     base::Bytes bytes(1500);
     base::Random(7).fill(bytes);
     for (std::size_t length = 0; length <= 300; ++length) {
@@ -38,15 +38,15 @@ TEST(Checksum, IsTheSameForEveryLengthAndPlaceInMemory) {
 
 class ChecksumVectors : public testing::TestWithParam<std::string> {};
 
-TEST_P(ChecksumVectors, TheValuesAndThePacketsAreThose) {
-    for (const Json& vector : test::vectorsIn(GetParam() + "/crc.json")) {
+TEST_P(ChecksumVectors, MatchesVectors) {
+    for (const Json& vector : test::loadCases(GetParam() + "/crc.json")) {
         const base::Bytes input = hexBytes(vector.at("input_hex"));
-        const base::Bytes wanted = hexBytes(vector.at("crc32_ieee"));
+        const base::Bytes expected = hexBytes(vector.at("crc32_ieee"));
         const std::uint32_t crc = crc32(input);
         const base::Bytes value = {
             static_cast<std::uint8_t>(crc >> 24), static_cast<std::uint8_t>(crc >> 16),
             static_cast<std::uint8_t>(crc >> 8), static_cast<std::uint8_t>(crc)};
-        EXPECT_EQ(value, wanted);
+        EXPECT_EQ(value, expected);
         if (input.empty()) {
             continue;
         }
@@ -59,8 +59,8 @@ TEST_P(ChecksumVectors, TheValuesAndThePacketsAreThose) {
     }
 }
 
-TEST_P(ChecksumVectors, AFlippedBitAnywhereIsNoticed) {
-    for (const Json& vector : test::vectorsIn(GetParam() + "/crc.json")) {
+TEST_P(ChecksumVectors, DetectsAnyFlippedBit) {
+    for (const Json& vector : test::loadCases(GetParam() + "/crc.json")) {
         const base::Bytes packet = hexBytes(vector.at("packet_hex"));
         for (std::size_t bit = 8; bit < packet.size() * 8; ++bit) {
             base::Bytes damaged = packet;
@@ -72,8 +72,8 @@ TEST_P(ChecksumVectors, AFlippedBitAnywhereIsNoticed) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Generations, ChecksumVectors, testing::ValuesIn(test::vectorGenerations()),
-                         test::GenerationName());
+INSTANTIATE_TEST_SUITE_P(Generations, ChecksumVectors, testing::ValuesIn(test::vectorVersions()),
+                         test::VectorVersionName());
 
 }  // namespace
 }  // namespace swimscope::wire

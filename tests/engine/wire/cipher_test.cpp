@@ -16,10 +16,10 @@ using test::testKey;
 
 class CipherVectors : public testing::TestWithParam<std::string> {
 protected:
-    Json cases(const char* list) { return test::vectorsIn(GetParam() + "/encrypt.json", list); }
+    Json cases(const char* list) { return test::loadCases(GetParam() + "/encrypt.json", list); }
 };
 
-TEST_P(CipherVectors, BlocksAreSealedByteForByteAndOpenAgain) {
+TEST_P(CipherVectors, EncryptsAndDecryptsVectors) {
     for (const Json& vector : cases("vectors")) {
         SCOPED_TRACE(vector.dump());
         const base::Bytes plain = hexBytes(vector.at("plain_hex"));
@@ -44,7 +44,7 @@ TEST_P(CipherVectors, BlocksAreSealedByteForByteAndOpenAgain) {
     }
 }
 
-TEST_P(CipherVectors, TheRingOpensWhatItMay) {
+TEST_P(CipherVectors, KeyringDecryptionMatchesVectors) {
     for (const Json& item : cases("decrypt_cases")) {
         SCOPED_TRACE(item.at("name").get<std::string>());
         std::vector<base::Bytes> keys;
@@ -61,10 +61,10 @@ TEST_P(CipherVectors, TheRingOpensWhatItMay) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Generations, CipherVectors, testing::ValuesIn(test::vectorGenerations()),
-                         test::GenerationName());
+INSTANTIATE_TEST_SUITE_P(Generations, CipherVectors, testing::ValuesIn(test::vectorVersions()),
+                         test::VectorVersionName());
 
-TEST(Cipher, OnlyThreeKeyLengthsExist) {
+TEST(Cipher, AcceptsOnlyAesKeyLengths) {
     for (std::size_t length = 0; length < 70; ++length) {
         const bool valid = length == 16 || length == 24 || length == 32;
         EXPECT_EQ(static_cast<bool>(Cipher::create(base::Bytes(length))), valid) << length;
@@ -80,7 +80,7 @@ base::Bytes blockWithPad(Cipher& cipher, std::size_t length, std::uint8_t pad) {
     return block;
 }
 
-TEST(Cipher, APadThatCannotBeIsRefusedAlthoughTheTagFits) {
+TEST(Cipher, RejectsInvalidPaddingWithValidTag) {
     auto cipher = Cipher::create(testKey('A'));
     ASSERT_TRUE(cipher);
     for (const int pad : {0, 17, 255}) {
@@ -96,7 +96,7 @@ TEST(Cipher, APadThatCannotBeIsRefusedAlthoughTheTagFits) {
     EXPECT_TRUE(out.empty());
 }
 
-TEST(Cipher, EveryTruncationAndEveryFlippedByteIsRefused) {
+TEST(Cipher, RejectsTruncatedOrModifiedBlock) {
     auto cipher = Cipher::create(testKey('A'));
     ASSERT_TRUE(cipher);
     const Security security = test::securityWith({testKey('A')});
@@ -116,7 +116,7 @@ TEST(Cipher, EveryTruncationAndEveryFlippedByteIsRefused) {
     }
 }
 
-TEST(Cipher, AContextForgetsTheMessageBefore) {
+TEST(Cipher, KeepsNoStateBetweenMessages) {
     auto cipher = Cipher::create(testKey('A'));
     ASSERT_TRUE(cipher);
     base::Bytes first;

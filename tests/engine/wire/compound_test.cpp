@@ -22,21 +22,21 @@ std::vector<base::Bytes> partsOf(const Json& vector) {
     return parts;
 }
 
-TEST_P(CompoundVectors, WholeOnesSplitIntoTheirPartsAndAreWrittenTheSame) {
-    for (const Json& vector : test::vectorsIn(GetParam() + "/compound.json")) {
+TEST_P(CompoundVectors, SplitsAndEncodesVectors) {
+    for (const Json& vector : test::loadCases(GetParam() + "/compound.json")) {
         if (!vector.contains("count")) {
             continue;
         }
         SCOPED_TRACE(vector.at("name").get<std::string>());
         const base::Bytes bytes = hexBytes(vector.at("hex"));
-        const std::vector<base::Bytes> wanted = partsOf(vector);
+        const std::vector<base::Bytes> expected = partsOf(vector);
         std::vector<base::BytesView> parts;
         const auto cutOff = splitCompound(base::BytesView(bytes).subspan(1), parts);
         ASSERT_TRUE(cutOff);
         EXPECT_EQ(*cutOff, 0u);
-        ASSERT_EQ(parts.size(), wanted.size());
+        ASSERT_EQ(parts.size(), expected.size());
         for (std::size_t i = 0; i < parts.size(); ++i) {
-            EXPECT_TRUE(base::equal(parts[i], wanted[i]));
+            EXPECT_TRUE(base::equal(parts[i], expected[i]));
         }
         // Empty parts crash old peers, so they are the one thing that is read but never written.
         if (vector.at("part_len").get<int>() > 0) {
@@ -45,8 +45,8 @@ TEST_P(CompoundVectors, WholeOnesSplitIntoTheirPartsAndAreWrittenTheSame) {
     }
 }
 
-TEST_P(CompoundVectors, CutOnesGiveTheWholePartsBeforeTheCut) {
-    for (const Json& vector : test::vectorsIn(GetParam() + "/compound.json")) {
+TEST_P(CompoundVectors, TruncatedCompoundYieldsCompleteParts) {
+    for (const Json& vector : test::loadCases(GetParam() + "/compound.json")) {
         if (vector.contains("count")) {
             continue;
         }
@@ -62,10 +62,10 @@ TEST_P(CompoundVectors, CutOnesGiveTheWholePartsBeforeTheCut) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Generations, CompoundVectors, testing::ValuesIn(test::vectorGenerations()),
-                         test::GenerationName());
+INSTANTIATE_TEST_SUITE_P(Generations, CompoundVectors, testing::ValuesIn(test::vectorVersions()),
+                         test::VectorVersionName());
 
-TEST(Compound, EmptyAndOversizedPartsAreLeftOut) {
+TEST(Compound, SkipsEmptyAndOversizedParts) {
     const base::Bytes huge(65536, 1);
     const base::Bytes largest(65535, 2);
     const base::Bytes small = {3};
@@ -78,18 +78,18 @@ TEST(Compound, EmptyAndOversizedPartsAreLeftOut) {
     EXPECT_TRUE(base::equal(read[1], small));
 }
 
-TEST(Compound, IsAppendedToWhatIsThere) {
+TEST(Compound, AppendsToExistingBuffer) {
     const base::Bytes part{8, 1, 2};
     const std::vector<base::BytesView> parts{part, part};
     base::Bytes out{0xaa};
     appendCompound(parts, out);
-    base::Bytes wanted{0xaa};
-    const base::Bytes alone = makeCompound(parts);
-    wanted.insert(wanted.end(), alone.begin(), alone.end());
-    EXPECT_EQ(out, wanted);
+    base::Bytes expected{0xaa};
+    const base::Bytes standalone = makeCompound(parts);
+    expected.insert(expected.end(), standalone.begin(), standalone.end());
+    EXPECT_EQ(out, expected);
 }
 
-TEST(Compound, NeverCarriesMoreThanItsCountCanSay) {
+TEST(Compound, LimitsPartCount) {
     const base::Bytes part = {1, 2};
     const std::vector<base::BytesView> parts(300, part);
     const base::Bytes compound = makeCompound(parts);

@@ -20,10 +20,10 @@ public:
         if (op.starts_with("new")) {
             return create(op);
         }
-        const std::string what = op.substr(op.find(' ') + 1);
-        const base::Bytes key = what == "17 byte key" ? base::Bytes(17, 'x')
-                                : what == "unknown"   ? testKey('?')
-                                                      : testKey(what[0]);
+        const std::string operand = op.substr(op.find(' ') + 1);
+        const base::Bytes key = operand == "17 byte key" ? base::Bytes(17, 'x')
+                                : operand == "unknown"   ? testKey('?')
+                                                         : testKey(operand[0]);
         if (op.starts_with("empty ring")) {
             ring = Keyring();
             return ring.add(testKey('B'));
@@ -61,30 +61,30 @@ private:
 
 class KeyringVectors : public testing::TestWithParam<std::string> {};
 
-TEST_P(KeyringVectors, EveryStepLeavesTheListedOrder) {
+TEST_P(KeyringVectors, KeyOrderMatchesVectors) {
     Script script;
-    for (const Json& step : test::vectorsIn(GetParam() + "/keyring.json")) {
+    for (const Json& step : test::loadCases(GetParam() + "/keyring.json")) {
         SCOPED_TRACE(step.dump());
         const base::Status status = script.run(step.at("op").get<std::string>());
         EXPECT_EQ(!status, step.contains("error"));
         if (!step.contains("keys_after")) {
             continue;
         }
-        std::vector<base::Bytes> wanted;
+        std::vector<base::Bytes> expected;
         if (!step.at("keys_after").is_null()) {
             for (const Json& key : step.at("keys_after")) {
-                wanted.push_back(base::toBytes(key.get<std::string>()));
+                expected.push_back(base::toBytes(key.get<std::string>()));
             }
         }
-        EXPECT_EQ(script.ring.keys(), wanted);
-        EXPECT_EQ(script.ring.ciphers().size(), wanted.size());
+        EXPECT_EQ(script.ring.keys(), expected);
+        EXPECT_EQ(script.ring.ciphers().size(), expected.size());
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Generations, KeyringVectors, testing::ValuesIn(test::vectorGenerations()),
-                         test::GenerationName());
+INSTANTIATE_TEST_SUITE_P(Generations, KeyringVectors, testing::ValuesIn(test::vectorVersions()),
+                         test::VectorVersionName());
 
-TEST(Keyring, TheContextsMoveWithTheirKeys) {
+TEST(Keyring, CiphersFollowKeyOrder) {
     auto ring = Keyring::create(test::BytesList{testKey('B')}, testKey('A'));
     ASSERT_TRUE(ring);
     ASSERT_TRUE(ring->use(testKey('B')));
@@ -97,14 +97,14 @@ TEST(Keyring, TheContextsMoveWithTheirKeys) {
     EXPECT_EQ(*opened, base::toBytes("text"));
 }
 
-TEST(Keyring, AnErrorNeverShowsTheKey) {
+TEST(Keyring, ErrorDoesNotRevealKey) {
     Keyring ring;
     const base::Status status = ring.add(base::asBytes("secretsecretsecre"));
     ASSERT_FALSE(status);
     EXPECT_EQ(status.error().find("secret"), std::string::npos);
 }
 
-TEST(Keyring, AnEmptyRingHasNoPrimary) {
+TEST(Keyring, EmptyKeyringHasNoPrimary) {
     EXPECT_TRUE(Keyring().empty());
     EXPECT_TRUE(Keyring().primary().empty());
 }

@@ -46,8 +46,8 @@ base::Bytes inputOf(const Json& vector) {
 
 class LzwVectors : public testing::TestWithParam<std::string> {};
 
-TEST_P(LzwVectors, StreamsAreWrittenByteForByteAndInflateAgain) {
-    for (const Json& vector : test::vectorsIn(GetParam() + "/lzw.json")) {
+TEST_P(LzwVectors, CompressesAndDecompressesVectors) {
+    for (const Json& vector : test::loadCases(GetParam() + "/lzw.json")) {
         SCOPED_TRACE(vector.at("name").get<std::string>());
         const base::Bytes input = inputOf(vector);
         ASSERT_EQ(test::sha256Hex(input), vector.at("input_sha256").get<std::string>());
@@ -69,8 +69,8 @@ TEST_P(LzwVectors, StreamsAreWrittenByteForByteAndInflateAgain) {
     }
 }
 
-TEST_P(LzwVectors, UnusualStreamsInflateOrFailAsInGo) {
-    for (const Json& vector : test::vectorsIn(GetParam() + "/lzw_decode_edge.json")) {
+TEST_P(LzwVectors, EdgeCasesMatchGo) {
+    for (const Json& vector : test::loadCases(GetParam() + "/lzw_decode_edge.json")) {
         SCOPED_TRACE(vector.at("name").get<std::string>());
         base::Bytes out;
         const LzwResult result = lzwDecompress(hexBytes(vector.at("lzw_hex")), kMaxInflated, out);
@@ -81,10 +81,10 @@ TEST_P(LzwVectors, UnusualStreamsInflateOrFailAsInGo) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Generations, LzwVectors, testing::ValuesIn(test::vectorGenerations()),
-                         test::GenerationName());
+INSTANTIATE_TEST_SUITE_P(Generations, LzwVectors, testing::ValuesIn(test::vectorVersions()),
+                         test::VectorVersionName());
 
-TEST(Lzw, ACoderStartsAfreshOnEachCallAndAppends) {
+TEST(Lzw, ResetsStateAndAppendsOnEachCall) {
     std::size_t written = 0;
     LzwEncoder encoder;
     LzwDecoder decoder;
@@ -101,7 +101,7 @@ TEST(Lzw, ACoderStartsAfreshOnEachCallAndAppends) {
     EXPECT_EQ(out[0], 0xbb);
 }
 
-TEST(Lzw, ABombStopsAtItsCap) {
+TEST(Lzw, DecompressionBombStopsAtLimit) {
     const base::Bytes bomb = compressed(base::Bytes(1 << 20));
     ASSERT_LT(bomb.size(), 5000u);
     base::Bytes out = {1};
@@ -111,7 +111,7 @@ TEST(Lzw, ABombStopsAtItsCap) {
     EXPECT_EQ(lzwDecompress(bomb, 1 << 20, out), LzwResult::Ok);
 }
 
-TEST(Lzw, ATableThatIsNeverClearedStopsGrowing) {
+TEST(Lzw, FullTableStopsGrowing) {
     // Go decodes past a full table without a clear; 4095 stays the last entry.
     base::Bytes stream;
     std::uint64_t bits = 0;
@@ -137,17 +137,17 @@ TEST(Lzw, ATableThatIsNeverClearedStopsGrowing) {
     EXPECT_EQ(out, base::Bytes(5002, 'a'));
 }
 
-TEST(Lzw, EveryTruncationIsDamagedAndLeavesNothing) {
+TEST(Lzw, TruncatedInputFailsWithoutOutput) {
     const base::Bytes stream = compressed(test::lcgBytes(5, 5000));
     for (std::size_t length = 0; length + 1 < stream.size(); ++length) {
         base::Bytes out;
         EXPECT_EQ(lzwDecompress(base::BytesView(stream).first(length), kMaxInflated, out),
-                  LzwResult::Damaged);
+                  LzwResult::Corrupt);
         EXPECT_TRUE(out.empty());
     }
 }
 
-TEST(Lzw, AnyInputSurvivesTheRoundTrip) {
+TEST(Lzw, RoundTripsRandomInput) {
     constexpr std::uint64_t kSeed = 20240701;
     base::Random random(kSeed);
     for (int round = 0; round < 300; ++round) {
@@ -163,7 +163,7 @@ TEST(Lzw, AnyInputSurvivesTheRoundTrip) {
     }
 }
 
-TEST(Lzw, RandomStreamsNeverPassTheCap) {
+TEST(Lzw, RandomStreamsRespectLimit) {
     constexpr std::uint64_t kSeed = 77;
     base::Random random(kSeed);
     for (int round = 0; round < 2000; ++round) {

@@ -70,10 +70,10 @@ base::Bytes withNilMeta(const base::Bytes& bytes) {
     return out;
 }
 
-TEST(MessageCodec, EveryMessageIsWrittenAsBothGenerationsWriteIt) {
+TEST(MessageCodec, MatchesVectorsOfBothVersions) {
     std::size_t compared = 0;
-    for (const std::string& generation : test::vectorGenerations()) {
-        for (const Json& vector : test::vectorsIn(generation + "/messages.json")) {
+    for (const std::string& generation : test::vectorVersions()) {
+        for (const Json& vector : test::loadCases(generation + "/messages.json")) {
             const Json& fields = vector.at("fields");
             if (generation == "head" && hasLargeSignedNumber(fields)) {
                 continue;  // The newer library takes signed forms there; we keep to the older one.
@@ -95,14 +95,14 @@ TEST(MessageCodec, EveryMessageIsWrittenAsBothGenerationsWriteIt) {
     EXPECT_GE(compared, 70u);
 }
 
-TEST(MessageCodec, EncodersAppend) {
+TEST(MessageCodec, AppendsToOutput) {
     base::Bytes out = {0xaa};
     encode(Nack{1}, out);
     encode(Nack{2}, out);
     EXPECT_EQ(base::toHex(out), "aa0b81a55365714e6f010b81a55365714e6f02");
 }
 
-TEST(MessageCodec, NoLengthMakesAStr8OrABinaryHeader) {
+TEST(MessageCodec, NeverWritesStr8OrBin) {
     for (std::size_t length = 0; length < 300; ++length) {
         const base::Bytes meta(length, 0x5a);
         const base::Bytes bytes = encoded(Alive{1, {}, {}, 1, meta, {}});

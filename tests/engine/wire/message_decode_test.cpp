@@ -11,7 +11,7 @@ namespace swimscope::wire {
 namespace {
 
 /// The only message that never stands alone, decoded as if it did.
-base::Result<PushNodeState> nodeStateOf(base::BytesView body, Scratch& scratch) {
+base::Result<PushNodeState> decodeNodeState(base::BytesView body, Scratch& scratch) {
     return takePushNodeState(body, scratch);
 }
 
@@ -23,39 +23,39 @@ template <typename T>
 using Decoder = base::Result<T> (*)(base::BytesView, Scratch&);
 
 template <typename T>
-void expectDecoded(Decoder<T> decode, base::BytesView body, const T& wanted) {
+void expectDecoded(Decoder<T> decode, base::BytesView body, const T& expected) {
     Scratch scratch;
     const auto decoded = decode(body, scratch);
     ASSERT_TRUE(decoded) << decoded.error();
-    EXPECT_EQ(*decoded, wanted);
+    EXPECT_EQ(*decoded, expected);
 }
 
 void expectFields(const std::string& type, base::BytesView body, const Json& fields) {
-    const MessageFields wanted(fields);
+    const MessageFields expected(fields);
     if (type == "ping") {
-        expectDecoded(decodePing, body, wanted.ping());
+        expectDecoded(decodePing, body, expected.ping());
     } else if (type == "indirectPing") {
-        expectDecoded(decodeIndirectPing, body, wanted.indirectPing());
+        expectDecoded(decodeIndirectPing, body, expected.indirectPing());
     } else if (type == "ackResp") {
-        expectDecoded(decodeAck, body, wanted.ack());
+        expectDecoded(decodeAck, body, expected.ack());
     } else if (type == "nackResp") {
-        expectDecoded(decodeNack, body, wanted.nack());
+        expectDecoded(decodeNack, body, expected.nack());
     } else if (type == "suspect") {
-        expectDecoded(decodeSuspect, body, wanted.suspect());
+        expectDecoded(decodeSuspect, body, expected.suspect());
     } else if (type == "dead") {
-        expectDecoded(decodeDead, body, wanted.dead());
+        expectDecoded(decodeDead, body, expected.dead());
     } else if (type == "alive") {
-        expectDecoded(decodeAlive, body, wanted.alive());
+        expectDecoded(decodeAlive, body, expected.alive());
     } else if (type == "errResp") {
-        expectDecoded(decodeErr, body, wanted.err());
+        expectDecoded(decodeErr, body, expected.err());
     } else if (type == "compress") {
-        expectDecoded(decodeCompress, body, wanted.compress());
+        expectDecoded(decodeCompress, body, expected.compress());
     } else if (type == "pushNodeState") {
-        expectDecoded(nodeStateOf, body, wanted.pushNodeState());
+        expectDecoded(decodeNodeState, body, expected.pushNodeState());
     } else if (type == "pushPullHeader") {
-        expectDecoded(decodePushPullHeader, body, wanted.pushPullHeader());
+        expectDecoded(decodePushPullHeader, body, expected.pushPullHeader());
     } else if (type == "userMsgHeader") {
-        expectDecoded(decodeUserMsgHeader, body, wanted.userMsgHeader());
+        expectDecoded(decodeUserMsgHeader, body, expected.userMsgHeader());
     } else {
         ADD_FAILURE() << "no such type " << type;
     }
@@ -73,7 +73,7 @@ const std::vector<std::function<bool(base::BytesView, Scratch&)>>& allDecoders()
         [](base::BytesView b, Scratch& s) { return static_cast<bool>(decodeDead(b, s)); },
         [](base::BytesView b, Scratch& s) { return static_cast<bool>(decodeAlive(b, s)); },
         [](base::BytesView b, Scratch& s) { return static_cast<bool>(decodePushPullHeader(b, s)); },
-        [](base::BytesView b, Scratch& s) { return static_cast<bool>(nodeStateOf(b, s)); },
+        [](base::BytesView b, Scratch& s) { return static_cast<bool>(decodeNodeState(b, s)); },
         [](base::BytesView b, Scratch& s) { return static_cast<bool>(decodeUserMsgHeader(b, s)); },
         [](base::BytesView b, Scratch& s) { return static_cast<bool>(decodeCompress(b, s)); }};
     return kAll;
@@ -81,8 +81,8 @@ const std::vector<std::function<bool(base::BytesView, Scratch&)>>& allDecoders()
 
 class MessageDecodeVectors : public testing::TestWithParam<std::string> {};
 
-TEST_P(MessageDecodeVectors, EveryMessageGivesItsFields) {
-    for (const Json& vector : test::vectorsIn(GetParam() + "/messages.json")) {
+TEST_P(MessageDecodeVectors, DecodesVectors) {
+    for (const Json& vector : test::loadCases(GetParam() + "/messages.json")) {
         if (!vector.contains("hex")) {
             continue;  // Too long to be listed; written and hashed by the encoder's test.
         }
@@ -94,10 +94,10 @@ TEST_P(MessageDecodeVectors, EveryMessageGivesItsFields) {
     }
 }
 
-TEST_P(MessageDecodeVectors, UnusualInputIsTakenAsTheNewerLibraryTakesIt) {
+TEST_P(MessageDecodeVectors, ToleranceMatchesNewerMemberlist) {
     const bool newer = GetParam() == "head";
     const std::string file = GetParam() + "/decode_tolerance.json";
-    for (const Json& vector : test::vectorsIn(file)) {
+    for (const Json& vector : test::loadCases(file)) {
         const auto name = vector.at("name").get<std::string>();
         SCOPED_TRACE(name);
         const base::Bytes body = hexBytes(vector.at("hex"));
@@ -120,8 +120,8 @@ TEST_P(MessageDecodeVectors, UnusualInputIsTakenAsTheNewerLibraryTakesIt) {
     }
 }
 
-TEST_P(MessageDecodeVectors, EveryTruncationOfEveryMessageIsAnError) {
-    for (const Json& vector : test::vectorsIn(GetParam() + "/messages.json")) {
+TEST_P(MessageDecodeVectors, RejectsTruncatedMessages) {
+    for (const Json& vector : test::loadCases(GetParam() + "/messages.json")) {
         if (!vector.contains("hex") || vector.at("type") == "pushNodeState") {
             continue;
         }
@@ -139,9 +139,9 @@ TEST_P(MessageDecodeVectors, EveryTruncationOfEveryMessageIsAnError) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Generations, MessageDecodeVectors,
-                         testing::ValuesIn(test::vectorGenerations()), test::GenerationName());
+                         testing::ValuesIn(test::vectorVersions()), test::VectorVersionName());
 
-bool acceptsNowhere(const base::Bytes& body) {
+bool isRejectedByAll(const base::Bytes& body) {
     Scratch scratch;
     for (const auto& accepts : allDecoders()) {
         if (accepts(body, scratch)) {
@@ -151,21 +151,21 @@ bool acceptsNowhere(const base::Bytes& body) {
     return scratch.empty();
 }
 
-TEST(MessageDecode, CountsBeyondTheInputAreErrorsThatAllocateNothing) {
-    EXPECT_TRUE(acceptsNowhere(hexBytes("dfffffffff")));
-    EXPECT_TRUE(acceptsNowhere(hexBytes("deffff")));
-    EXPECT_TRUE(acceptsNowhere(hexBytes("81dbffffffff61")));
-    EXPECT_TRUE(acceptsNowhere(hexBytes("81a161ddffffffff00")));
-    EXPECT_TRUE(acceptsNowhere(hexBytes("ddffffffff")));
+TEST(MessageDecode, RejectsOversizedCountsWithoutAllocating) {
+    EXPECT_TRUE(isRejectedByAll(hexBytes("dfffffffff")));
+    EXPECT_TRUE(isRejectedByAll(hexBytes("deffff")));
+    EXPECT_TRUE(isRejectedByAll(hexBytes("81dbffffffff61")));
+    EXPECT_TRUE(isRejectedByAll(hexBytes("81a161ddffffffff00")));
+    EXPECT_TRUE(isRejectedByAll(hexBytes("ddffffffff")));
 }
 
-TEST(MessageDecode, DeepNestingInAnUnknownKeyIsAnError) {
+TEST(MessageDecode, RejectsDeepNestingInUnknownKey) {
     base::Bytes body = hexBytes("81a178");
     body.insert(body.end(), 60000, 0x91);
-    EXPECT_TRUE(acceptsNowhere(body));
+    EXPECT_TRUE(isRejectedByAll(body));
 }
 
-TEST(MessageDecode, AMessageAsAnArrayFollowsTheOrderOfDeclaration) {
+TEST(MessageDecode, DecodesArrayFormInFieldOrder) {
     Scratch scratch;
     const base::Bytes body = hexBytes("9305a161a162");
     const auto suspect = decodeSuspect(body, scratch);
@@ -176,7 +176,7 @@ TEST(MessageDecode, AMessageAsAnArrayFollowsTheOrderOfDeclaration) {
     EXPECT_EQ(more->seqNo, 7u);
 }
 
-TEST(MessageDecode, TakingAValueLeavesTheNext) {
+TEST(MessageDecode, TakeConsumesOneValue) {
     base::Bytes bytes;
     const base::Bytes addr = {127, 0, 0, 1};
     const PushNodeState first{"a", addr, 1, {}, 2, 3, {}};
@@ -191,11 +191,11 @@ TEST(MessageDecode, TakingAValueLeavesTheNext) {
     EXPECT_FALSE(takePushNodeState(rest, scratch));
 }
 
-TEST(MessageDecode, MutatedMessagesNeverDoHarm) {
+TEST(MessageDecode, SurvivesMutatedMessages) {
     constexpr std::uint64_t kSeed = 4711;
     base::Random random(kSeed);
     std::vector<base::Bytes> bodies;
-    for (const Json& vector : test::vectorsIn("head/messages.json")) {
+    for (const Json& vector : test::loadCases("head/messages.json")) {
         if (vector.contains("hex")) {
             const base::Bytes bytes = hexBytes(vector.at("hex"));
             bodies.emplace_back(bytes.begin() + 1, bytes.end());
@@ -209,11 +209,11 @@ TEST(MessageDecode, MutatedMessagesNeverDoHarm) {
         }
         Scratch scratch;
         allDecoders()[random.below(allDecoders().size())](body, scratch);
-        std::size_t kept = 0;
+        std::size_t stored = 0;
         for (const base::Bytes& bytes : scratch) {
-            kept += bytes.size();
+            stored += bytes.size();
         }
-        ASSERT_LE(kept, body.size());
+        ASSERT_LE(stored, body.size());
     }
 }
 

@@ -31,7 +31,7 @@ std::optional<bool> boolFrom(const char* text) {
     return MsgpackReader(bytes).readBool(value) ? std::optional(value) : std::nullopt;
 }
 
-TEST(MsgpackReader, UnsignedNumbersComeInAnyWidth) {
+TEST(MsgpackReader, ReadsUnsignedOfAnyWidth) {
     for (const char* text : {"07", "cc07", "cd0007", "ce00000007", "cf0000000000000007", "d007",
                              "d10007", "d200000007", "d30000000000000007"}) {
         EXPECT_EQ(unsignedFrom(text), 7u) << text;
@@ -40,7 +40,7 @@ TEST(MsgpackReader, UnsignedNumbersComeInAnyWidth) {
     EXPECT_EQ(unsignedFrom("cfffffffffffffffff"), ~std::uint64_t{0});
 }
 
-TEST(MsgpackReader, NumbersThatDoNotFitAreRefused) {
+TEST(MsgpackReader, RejectsOutOfRangeNumbers) {
     for (const char* text : {"ff", "d0ff", "d1ffff", "d2ffffffff", "d3ffffffffffffffff",
                              "ca3f800000", "cb3ff0000000000000", "c3", "a137", "", "cd07", "90"}) {
         EXPECT_FALSE(unsignedFrom(text)) << text;
@@ -49,7 +49,7 @@ TEST(MsgpackReader, NumbersThatDoNotFitAreRefused) {
     EXPECT_EQ(unsignedFrom("ccff", 255), 255u);
 }
 
-TEST(MsgpackReader, SignedNumbersCoverTheWholeRange) {
+TEST(MsgpackReader, ReadsFullSignedRange) {
     EXPECT_EQ(signedFrom("ff"), -1);
     EXPECT_EQ(signedFrom("e0"), -32);
     EXPECT_EQ(signedFrom("d080"), -128);
@@ -60,7 +60,7 @@ TEST(MsgpackReader, SignedNumbersCoverTheWholeRange) {
     EXPECT_FALSE(signedFrom("cf8000000000000000"));
 }
 
-TEST(MsgpackReader, ABoolIsItselfOrASmallFixint) {
+TEST(MsgpackReader, ReadsBoolOrFixint) {
     EXPECT_EQ(boolFrom("c3"), true);
     EXPECT_EQ(boolFrom("01"), true);
     EXPECT_EQ(boolFrom("c2"), false);
@@ -71,7 +71,7 @@ TEST(MsgpackReader, ABoolIsItselfOrASmallFixint) {
     }
 }
 
-TEST(MsgpackReader, TextComesInAnyStringOrBinaryForm) {
+TEST(MsgpackReader, ReadsTextInStringOrBinaryForm) {
     for (const char* text : {"a3616263", "d903616263", "da0003616263", "db00000003616263",
                              "c403616263", "c50003616263", "c600000003616263"}) {
         const base::Bytes bytes = hex(text);
@@ -89,7 +89,7 @@ TEST(MsgpackReader, TextComesInAnyStringOrBinaryForm) {
     }
 }
 
-TEST(MsgpackReader, ByteStringsTellNilFromEmptyAndComeAsArraysToo) {
+TEST(MsgpackReader, ReadsBytesAsNilEmptyOrArray) {
     Scratch scratch;
     std::optional<base::BytesView> out;
     base::Bytes bytes = hex("c0");
@@ -106,7 +106,7 @@ TEST(MsgpackReader, ByteStringsTellNilFromEmptyAndComeAsArraysToo) {
     }
 }
 
-TEST(MsgpackReader, AnArrayThatCannotBeAllocatesNothing) {
+TEST(MsgpackReader, RejectsOversizedArrayWithoutAllocating) {
     Scratch scratch;
     std::optional<base::BytesView> out;
     for (const char* text : {"ddffffffff01", "dcffff01"}) {
@@ -118,7 +118,7 @@ TEST(MsgpackReader, AnArrayThatCannotBeAllocatesNothing) {
     EXPECT_FALSE(MsgpackReader(tooBig).readBytes(out, scratch));
 }
 
-TEST(MsgpackReader, StructHeadersComeAsMapArrayOrNil) {
+TEST(MsgpackReader, ReadsStructAsMapArrayOrNil) {
     using Form = MsgpackReader::StructForm;
     struct Case {
         const char* text;
@@ -144,7 +144,7 @@ TEST(MsgpackReader, StructHeadersComeAsMapArrayOrNil) {
     }
 }
 
-TEST(MsgpackReader, SkippingLeavesTheNextValue) {
+TEST(MsgpackReader, SkipConsumesOneValue) {
     const base::Bytes two = hex("82a16191c0a162c4010107");
     MsgpackReader skipping(two);
     EXPECT_TRUE(skipping.skip());

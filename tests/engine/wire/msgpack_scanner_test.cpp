@@ -57,7 +57,7 @@ const char* const kValues[] = {"00",
                                "de0001c0c0",
                                "df00000001c0c0"};
 
-TEST(MsgpackScanner, EveryEncodingEndsWhereItEnds) {
+TEST(MsgpackScanner, FindsEndOfEveryEncoding) {
     for (const char* value : kValues) {
         SCOPED_TRACE(value);
         base::Bytes bytes = hex(value);
@@ -69,7 +69,7 @@ TEST(MsgpackScanner, EveryEncodingEndsWhereItEnds) {
     }
 }
 
-TEST(MsgpackScanner, ByteByByteGivesTheSame) {
+TEST(MsgpackScanner, ScansIncrementally) {
     for (const char* value : kValues) {
         SCOPED_TRACE(value);
         const base::Bytes bytes = hex(value);
@@ -84,13 +84,13 @@ TEST(MsgpackScanner, ByteByByteGivesTheSame) {
     }
 }
 
-TEST(MsgpackScanner, TheReservedByteIsNoValue) {
+TEST(MsgpackScanner, RejectsReservedByte) {
     EXPECT_EQ(MsgpackScanner().advance(hex("c1")), State::Invalid);
     EXPECT_EQ(MsgpackScanner().advance(hex("9101c1")), State::Done);
     EXPECT_EQ(MsgpackScanner().advance(hex("9201c1")), State::Invalid);
 }
 
-TEST(MsgpackScanner, DeepNestingIsCutAtTheLimit) {
+TEST(MsgpackScanner, LimitsNestingDepth) {
     for (const std::uint8_t open : {0x91, 0x81}) {
         base::Bytes deepest(kMaxMsgpackDepth - 1, open);
         deepest.push_back(0xc0);
@@ -101,7 +101,7 @@ TEST(MsgpackScanner, DeepNestingIsCutAtTheLimit) {
     }
 }
 
-TEST(MsgpackScanner, HugeCountsOnlyWaitForTheirBytes) {
+TEST(MsgpackScanner, HugeCountsNeedMoreData) {
     for (const char* value : {"dbffffffff", "c6ffffffff61", "ddffffffff00", "dfffffffff0000",
                               "c9ffffffff01", "dddddddddd"}) {
         EXPECT_EQ(MsgpackScanner().advance(hex(value)), State::NeedMore) << value;

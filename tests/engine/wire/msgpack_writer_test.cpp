@@ -24,7 +24,7 @@ std::string signedNumber(std::int64_t value) {
     return written([=](MsgpackWriter& writer) { writer.signedNumber(value); });
 }
 
-TEST(MsgpackWriter, NumbersTakeTheSmallestUnsignedForm) {
+TEST(MsgpackWriter, UsesSmallestUnsignedForm) {
     EXPECT_EQ(number(0), "00");
     EXPECT_EQ(number(127), "7f");
     EXPECT_EQ(number(128), "cc80");
@@ -34,7 +34,7 @@ TEST(MsgpackWriter, NumbersTakeTheSmallestUnsignedForm) {
     EXPECT_EQ(number(0x100000000), "cf0000000100000000");
 }
 
-TEST(MsgpackWriter, SignedNumbersAreUnsignedUnlessNegative) {
+TEST(MsgpackWriter, UsesSignedFormOnlyForNegatives) {
     EXPECT_EQ(signedNumber(200), "ccc8");
     EXPECT_EQ(signedNumber(-1), "ff");
     EXPECT_EQ(signedNumber(-32), "e0");
@@ -44,7 +44,7 @@ TEST(MsgpackWriter, SignedNumbersAreUnsignedUnlessNegative) {
     EXPECT_EQ(signedNumber(std::numeric_limits<std::int64_t>::min()), "d38000000000000000");
 }
 
-TEST(MsgpackWriter, StringsNeverUseTheEightBitForm) {
+TEST(MsgpackWriter, NeverWritesStr8) {
     for (const auto& [length, header] :
          std::initializer_list<std::pair<std::size_t, const char*>>{{0, "a0"},
                                                                     {31, "bf"},
@@ -60,7 +60,7 @@ TEST(MsgpackWriter, StringsNeverUseTheEightBitForm) {
     }
 }
 
-TEST(MsgpackWriter, AppendsAndCutsTheRest) {
+TEST(MsgpackWriter, AppendsAndTrimsUnusedSpace) {
     base::Bytes out = {1};
     MsgpackWriter writer(out, 1000);
     writer.map(2);

@@ -8,11 +8,11 @@
 namespace swimscope::wire {
 namespace {
 
-constexpr std::array<std::uint8_t, 4> kAt{10, 0, 0, 1};
-constexpr std::array<std::uint8_t, 6> kPlain{1, 5, 2, 0, 0, 0};
-constexpr std::array<std::uint8_t, 6> kOfSerf{1, 5, 2, 2, 5, 4};
+constexpr std::array<std::uint8_t, 4> kAddress{10, 0, 0, 1};
+constexpr std::array<std::uint8_t, 6> kPlainVersions{1, 5, 2, 0, 0, 0};
+constexpr std::array<std::uint8_t, 6> kSerfVersions{1, 5, 2, 2, 5, 4};
 
-std::string namesOf(std::span<const PushNodeState> nodes) {
+std::string joinNames(std::span<const PushNodeState> nodes) {
     std::string names;
     for (const PushNodeState& node : nodes) {
         names += node.name;
@@ -20,27 +20,27 @@ std::string namesOf(std::span<const PushNodeState> nodes) {
     return names;
 }
 
-TEST(NodeStates, UsualAndUnusualOnesKeepTheirOrder) {
-    base::Bytes bytes = encoded(PushNodeState{"a", kAt, 7946, {}, 1, 0, kPlain});
+TEST(NodeStates, KeepsOrderOfMixedEncodings) {
+    base::Bytes bytes = encoded(PushNodeState{"a", kAddress, 7946, {}, 1, 0, kPlainVersions});
     // {"Name": "b", "Meta": [1, 2]}
-    const base::Bytes unusual{0x82, 0xa4, 'N', 'a', 'm', 'e',  0xa1, 'b',
-                              0xa4, 'M',  'e', 't', 'a', 0x92, 1,    2};
-    bytes.insert(bytes.end(), unusual.begin(), unusual.end());
-    encode(PushNodeState{"c", kAt, 7946, {}, 70000, 2, kPlain}, bytes);
+    const base::Bytes nonCanonical{0x82, 0xa4, 'N', 'a', 'm', 'e',  0xa1, 'b',
+                                   0xa4, 'M',  'e', 't', 'a', 0x92, 1,    2};
+    bytes.insert(bytes.end(), nonCanonical.begin(), nonCanonical.end());
+    encode(PushNodeState{"c", kAddress, 7946, {}, 70000, 2, kPlainVersions}, bytes);
     bytes.push_back(0x07);
     base::BytesView rest(bytes);
     Scratch scratch;
     const auto nodes = NodeStates::take(3, rest, scratch);
     ASSERT_TRUE(nodes);
-    EXPECT_EQ(namesOf(nodes->all()), "abc");
+    EXPECT_EQ(joinNames(nodes->all()), "abc");
     EXPECT_EQ(base::toHex((*nodes)[1].meta), "0102");
     EXPECT_EQ((*nodes)[1].port, 0) << "nothing stays of the one before";
     EXPECT_EQ((*nodes)[2].incarnation, 70000u);
     EXPECT_EQ(rest.size(), 1u);
 }
 
-TEST(NodeStates, ACountIsNotBelievedAndDamageIsAnError) {
-    const base::Bytes bytes = encoded(PushNodeState{"a", kAt, 7946, {}, 1, 0, kPlain});
+TEST(NodeStates, DistrustsCountAndRejectsTruncation) {
+    const base::Bytes bytes = encoded(PushNodeState{"a", kAddress, 7946, {}, 1, 0, kPlainVersions});
     Scratch scratch;
     base::BytesView whole(bytes);
     EXPECT_EQ(NodeStates::take(~std::size_t{0}, whole, scratch)->size(), 1u);
@@ -48,24 +48,24 @@ TEST(NodeStates, ACountIsNotBelievedAndDamageIsAnError) {
     EXPECT_FALSE(NodeStates::take(1, cut, scratch));
 }
 
-TEST(NodeStates, SamplesAreTheFirstOfEachStateAndVersions) {
+TEST(NodeStates, SamplesFirstOfEachStateAndVersions) {
     base::Bytes bytes;
-    encode(PushNodeState{"a", kAt, 1, {}, 1, 2, kPlain}, bytes);
-    encode(PushNodeState{"b", kAt, 2, {}, 2, 2, kPlain}, bytes);
-    encode(PushNodeState{"c", kAt, 1, {}, 1, 0, kPlain}, bytes);
-    encode(PushNodeState{"d", kAt, 1, {}, 1, 0, kOfSerf}, bytes);
-    encode(PushNodeState{"e", kAt, 1, {}, 1, 0, kPlain}, bytes);
-    encode(PushNodeState{"f", kAt, 1, {}, 1, 0, {}}, bytes);
+    encode(PushNodeState{"a", kAddress, 1, {}, 1, 2, kPlainVersions}, bytes);
+    encode(PushNodeState{"b", kAddress, 2, {}, 2, 2, kPlainVersions}, bytes);
+    encode(PushNodeState{"c", kAddress, 1, {}, 1, 0, kPlainVersions}, bytes);
+    encode(PushNodeState{"d", kAddress, 1, {}, 1, 0, kSerfVersions}, bytes);
+    encode(PushNodeState{"e", kAddress, 1, {}, 1, 0, kPlainVersions}, bytes);
+    encode(PushNodeState{"f", kAddress, 1, {}, 1, 0, {}}, bytes);
     base::BytesView rest(bytes);
     Scratch scratch;
-    EXPECT_EQ(namesOf(NodeStates::take(6, rest, scratch)->samples()), "acdf");
+    EXPECT_EQ(joinNames(NodeStates::take(6, rest, scratch)->samples()), "acdf");
 }
 
-TEST(NodeStates, NoKindIsMissedHoweverManyThereAre) {
+TEST(NodeStates, SamplesAllVersionCombinations) {
     base::Bytes bytes;
     for (std::uint8_t kind = 0; kind < 200; ++kind) {
         const std::array<std::uint8_t, 6> versions{1, 5, 2, 0, kind, 0};
-        encode(PushNodeState{"a", kAt, 1, {}, 1, 0, versions}, bytes);
+        encode(PushNodeState{"a", kAddress, 1, {}, 1, 0, versions}, bytes);
     }
     base::BytesView rest(bytes);
     Scratch scratch;

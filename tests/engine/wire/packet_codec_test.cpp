@@ -22,12 +22,12 @@ using Faults = std::vector<PacketFault>;
 
 constexpr std::uint8_t kUser = 8;
 
-std::vector<base::Bytes> keysOf(const std::string& hex) {
+std::vector<base::Bytes> keysFromHex(const std::string& hex) {
     return hex.empty() ? test::BytesList{} : test::BytesList{hexBytes(hex)};
 }
 
-base::Bytes packetOf(const std::vector<base::Bytes>& messages, const Security& security,
-                     const PacketOptions& options) {
+base::Bytes makePacket(const std::vector<base::Bytes>& messages, const Security& security,
+                       const PacketOptions& options) {
     const std::vector<base::BytesView> views(messages.begin(), messages.end());
     return encodePacket(views, security, options);
 }
@@ -44,9 +44,9 @@ base::Bytes compound(const std::vector<base::Bytes>& parts) {
 }
 
 /// Writes down how many messages were said to come, and how many came.
-class Announced : public test::PacketRecorder {
+class PrefetchRecorder : public test::PacketRecorder {
 public:
-    void ahead(std::span<const base::BytesView> parts) override {
+    void prefetchMessages(std::span<const base::BytesView> parts) override {
         steps.push_back("ahead " + std::to_string(parts.size()));
     }
     void message(MessageType type, base::BytesView body) override {
@@ -57,20 +57,20 @@ public:
     std::vector<std::string> steps;
 };
 
-TEST(PacketCodec, ThePartsOfACompoundAreAnnouncedTogether) {
+TEST(PacketCodec, AnnouncesCompoundPartsForPrefetch) {
     const base::Bytes user{kUser, 1};
-    Announced seen;
+    PrefetchRecorder seen;
     PacketDecoder decoder;
     decoder.decode(compound({user, compound({user}), user}), Security{}, seen);
-    const std::vector<std::string> wanted{"ahead 3", "message", "ahead 1", "message",
-                                          "ahead 0", "message", "ahead 0"};
-    EXPECT_EQ(seen.steps, wanted);
+    const std::vector<std::string> expected{"ahead 3", "message", "ahead 1", "message",
+                                            "ahead 0", "message", "ahead 0"};
+    EXPECT_EQ(seen.steps, expected);
     seen.steps.clear();
     decoder.decode(user, Security{}, seen);
     EXPECT_EQ(seen.steps, std::vector<std::string>{"message"});
 }
 
-TEST(PacketCodec, IsWrittenIntoStorageThatIsNotNeededAnyMore) {
+TEST(PacketCodec, ReusesProvidedStorage) {
     const base::Bytes user{kUser, 1};
     for (const std::size_t count : {0u, 1u, 3u}) {
         const std::vector<base::BytesView> messages(count, user);
@@ -86,8 +86,8 @@ TEST(PacketCodec, IsWrittenIntoStorageThatIsNotNeededAnyMore) {
 
 class PacketVectors : public testing::TestWithParam<std::string> {};
 
-TEST_P(PacketVectors, EveryDatagramOpensAndIsWrittenByteForByte) {
-    for (const Json& vector : test::vectorsIn(GetParam() + "/packets.json")) {
+TEST_P(PacketVectors, DecodesAndEncodesVectors) {
+    for (const Json& vector : test::loadCases(GetParam() + "/packets.json")) {
         if (!vector.contains("peer_pmax")) {
             continue;
         }
@@ -95,7 +95,7 @@ TEST_P(PacketVectors, EveryDatagramOpensAndIsWrittenByteForByte) {
         const base::Bytes packet = hexBytes(vector.at("packet_hex"));
         const base::Bytes inner = hexBytes(vector.at("inner_hex"));
         const Security security =
-            test::securityWith(keysOf(vector.at("key_hex")), vector.at("label"),
+            test::securityWith(keysFromHex(vector.at("key_hex")), vector.at("label"),
                                vector.at("protocol_version").get<std::uint8_t>());
         const auto seen = decodePacket(packet, security);
         EXPECT_TRUE(seen.faults.empty());
@@ -108,22 +108,22 @@ TEST_P(PacketVectors, EveryDatagramOpensAndIsWrittenByteForByte) {
             const auto nonceAt = static_cast<long>(security.labelReserve()) + 1;
             std::copy_n(packet.begin() + nonceAt, options.nonce.size(), options.nonce.begin());
         }
-        EXPECT_EQ(packetOf({inner}, security, options), packet);
+        EXPECT_EQ(makePacket({inner}, security, options), packet);
     }
 }
 
-TEST_P(PacketVectors, WhatDoesNotShrinkIsSentAsItIs) {
-    const Json vectors = test::vectorsIn(GetParam() + "/packets.json");
+TEST_P(PacketVectors, SendsIncompressiblePacketUncompressed) {
+    const Json vectors = test::loadCases(GetParam() + "/packets.json");
     const auto found = std::find_if(vectors.begin(), vectors.end(), [](const Json& vector) {
         return vector.value("note", "").starts_with("compression enabled but no gain");
     });
     ASSERT_NE(found, vectors.end());
     const base::Bytes inner = hexBytes(found->at("inner_hex"));
-    EXPECT_EQ(packetOf({inner}, Security{}, {}), hexBytes(found->at("packet_hex")));
+    EXPECT_EQ(makePacket({inner}, Security{}, {}), hexBytes(found->at("packet_hex")));
 }
 
-TEST_P(PacketVectors, APiggybackIsACompoundOfPingAndSuspect) {
-    const Json vectors = test::vectorsIn(GetParam() + "/packets.json");
+TEST_P(PacketVectors, PiggybackIsCompoundOfPingAndSuspect) {
+    const Json vectors = test::loadCases(GetParam() + "/packets.json");
     const auto found = std::find_if(vectors.begin(), vectors.end(), [](const Json& vector) {
         return vector.value("note", "").starts_with("ping with one queued");
     });
@@ -136,21 +136,21 @@ TEST_P(PacketVectors, APiggybackIsACompoundOfPingAndSuspect) {
     EXPECT_EQ(seen.messages[1][0], 3);
     PacketOptions plain;
     plain.compress = false;
-    EXPECT_EQ(packetOf(seen.messages, Security{}, plain), packet);
+    EXPECT_EQ(makePacket(seen.messages, Security{}, plain), packet);
 }
 
-INSTANTIATE_TEST_SUITE_P(Generations, PacketVectors, testing::ValuesIn(test::vectorGenerations()),
-                         test::GenerationName());
+INSTANTIATE_TEST_SUITE_P(Generations, PacketVectors, testing::ValuesIn(test::vectorVersions()),
+                         test::VectorVersionName());
 
-TEST(PacketCodec, WhateverShrinksIsCompressedHoweverShort) {
+TEST(PacketCodec, CompressesWheneverSmaller) {
     for (std::size_t size = 1; size < 64; ++size) {
         const base::Bytes message(size, kUser);
-        EXPECT_EQ(packetOf({message}, Security{}, {}).size(),
+        EXPECT_EQ(makePacket({message}, Security{}, {}).size(),
                   std::min(size, compressedPacket(message).size()));
     }
 }
 
-TEST(PacketCodec, EveryCombinationOfLayersComesBack) {
+TEST(PacketCodec, RoundTripsAllLayerCombinations) {
     const std::vector<base::Bytes> messages = {base::toBytes("\x08hello hello hello hello hello"),
                                                encoded(Nack{7}), encoded(Suspect{1, "a", "b"})};
     for (int bits = 0; bits < 32; ++bits) {
@@ -161,29 +161,29 @@ TEST(PacketCodec, EveryCombinationOfLayersComesBack) {
         PacketOptions options;
         options.compress = (bits & 4) != 0;
         options.crc = (bits & 8) != 0;
-        const auto seen = decodePacket(packetOf(messages, security, options), security);
+        const auto seen = decodePacket(makePacket(messages, security, options), security);
         EXPECT_TRUE(seen.faults.empty());
         EXPECT_EQ(seen.messages, messages);
     }
 }
 
-TEST(PacketCodec, NothingToSendGivesNoDatagram) {
-    EXPECT_TRUE(packetOf({}, test::securityWith({testKey('A')}, "lab"), {}).empty());
-    EXPECT_TRUE(packetOf({{}}, Security{}, {}).empty());
+TEST(PacketCodec, NoMessagesYieldNoPacket) {
+    EXPECT_TRUE(makePacket({}, test::securityWith({testKey('A')}, "lab"), {}).empty());
+    EXPECT_TRUE(makePacket({{}}, Security{}, {}).empty());
 }
 
-TEST(PacketCodec, AtMostSoManyPartsAsEveryReleaseReads) {
+TEST(PacketCodec, LimitsPartsForOldReleases) {
     const std::vector<base::Bytes> messages(200, base::Bytes{kUser, 1});
     PacketOptions plain;
     plain.compress = false;
-    EXPECT_EQ(packetOf(messages, Security{}, plain)[1], kMaxCompoundPartsSent);
+    EXPECT_EQ(makePacket(messages, Security{}, plain)[1], kMaxCompoundPartsSent);
 }
 
-TEST(PacketCodec, LabelsAreJudgedBeforeAnythingElse) {
+TEST(PacketCodec, ChecksLabelFirst) {
     const base::Bytes message = {kUser, 'x'};
     const Security lab = test::securityWith({}, "lab");
     const Security none;
-    const base::Bytes packet = packetOf({message}, lab, {});
+    const base::Bytes packet = makePacket({message}, lab, {});
     EXPECT_EQ(decodePacket(packet, none).faults, Faults{PacketFault::BadLabel});
     EXPECT_EQ(decodePacket(message, lab).faults, Faults{PacketFault::BadLabel});
     EXPECT_EQ(decodePacket(hexBytes("f400"), none).faults, Faults{PacketFault::BadLabel});
@@ -192,42 +192,42 @@ TEST(PacketCodec, LabelsAreJudgedBeforeAnythingElse) {
     EXPECT_EQ(decodePacket({}, none).faults, Faults{PacketFault::Empty});
 }
 
-TEST(PacketCodec, BehindAProxyTheLabelIsOnlyAuthenticated) {
+TEST(PacketCodec, AuthenticatesLabelStrippedByProxy) {
     const base::Bytes message = {kUser, 'x'};
     Security proxied = test::securityWith({testKey('A')}, "lab");
-    const base::Bytes packet = packetOf({message}, proxied, {});
+    const base::Bytes packet = makePacket({message}, proxied, {});
     proxied.skipInboundLabelCheck = true;
     EXPECT_EQ(decodePacket(packet, proxied).faults, Faults{PacketFault::BadLabel});
     const base::BytesView stripped = base::BytesView(packet).subspan(5);
     EXPECT_EQ(decodePacket(stripped, proxied).messages, test::BytesList{message});
 }
 
-TEST(PacketCodec, PlaintextPassesOnlyWhileIncomingIsNotVerified) {
+TEST(PacketCodec, AcceptsPlaintextOnlyWithoutVerifyIncoming) {
     const base::Bytes message = {kUser, 'x'};
     Security security = test::securityWith({testKey('A')});
     EXPECT_EQ(decodePacket(message, security).faults, Faults{PacketFault::Undecryptable});
     security.verifyIncoming = false;
     EXPECT_EQ(decodePacket(message, security).messages, test::BytesList{message});
     security.verifyOutgoing = false;
-    EXPECT_EQ(packetOf({message}, security, {}), message);
+    EXPECT_EQ(makePacket({message}, security, {}), message);
 }
 
-TEST(PacketCodec, EveryKeyOfTheRingOpens) {
+TEST(PacketCodec, DecryptsWithAnyInstalledKey) {
     const base::Bytes message = {kUser, 'x'};
     const Security rotating = test::securityWith({testKey('A'), testKey('B')});
     const Security other = test::securityWith({testKey('B')});
-    const Security stranger = test::securityWith({testKey('C')});
-    EXPECT_EQ(decodePacket(packetOf({message}, other, {}), rotating).messages,
+    const Security outsider = test::securityWith({testKey('C')});
+    EXPECT_EQ(decodePacket(makePacket({message}, other, {}), rotating).messages,
               test::BytesList{message});
-    EXPECT_EQ(decodePacket(packetOf({message}, stranger, {}), rotating).faults,
+    EXPECT_EQ(decodePacket(makePacket({message}, outsider, {}), rotating).faults,
               Faults{PacketFault::Undecryptable});
 }
 
-TEST(PacketCodec, AChecksumInsideIsAnUnknownType) {
+TEST(PacketCodec, RejectsNestedChecksum) {
     PacketOptions crc;
     crc.crc = true;
     crc.compress = false;
-    const base::Bytes checked = packetOf({{kUser, 'x'}}, Security{}, crc);
+    const base::Bytes checked = makePacket({{kUser, 'x'}}, Security{}, crc);
     const base::Bytes good = {kUser, 'y'};
     const auto seen = decodePacket(compound({checked, good}), Security{});
     EXPECT_EQ(seen.faults, Faults{PacketFault::UnknownType});
@@ -236,24 +236,24 @@ TEST(PacketCodec, AChecksumInsideIsAnUnknownType) {
               Faults{PacketFault::UnknownType});
 }
 
-TEST(PacketCodec, OnlyPacketMessagesAreDelivered) {
+TEST(PacketCodec, DeliversOnlyPacketMessageTypes) {
     for (int type = 0; type < 256; ++type) {
         const base::Bytes message = {static_cast<std::uint8_t>(type), 0x80};
         const auto seen = decodePacket(compound({message, {kUser}}), Security{});
-        const bool wanted = type <= 5 || type == 8 || type == 11;
-        EXPECT_EQ(seen.messages.size(), wanted ? 2u : 1u) << type;
-        EXPECT_EQ(seen.faults.size(), wanted ? 0u : 1u) << type;
+        const bool expected = type <= 5 || type == 8 || type == 11;
+        EXPECT_EQ(seen.messages.size(), expected ? 2u : 1u) << type;
+        EXPECT_EQ(seen.faults.size(), expected ? 0u : 1u) << type;
     }
 }
 
-TEST(PacketCodec, EmptyPartsAndEmptyInflationAreDroppedAlone) {
+TEST(PacketCodec, DropsEmptyPartsIndividually) {
     const auto seen = decodePacket(hexBytes("0702000000020801"), Security{});
     EXPECT_EQ(seen.faults, Faults{PacketFault::Empty});
     EXPECT_EQ(seen.messages, test::BytesList{hexBytes("0801")});
     EXPECT_EQ(decodePacket(compressedPacket({}), Security{}).faults, Faults{PacketFault::Empty});
 }
 
-TEST(PacketCodec, ACutCompoundDeliversItsWholeParts) {
+TEST(PacketCodec, TruncatedCompoundDeliversCompleteParts) {
     const base::Bytes packet = compound({{kUser, 1}, {kUser, 2}, {kUser, 3}});
     const auto seen = decodePacket(base::BytesView(packet).first(packet.size() - 1), Security{});
     EXPECT_EQ(seen.messages.size(), 2u);
@@ -262,7 +262,7 @@ TEST(PacketCodec, ACutCompoundDeliversItsWholeParts) {
               Faults{PacketFault::BadCompound});
 }
 
-TEST(PacketCodec, WrappingIsFollowedToItsLimitOnly) {
+TEST(PacketCodec, LimitsNestingDepth) {
     const base::Bytes message = {kUser, 'x'};
     base::Bytes packet = message;
     for (std::size_t depth = 0; depth < kMaxUnwrapDepth; ++depth) {
@@ -275,27 +275,29 @@ TEST(PacketCodec, WrappingIsFollowedToItsLimitOnly) {
 }
 
 /// Keeps the last reason why something was dropped.
-struct Reason : test::PacketRecorder {
-    void fault(PacketFault, const base::Words& why, base::BytesView) override { said = why.text(); }
-    std::string said;
+struct ReasonRecorder : test::PacketRecorder {
+    void fault(PacketFault, const base::LocalizedText& text, base::BytesView) override {
+        lastReason = text.text();
+    }
+    std::string lastReason;
 };
 
-TEST(PacketCodec, OtherProtocolsAreCalledByTheirNames) {
-    const std::pair<std::string_view, const char*> kStrangers[] = {
+TEST(PacketCodec, IdentifiesForeignProtocols) {
+    const std::pair<std::string_view, const char*> kForeignProtocols[] = {
         {"GET / HTTP/1.1\r\n", "HTTP"}, {"\x16\x03\x01\x02", "TLS"}, {"SSH-2.0-OpenSSH", "SSH"}};
-    for (const auto& [bytes, name] : kStrangers) {
+    for (const auto& [bytes, name] : kForeignProtocols) {
         for (const Security& security : {Security{}, test::securityWith({testKey('k')}, "label")}) {
-            Reason reason;
+            ReasonRecorder reason;
             PacketDecoder().decode(base::asBytes(bytes), security, reason);
-            EXPECT_EQ(reason.said, "that is " + std::string(name) + ", and not memberlist");
+            EXPECT_EQ(reason.lastReason, "that is " + std::string(name) + ", and not memberlist");
             StreamDecoder stream(security, StreamDecoder::Role::Acceptor);
             EXPECT_EQ(stream.feed(base::asBytes(bytes)), StreamDecoder::Progress::Failed);
-            EXPECT_EQ(stream.why(), reason.said);
+            EXPECT_EQ(stream.reason(), reason.lastReason);
         }
     }
 }
 
-TEST(PacketCodec, DamagedCompressionIsNamed) {
+TEST(PacketCodec, ReportsCorruptCompression) {
     for (const base::Bytes& packet :
          {encoded(Compress{1, hexBytes("00c30404")}), encoded(Compress{0, hexBytes("00c3")}),
           hexBytes("09c4"), hexBytes("0981a44275"), hexBytes("0980")}) {
@@ -304,7 +306,7 @@ TEST(PacketCodec, DamagedCompressionIsNamed) {
     }
 }
 
-TEST(PacketCodec, ABombStopsAtTheCapAndTheDecoderLivesOn) {
+TEST(PacketCodec, RecoversAfterDecompressionBomb) {
     const base::Bytes bomb = compressedPacket(base::Bytes(kMaxInflatedPacket + 1, kUser));
     PacketDecoder decoder;
     test::PacketRecorder recorder;
@@ -316,7 +318,7 @@ TEST(PacketCodec, ABombStopsAtTheCapAndTheDecoderLivesOn) {
     EXPECT_EQ(recorder.messages.size(), 1u);
 }
 
-TEST(PacketCodec, ManySmallBombsShareOneCap) {
+TEST(PacketCodec, PartsShareDecompressionLimit) {
     const base::Bytes half = compressedPacket(base::Bytes(kMaxInflatedPacket / 2 + 1, kUser));
     ASSERT_LT(half.size(), 65536u);
     const auto seen = decodePacket(compound({half, half, {kUser, 'x'}}), Security{});
@@ -325,7 +327,7 @@ TEST(PacketCodec, ManySmallBombsShareOneCap) {
     EXPECT_EQ(seen.messages.size(), 1u);
 }
 
-TEST(PacketCodec, DamagedBombsAreChargedToo) {
+TEST(PacketCodec, CorruptPartsCountAgainstLimit) {
     base::Bytes stream;
     lzwCompress(base::Bytes(kMaxInflatedPacket / 4 - 1000, kUser), stream);
     stream.pop_back();
@@ -338,18 +340,18 @@ TEST(PacketCodec, DamagedBombsAreChargedToo) {
     EXPECT_TRUE(seen.messages.empty());
 }
 
-TEST(PacketCodec, CompoundsInCompoundsCarryNoEndlessMessages) {
+TEST(PacketCodec, LimitsMessagesInNestedCompounds) {
     const base::Bytes full = compound(test::BytesList(kMaxCompoundParts, {kUser, 'x'}));
     const auto seen = decodePacket(compound(test::BytesList(9, full)), Security{});
     EXPECT_EQ(seen.messages.size(), 3 * kMaxCompoundParts);
     EXPECT_EQ(seen.faults, Faults(6, PacketFault::BadCompound));
 }
 
-TEST(PacketCodec, EveryTruncationOfAnyDatagramIsHarmless) {
-    for (const Json& vector : test::vectorsIn("head/packets.json")) {
+TEST(PacketCodec, SurvivesTruncatedPackets) {
+    for (const Json& vector : test::loadCases("head/packets.json")) {
         const base::Bytes packet = hexBytes(vector.at("packet_hex"));
         const Security security =
-            test::securityWith(keysOf(vector.value("key_hex", "")), vector.value("label", ""));
+            test::securityWith(keysFromHex(vector.value("key_hex", "")), vector.value("label", ""));
         for (std::size_t length = 0; length < packet.size(); ++length) {
             const base::Bytes cut(packet.begin(), packet.begin() + static_cast<long>(length));
             const auto seen = decodePacket(cut, security);
@@ -361,11 +363,11 @@ TEST(PacketCodec, EveryTruncationOfAnyDatagramIsHarmless) {
     }
 }
 
-TEST(PacketCodec, MutatedDatagramsNeverDoHarm) {
+TEST(PacketCodec, SurvivesMutatedPackets) {
     constexpr std::uint64_t kSeed = 31337;
     base::Random random(kSeed);
     std::vector<base::Bytes> packets;
-    for (const Json& vector : test::vectorsIn("head/packets.json")) {
+    for (const Json& vector : test::loadCases("head/packets.json")) {
         packets.push_back(hexBytes(vector.at("packet_hex")));
     }
     PacketDecoder decoder;

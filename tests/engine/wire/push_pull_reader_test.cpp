@@ -9,24 +9,24 @@
 namespace swimscope::wire {
 namespace {
 
-using Nodes = StreamDecoder::Nodes;
+using Nodes = StreamDecoder::NodeParsing;
 using Role = StreamDecoder::Role;
 
 constexpr std::size_t kNodes = 400;
 
 base::Bytes bigPushPull() {
-    static const base::Bytes kAddress = {10, 0, 0, 1};
-    const std::vector<PushNodeState> nodes(kNodes,
-                                           PushNodeState{"somebody", kAddress, 7946, {}, 7, 1, {}});
+    static const base::Bytes kNodeAddress = {10, 0, 0, 1};
+    const std::vector<PushNodeState> nodes(
+        kNodes, PushNodeState{"somebody", kNodeAddress, 7946, {}, 7, 1, {}});
     return encodePushPull(/*join=*/false, nodes, base::asBytes("some state"));
 }
 
 /// Whole nodes that can be read out of the first `length` bytes of a stream.
 std::size_t nodesIn(const base::Bytes& stream, std::size_t length, const Security& security = {}) {
-    StreamDecoder decoder(security, Role::Dialler, Nodes::LeftInPlace);
+    StreamDecoder decoder(security, Role::Dialer, Nodes::Deferred);
     decoder.feed(base::BytesView(stream).first(length));
     decoder.endOfInput();
-    PushPullReader reader(decoder.pushPullSoFar());
+    PushPullReader reader(decoder.partialPushPull());
     std::size_t count = 0;
     while (const auto node = reader.next()) {
         EXPECT_EQ(node->name, "somebody");
@@ -36,16 +36,16 @@ std::size_t nodesIn(const base::Bytes& stream, std::size_t length, const Securit
     return count;
 }
 
-TEST(PushPullReader, ReadsTheWholeOneUnderEveryLayer) {
+TEST(PushPullReader, ReadsCompleteMessageWithAllLayers) {
     const Security none;
     const Security key = test::securityWith({test::testKey('A')});
     for (const Security* security : {&none, &key}) {
         for (const bool compress : {false, true}) {
             const base::Bytes stream = encodeStream(bigPushPull(), *security, compress, Nonce{});
-            StreamDecoder decoder(*security, Role::Dialler, Nodes::LeftInPlace);
-            ASSERT_EQ(decoder.feed(stream), StreamDecoder::Progress::Done) << decoder.why();
+            StreamDecoder decoder(*security, Role::Dialer, Nodes::Deferred);
+            ASSERT_EQ(decoder.feed(stream), StreamDecoder::Progress::Done) << decoder.reason();
             EXPECT_EQ(decoder.wasCompressed(), compress);
-            PushPullReader reader(decoder.pushPullSoFar());
+            PushPullReader reader(decoder.partialPushPull());
             ASSERT_TRUE(reader.hasHeader());
             EXPECT_EQ(reader.header().nodes, static_cast<std::int64_t>(kNodes));
             std::size_t count = 0;
@@ -54,12 +54,12 @@ TEST(PushPullReader, ReadsTheWholeOneUnderEveryLayer) {
             EXPECT_EQ(count, kNodes);
             EXPECT_EQ(reader.missing(), 0u);
             EXPECT_EQ(base::asText(reader.userState()), "some state");
-            EXPECT_TRUE(reader.userStateIsWhole());
+            EXPECT_TRUE(reader.isUserStateComplete());
         }
     }
 }
 
-TEST(PushPullReader, ReadsTheWholeNodesOfACutOne) {
+TEST(PushPullReader, ReadsCompleteNodesOfTruncatedMessage) {
     const base::Bytes plain = bigPushPull();
     const base::Bytes compressed = encodeStream(plain, Security{}, /*compress=*/true, {});
     for (const base::Bytes* stream : {&plain, &compressed}) {
@@ -74,14 +74,14 @@ TEST(PushPullReader, ReadsTheWholeNodesOfACutOne) {
     }
 }
 
-TEST(PushPullReader, OfACutEncryptedOneNothingCanBeRead) {
+TEST(PushPullReader, ReadsNothingFromTruncatedCiphertext) {
     const Security key = test::securityWith({test::testKey('A')});
     const base::Bytes stream = encodeStream(bigPushPull(), key, /*compress=*/true, Nonce{});
     EXPECT_EQ(nodesIn(stream, stream.size() - 1, key), 0u);
     EXPECT_EQ(nodesIn(stream, stream.size(), key), kNodes);
 }
 
-TEST(PushPullReader, ReadsTheFrontOfABomb) {
+TEST(PushPullReader, ReadsPrefixOfDecompressionBomb) {
     base::Bytes bomb = bigPushPull();
     bomb.resize(kMaxInflated + 1);
     EXPECT_EQ(nodesIn(encodeStream(bomb, Security{}, /*compress=*/true, {}),
@@ -89,7 +89,7 @@ TEST(PushPullReader, ReadsTheFrontOfABomb) {
               kNodes);
 }
 
-TEST(PushPullReader, StopsAtDamageAndBelievesNoCount) {
+TEST(PushPullReader, StopsAtCorruptionAndDistrustsCount) {
     base::Bytes stream = encoded(PushPullHeader{1 << 20, 0, false});
     stream.push_back(0xc1);
     PushPullReader reader(base::BytesView(stream).subspan(1));
@@ -97,18 +97,18 @@ TEST(PushPullReader, StopsAtDamageAndBelievesNoCount) {
     EXPECT_FALSE(reader.next());
     EXPECT_EQ(reader.missing(), std::size_t{1} << 20);
     EXPECT_TRUE(reader.userState().empty());
-    EXPECT_FALSE(reader.userStateIsWhole());
+    EXPECT_FALSE(reader.isUserStateComplete());
 }
 
-TEST(PushPullReader, SaysThatAStateIsCut) {
+TEST(PushPullReader, ReportsTruncatedUserState) {
     base::Bytes stream = encodePushPull(false, {}, base::asBytes("0123456789"));
     stream.pop_back();
     PushPullReader reader(base::BytesView(stream).subspan(1));
     EXPECT_EQ(base::asText(reader.userState()), "012345678");
-    EXPECT_FALSE(reader.userStateIsWhole());
+    EXPECT_FALSE(reader.isUserStateComplete());
 }
 
-TEST(PushPullReader, NothingIsThereWithoutAHeader) {
+TEST(PushPullReader, ReadsNothingWithoutHeader) {
     const base::Bytes cut = {0x83, 0xa4};
     EXPECT_FALSE(PushPullReader({}).hasHeader());
     EXPECT_FALSE(PushPullReader(cut).hasHeader());

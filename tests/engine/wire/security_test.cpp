@@ -8,14 +8,14 @@
 namespace swimscope::wire {
 namespace {
 
-TEST(Security, WithoutKeysAndLabelNothingIsReserved) {
+TEST(Security, ReservesNothingWithoutKeysOrLabel) {
     const Security security;
     EXPECT_FALSE(security.encryptionEnabled());
     EXPECT_EQ(security.encryptReserve(), 0u);
     EXPECT_EQ(security.labelReserve(), 0u);
 }
 
-TEST(Security, TheSpokenProtocolChoosesTheBlock) {
+TEST(Security, ProtocolVersionSelectsBlockVersion) {
     const Security one = test::securityWith({test::testKey('A')}, "", 1);
     const Security two = test::securityWith({test::testKey('A')}, "lab", 2);
     EXPECT_EQ(one.blockVersion(), 0);

@@ -38,7 +38,7 @@ bool isDone(StreamDecoder& decoder) {
 }
 
 /// The fault of a stream that must not decode.
-StreamFault faultOf(Role role, const base::Bytes& bytes, const Security& security = {}) {
+StreamFault decodeFault(Role role, const base::Bytes& bytes, const Security& security = {}) {
     const auto decoder = decodedAs(role, bytes, security);
     EXPECT_FALSE(isDone(*decoder));
     return decoder->fault();
@@ -48,15 +48,15 @@ base::Bytes compressedStream(const base::Bytes& message) {
     return encodeStream(message, Security{}, /*compress=*/true, {});
 }
 
-Security securityOf(const Json& vector) {
+Security makeSecurity(const Json& vector) {
     const auto key = vector.at("key_hex").get<std::string>();
     return test::securityWith(key.empty() ? test::BytesList{} : test::BytesList{hexBytes(key)},
                               vector.at("label"),
                               vector.at("protocol_version").get<std::uint8_t>());
 }
 
-Role readerOf(const Json& vector) {
-    return vector.at("kind") == "err-response" ? Role::Dialler : Role::Acceptor;
+Role readerRole(const Json& vector) {
+    return vector.at("kind") == "err-response" ? Role::Dialer : Role::Acceptor;
 }
 
 void expectContent(const Json& vector, const StreamMessage& message) {
@@ -84,40 +84,40 @@ void expectContent(const Json& vector, const StreamMessage& message) {
 
 class StreamVectors : public testing::TestWithParam<std::string> {
 protected:
-    Json vectors() { return test::vectorsIn(GetParam() + "/streams.json"); }
+    Json vectors() { return test::loadCases(GetParam() + "/streams.json"); }
 };
 
-TEST_P(StreamVectors, EveryStreamDecodesHoweverItIsCut) {
+TEST_P(StreamVectors, DecodesVectorsInAnyChunkSize) {
     for (const Json& vector : vectors()) {
         SCOPED_TRACE(vector.dump());
-        const Security security = securityOf(vector);
+        const Security security = makeSecurity(vector);
         const base::Bytes stream = hexBytes(vector.at("stream_hex"));
         for (const std::size_t piece : {std::size_t{1}, std::size_t{7}, stream.size()}) {
-            const auto decoder = decodedAs(readerOf(vector), stream, security, piece);
-            ASSERT_TRUE(isDone(*decoder)) << decoder->why();
-            EXPECT_EQ(decoder->openedBy().has_value(), security.encryptionEnabled());
+            const auto decoder = decodedAs(readerRole(vector), stream, security, piece);
+            ASSERT_TRUE(isDone(*decoder)) << decoder->reason();
+            EXPECT_EQ(decoder->keyIndex().has_value(), security.encryptionEnabled());
             EXPECT_EQ(decoder->received(), stream.size());
             expectContent(vector, decoder->message());
         }
     }
 }
 
-TEST_P(StreamVectors, EveryTruncationIsCutOff) {
+TEST_P(StreamVectors, ReportsEveryTruncation) {
     for (const Json& vector : vectors()) {
         SCOPED_TRACE(vector.dump());
-        const Security security = securityOf(vector);
+        const Security security = makeSecurity(vector);
         const base::Bytes stream = hexBytes(vector.at("stream_hex"));
         for (std::size_t length = 0; length < stream.size(); ++length) {
             const base::Bytes cut(stream.begin(), stream.begin() + static_cast<long>(length));
-            EXPECT_EQ(faultOf(readerOf(vector), cut, security), StreamFault::Truncated);
+            EXPECT_EQ(decodeFault(readerRole(vector), cut, security), StreamFault::Truncated);
         }
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Generations, StreamVectors, testing::ValuesIn(test::vectorGenerations()),
-                         test::GenerationName());
+INSTANTIATE_TEST_SUITE_P(Generations, StreamVectors, testing::ValuesIn(test::vectorVersions()),
+                         test::VectorVersionName());
 
-base::Bytes somePushPull(std::size_t count, base::BytesView userState = {}) {
+base::Bytes makePushPull(std::size_t count, base::BytesView userState = {}) {
     static const base::Bytes kRowAddr = {127, 0, 0, 1};
     static const base::Bytes kRowVsn = {1, 5, 2, 0, 255, 4};
     const std::vector<PushNodeState> nodes(
@@ -125,9 +125,9 @@ base::Bytes somePushPull(std::size_t count, base::BytesView userState = {}) {
     return encodePushPull(/*join=*/true, nodes, userState);
 }
 
-TEST(StreamCodec, APlainStreamIsDoneAsSoonAsItIsWhole) {
+TEST(StreamCodec, CompletesWithoutEndOfInput) {
     const Security security;
-    const base::Bytes stream = somePushPull(3, base::asBytes("state"));
+    const base::Bytes stream = makePushPull(3, base::asBytes("state"));
     StreamDecoder decoder(security, Role::Acceptor);
     for (std::size_t i = 0; i + 1 < stream.size(); ++i) {
         ASSERT_EQ(decoder.feed(base::BytesView(stream).subspan(i, 1)), Progress::NeedMore);
@@ -138,19 +138,19 @@ TEST(StreamCodec, APlainStreamIsDoneAsSoonAsItIsWhole) {
     EXPECT_EQ(base::asText(std::get<PushPull>(decoder.message()).userState), "state");
 }
 
-TEST(StreamCodec, EachEndReadsOnlyWhatTheOtherMaySay) {
+TEST(StreamCodec, AcceptsOnlyMessageTypesValidForRole) {
     const base::Bytes ping = encoded(Ping{});
     const base::Bytes ack = encoded(Ack{});
     const base::Bytes err = encoded(Err{"no"});
     const base::Bytes user = encodeUserStream(base::asBytes("x"));
     EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, ping, {})));
     EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, user, {})));
-    EXPECT_TRUE(isDone(*decodedAs(Role::Dialler, ack, {})));
-    EXPECT_TRUE(isDone(*decodedAs(Role::Dialler, err, {})));
-    EXPECT_EQ(faultOf(Role::Dialler, ping), StreamFault::UnknownType);
-    EXPECT_EQ(faultOf(Role::Dialler, user), StreamFault::UnknownType);
-    EXPECT_EQ(faultOf(Role::Acceptor, ack), StreamFault::UnknownType);
-    EXPECT_EQ(faultOf(Role::Acceptor, err), StreamFault::UnknownType);
+    EXPECT_TRUE(isDone(*decodedAs(Role::Dialer, ack, {})));
+    EXPECT_TRUE(isDone(*decodedAs(Role::Dialer, err, {})));
+    EXPECT_EQ(decodeFault(Role::Dialer, ping), StreamFault::UnknownType);
+    EXPECT_EQ(decodeFault(Role::Dialer, user), StreamFault::UnknownType);
+    EXPECT_EQ(decodeFault(Role::Acceptor, ack), StreamFault::UnknownType);
+    EXPECT_EQ(decodeFault(Role::Acceptor, err), StreamFault::UnknownType);
     for (int type = 0; type < 256; ++type) {
         const base::Bytes stream = {static_cast<std::uint8_t>(type), 0x80};
         const auto decoder = decodedAs(Role::Acceptor, stream, {});
@@ -159,28 +159,29 @@ TEST(StreamCodec, EachEndReadsOnlyWhatTheOtherMaySay) {
     }
 }
 
-TEST(StreamCodec, TheThreeKindsOfKeyMismatchAreToldApart) {
+TEST(StreamCodec, DistinguishesKeyMismatches) {
     const base::Bytes message = encodeUserStream(base::asBytes("x"));
     const Security a = test::securityWith({testKey('A')});
     const Security b = test::securityWith({testKey('B')});
     const Security none;
-    for (const Role role : {Role::Acceptor, Role::Dialler}) {
-        EXPECT_EQ(faultOf(role, encodeStream(message, a, true, {}), b), StreamFault::Undecryptable);
-        EXPECT_EQ(faultOf(role, encodeStream(message, a, true, {}), none),
+    for (const Role role : {Role::Acceptor, Role::Dialer}) {
+        EXPECT_EQ(decodeFault(role, encodeStream(message, a, true, {}), b),
+                  StreamFault::Undecryptable);
+        EXPECT_EQ(decodeFault(role, encodeStream(message, a, true, {}), none),
                   StreamFault::EncryptedWithoutKey);
-        EXPECT_EQ(faultOf(role, message, a), StreamFault::NotEncrypted);
+        EXPECT_EQ(decodeFault(role, message, a), StreamFault::NotEncrypted);
     }
 }
 
-TEST(StreamCodec, OnlyTheFirstLayerIsAnsweredAndOnlyByTheAcceptor) {
+TEST(StreamCodec, OnlyAcceptorRespondsToOuterLayerFaults) {
     const Security key = test::securityWith({testKey('A')});
     const Security lab = test::securityWith({}, "lab");
     const base::Bytes message = encodeUserStream(base::asBytes("x"));
     const auto answered = [](Role role, const base::Bytes& bytes, const Security& security) {
-        return decodedAs(role, bytes, security)->wantsErrAnswer();
+        return decodedAs(role, bytes, security)->needsErrResponse();
     };
     EXPECT_TRUE(answered(Role::Acceptor, message, key));
-    EXPECT_FALSE(answered(Role::Dialler, message, key));
+    EXPECT_FALSE(answered(Role::Dialer, message, key));
     EXPECT_TRUE(answered(Role::Acceptor, encodeStream(message, key, false, {}), Security{}));
     EXPECT_TRUE(answered(Role::Acceptor, encoded(Compress{1, message}), Security{}));
     EXPECT_FALSE(answered(Role::Acceptor, message, lab));
@@ -190,41 +191,41 @@ TEST(StreamCodec, OnlyTheFirstLayerIsAnsweredAndOnlyByTheAcceptor) {
     EXPECT_FALSE(answered(Role::Acceptor, message, Security{}));
 }
 
-TEST(StreamCodec, PlaintextPassesOnlyWhileIncomingIsNotVerified) {
+TEST(StreamCodec, AcceptsPlaintextOnlyWithoutVerifyIncoming) {
     const base::Bytes message = encodeUserStream(base::asBytes("x"));
     Security security = test::securityWith({testKey('A')});
     security.verifyIncoming = false;
     const auto plain = decodedAs(Role::Acceptor, message, security);
     EXPECT_TRUE(isDone(*plain));
-    EXPECT_FALSE(plain->openedBy());
+    EXPECT_FALSE(plain->keyIndex());
     const auto sealed =
         decodedAs(Role::Acceptor, encodeStream(message, security, true, {}), security);
     EXPECT_TRUE(isDone(*sealed));
-    EXPECT_TRUE(sealed->openedBy());
+    EXPECT_TRUE(sealed->keyIndex());
 }
 
-TEST(StreamCodec, LabelsAreReadByTheAcceptorOnly) {
+TEST(StreamCodec, OnlyAcceptorReadsLabel) {
     const Security lab = test::securityWith({testKey('A')}, "lab");
     const Security other = test::securityWith({testKey('A')}, "other");
     const base::Bytes body =
         encodeStream(encodeUserStream(base::asBytes("x")), lab, /*compress=*/false, {});
-    base::Bytes dialled = encodeLabelHeader(lab);
-    dialled.insert(dialled.end(), body.begin(), body.end());
-    EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, dialled, lab, 1)));
-    EXPECT_EQ(faultOf(Role::Acceptor, dialled, other), StreamFault::BadLabel);
-    EXPECT_EQ(faultOf(Role::Acceptor, body, lab), StreamFault::BadLabel);
-    EXPECT_EQ(faultOf(Role::Acceptor, hexBytes("f400"), lab), StreamFault::BadLabel);
+    base::Bytes outbound = encodeLabelHeader(lab);
+    outbound.insert(outbound.end(), body.begin(), body.end());
+    EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, outbound, lab, 1)));
+    EXPECT_EQ(decodeFault(Role::Acceptor, outbound, other), StreamFault::BadLabel);
+    EXPECT_EQ(decodeFault(Role::Acceptor, body, lab), StreamFault::BadLabel);
+    EXPECT_EQ(decodeFault(Role::Acceptor, hexBytes("f400"), lab), StreamFault::BadLabel);
     const base::Bytes answer = encodeStream(encoded(Ack{3, {}}), lab, true, {});
-    EXPECT_TRUE(isDone(*decodedAs(Role::Dialler, answer, lab)));
+    EXPECT_TRUE(isDone(*decodedAs(Role::Dialer, answer, lab)));
     // The label is in the authenticated data although it is not on the wire.
-    EXPECT_EQ(faultOf(Role::Dialler, answer, other), StreamFault::Undecryptable);
+    EXPECT_EQ(decodeFault(Role::Dialer, answer, other), StreamFault::Undecryptable);
     Security proxied = test::securityWith({testKey('A')}, "lab");
     proxied.skipInboundLabelCheck = true;
     EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, body, proxied)));
-    EXPECT_EQ(faultOf(Role::Acceptor, dialled, proxied), StreamFault::BadLabel);
+    EXPECT_EQ(decodeFault(Role::Acceptor, outbound, proxied), StreamFault::BadLabel);
 }
 
-TEST(StreamCodec, NumbersBeyondTheLimitsAreTooLargeAtOnce) {
+TEST(StreamCodec, RejectsOversizedCountsImmediately) {
     const auto header = [](std::int64_t nodes, std::int64_t state) {
         return encoded(PushPullHeader{nodes, state, false});
     };
@@ -238,14 +239,14 @@ TEST(StreamCodec, NumbersBeyondTheLimitsAreTooLargeAtOnce) {
         StreamDecoder decoder(security, Role::Acceptor);
         EXPECT_EQ(decoder.feed(stream), Progress::Failed);
         EXPECT_EQ(decoder.fault(), StreamFault::TooLarge);
-        EXPECT_EQ(faultOf(Role::Acceptor, compressedStream(stream)), StreamFault::TooLarge);
+        EXPECT_EQ(decodeFault(Role::Acceptor, compressedStream(stream)), StreamFault::TooLarge);
     }
-    EXPECT_EQ(faultOf(Role::Acceptor, header(maxNodes, maxState)), StreamFault::Truncated);
-    EXPECT_EQ(faultOf(Role::Acceptor, compressedStream(header(maxNodes, maxState))),
+    EXPECT_EQ(decodeFault(Role::Acceptor, header(maxNodes, maxState)), StreamFault::Truncated);
+    EXPECT_EQ(decodeFault(Role::Acceptor, compressedStream(header(maxNodes, maxState))),
               StreamFault::Truncated);
 }
 
-TEST(StreamCodec, AnEncryptedBlockIsRefusedByItsLengthAlone) {
+TEST(StreamCodec, RejectsOversizedEncryptedBlockByLength) {
     const Security security = test::securityWith({testKey('A')});
     StreamDecoder decoder(security, Role::Acceptor);
     EXPECT_EQ(decoder.feed(hexBytes("0a01400001")), Progress::Failed);
@@ -254,7 +255,7 @@ TEST(StreamCodec, AnEncryptedBlockIsRefusedByItsLengthAlone) {
     EXPECT_EQ(largest.feed(hexBytes("0a01400000")), Progress::NeedMore);
 }
 
-TEST(StreamCodec, AStreamWithoutEndIsCutBySize) {
+TEST(StreamCodec, LimitsStreamSize) {
     const Security security;
     StreamDecoder decoder(security, Role::Acceptor);
     const base::Bytes endless(8u << 20, 0xff);
@@ -269,20 +270,21 @@ TEST(StreamCodec, AStreamWithoutEndIsCutBySize) {
     EXPECT_LE(decoder.received(), kMaxStream);
 }
 
-TEST(StreamCodec, DamagedCompressionIsNamed) {
+TEST(StreamCodec, ReportsCorruptCompression) {
     const base::Bytes ping = encoded(Ping{});
     for (const base::Bytes& stream :
          {encoded(Compress{1, hexBytes("00c30404")}), encoded(Compress{0, hexBytes("00c3")}),
           encoded(Compress{0, hexBytes("000302")}), hexBytes("0905"), hexBytes("09c1"),
           encoded(Compress{0, {}})}) {
-        EXPECT_EQ(faultOf(Role::Acceptor, stream), StreamFault::BadCompress) << base::toHex(stream);
+        EXPECT_EQ(decodeFault(Role::Acceptor, stream), StreamFault::BadCompress)
+            << base::toHex(stream);
     }
     EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, compressedStream(ping), {})));
-    EXPECT_EQ(faultOf(Role::Acceptor, compressedStream(compressedStream(ping))),
+    EXPECT_EQ(decodeFault(Role::Acceptor, compressedStream(compressedStream(ping))),
               StreamFault::UnknownType);
 }
 
-TEST(StreamCodec, SnappyIsInflatedToo) {
+TEST(StreamCodec, DecompressesSnappy) {
     const base::Bytes ping = encoded(Ping{});
     base::Bytes block{static_cast<std::uint8_t>(ping.size()),
                       static_cast<std::uint8_t>((ping.size() - 1) << 2)};
@@ -290,12 +292,12 @@ TEST(StreamCodec, SnappyIsInflatedToo) {
     EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, encoded(Compress{1, block}), {})));
 }
 
-TEST(StreamCodec, ABombStopsAtTheCap) {
+TEST(StreamCodec, DecompressionBombStopsAtLimit) {
     const base::Bytes bomb = compressedStream(base::Bytes(kMaxInflated + 1));
-    EXPECT_EQ(faultOf(Role::Acceptor, bomb), StreamFault::BadCompress);
+    EXPECT_EQ(decodeFault(Role::Acceptor, bomb), StreamFault::BadCompress);
 }
 
-TEST(StreamCodec, DamagedBodiesAreUndecodable) {
+TEST(StreamCodec, RejectsCorruptBodies) {
     for (const char* stream : {"0005", "00c1", "0081a55365714e6fff", "0681a54e6f646573a161", "0883",
                                "0683a54e6f64657301c105", "0681a54e6f6465730105"}) {
         const base::Bytes bytes = hexBytes(stream);
@@ -309,21 +311,21 @@ TEST(StreamCodec, DamagedBodiesAreUndecodable) {
     }
 }
 
-TEST(StreamCodec, AnEmptyUserMessageIsWhole) {
+TEST(StreamCodec, AcceptsEmptyUserMessage) {
     const auto decoder = decodedAs(Role::Acceptor, encodeUserStream({}), {});
     ASSERT_TRUE(isDone(*decoder));
     EXPECT_TRUE(std::get<UserMessage>(decoder->message()).bytes.empty());
 }
 
-TEST(StreamCodec, ManyNodesComeBackUnderEveryLayer) {
-    const base::Bytes message = somePushPull(5000, base::Bytes(3000, 7));
+TEST(StreamCodec, RoundTripsLargePushPullWithAllLayers) {
+    const base::Bytes message = makePushPull(5000, base::Bytes(3000, 7));
     const Security none;
     const Security key = test::securityWith({testKey('A')});
     for (const Security* security : {&none, &key}) {
         for (const bool compress : {false, true}) {
             const base::Bytes stream = encodeStream(message, *security, compress, Nonce{});
             const auto decoder = decodedAs(Role::Acceptor, stream, *security, 1000);
-            ASSERT_TRUE(isDone(*decoder)) << decoder->why();
+            ASSERT_TRUE(isDone(*decoder)) << decoder->reason();
             const auto& pushPull = std::get<PushPull>(decoder->message());
             EXPECT_EQ(pushPull.nodes.size(), 5000u);
             EXPECT_EQ(pushPull.nodes[4999].name, "some-node");
@@ -332,11 +334,11 @@ TEST(StreamCodec, ManyNodesComeBackUnderEveryLayer) {
     }
 }
 
-TEST(StreamCodec, MutatedStreamsNeverDoHarm) {
+TEST(StreamCodec, SurvivesMutatedStreams) {
     constexpr std::uint64_t kSeed = 99;
     base::Random random(kSeed);
     std::vector<base::Bytes> streams;
-    for (const Json& vector : test::vectorsIn("head/streams.json")) {
+    for (const Json& vector : test::loadCases("head/streams.json")) {
         streams.push_back(hexBytes(vector.at("stream_hex")));
     }
     const Security none;
@@ -346,7 +348,7 @@ TEST(StreamCodec, MutatedStreamsNeverDoHarm) {
         for (std::uint64_t flips = random.below(4) + 1; flips > 0; --flips) {
             stream[random.below(stream.size())] = static_cast<std::uint8_t>(random.next());
         }
-        const Role role = random.below(2) == 0 ? Role::Acceptor : Role::Dialler;
+        const Role role = random.below(2) == 0 ? Role::Acceptor : Role::Dialer;
         const std::size_t piece = 1 + random.below(stream.size());
         const auto cut = decodedAs(role, stream, none, piece);
         const auto whole = decodedAs(role, stream, none);

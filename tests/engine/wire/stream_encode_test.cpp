@@ -15,7 +15,7 @@ using test::Json;
 
 class StreamEncodeVectors : public testing::TestWithParam<std::string> {
 protected:
-    Json vectors() { return test::vectorsIn(GetParam() + "/streams.json"); }
+    Json vectors() { return test::loadCases(GetParam() + "/streams.json"); }
 };
 
 bool isBare(const Json& vector) {
@@ -35,7 +35,7 @@ base::Bytes bareFormOf(const Json& vector, const Json& vectors) {
     return {};
 }
 
-TEST_P(StreamEncodeVectors, TheLayersAreWrittenByteForByte) {
+TEST_P(StreamEncodeVectors, LayersMatchVectors) {
     const Json all = vectors();
     for (const Json& vector : all) {
         SCOPED_TRACE(vector.dump());
@@ -43,19 +43,19 @@ TEST_P(StreamEncodeVectors, TheLayersAreWrittenByteForByte) {
         const Security security = test::securityWith(
             key.empty() ? test::BytesList{} : test::BytesList{hexBytes(key)}, vector.at("label"),
             vector.at("protocol_version").get<std::uint8_t>());
-        const base::Bytes wanted = hexBytes(vector.at("stream_hex"));
+        const base::Bytes expected = hexBytes(vector.at("stream_hex"));
         const bool answer = vector.at("kind") == "err-response";
         base::Bytes stream = answer ? base::Bytes{} : encodeLabelHeader(security);
         Nonce nonce{};
         if (security.encryptionEnabled()) {
             constexpr long kBlockHeader = 6;
-            std::copy_n(wanted.begin() + std::ssize(stream) + kBlockHeader, nonce.size(),
+            std::copy_n(expected.begin() + std::ssize(stream) + kBlockHeader, nonce.size(),
                         nonce.begin());
         }
         const base::Bytes body =
             encodeStream(bareFormOf(vector, all), security, vector.at("compression"), nonce);
         stream.insert(stream.end(), body.begin(), body.end());
-        EXPECT_EQ(stream, wanted);
+        EXPECT_EQ(stream, expected);
     }
 }
 
@@ -71,14 +71,14 @@ base::Bytes streamWithNilMeta(const base::Bytes& bytes) {
     return out;
 }
 
-TEST_P(StreamEncodeVectors, TheBareFormsAreWrittenByteForByte) {
+TEST_P(StreamEncodeVectors, PlainMessagesMatchVectors) {
     std::size_t compared = 0;
     for (const Json& vector : vectors()) {
         if (!isBare(vector)) {
             continue;
         }
         SCOPED_TRACE(vector.dump());
-        const base::Bytes wanted = hexBytes(vector.at("stream_hex"));
+        const base::Bytes expected = hexBytes(vector.at("stream_hex"));
         const std::string kind = vector.at("kind");
         if (kind == "push-pull") {
             std::deque<test::MessageFields> fields;
@@ -88,14 +88,14 @@ TEST_P(StreamEncodeVectors, TheBareFormsAreWrittenByteForByte) {
             }
             EXPECT_EQ(encodePushPull(vector.at("join"), nodes,
                                      hexBytes(vector.value("user_state_hex", ""))),
-                      streamWithNilMeta(wanted));
+                      streamWithNilMeta(expected));
         } else if (kind == "user-msg") {
-            EXPECT_EQ(encodeUserStream(hexBytes(vector.at("payload_hex"))), wanted);
+            EXPECT_EQ(encodeUserStream(hexBytes(vector.at("payload_hex"))), expected);
         } else if (kind == "tcp-ping") {
             const base::Bytes addr = {10, 0, 0, 1};
-            EXPECT_EQ(encoded(Ping{42, "dst", addr, 7946, "self"}), wanted);
+            EXPECT_EQ(encoded(Ping{42, "dst", addr, 7946, "self"}), expected);
         } else {
-            EXPECT_EQ(encoded(Err{"boom"}), wanted);
+            EXPECT_EQ(encoded(Err{"boom"}), expected);
         }
         ++compared;
     }
@@ -103,16 +103,16 @@ TEST_P(StreamEncodeVectors, TheBareFormsAreWrittenByteForByte) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Generations, StreamEncodeVectors,
-                         testing::ValuesIn(test::vectorGenerations()), test::GenerationName());
+                         testing::ValuesIn(test::vectorVersions()), test::VectorVersionName());
 
-TEST(StreamEncode, WithoutOutgoingVerificationNothingIsEncrypted) {
+TEST(StreamEncode, SendsPlaintextWithoutVerifyOutgoing) {
     Security security = test::securityWith({test::testKey('A')});
     security.verifyOutgoing = false;
     const base::Bytes message = encodeUserStream(base::asBytes("x"));
     EXPECT_EQ(encodeStream(message, security, /*compress=*/false, {}), message);
 }
 
-TEST(StreamEncode, WithoutALabelThereIsNoHeader) {
+TEST(StreamEncode, OmitsHeaderWithoutLabel) {
     EXPECT_TRUE(encodeLabelHeader(Security{}).empty());
 }
 

@@ -18,22 +18,22 @@ using namespace swimscope::gui::test;
 class ClusterMenusTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<WindowFixture> m_it;
+    std::unique_ptr<WindowFixture> m_fixture;
 
-    void save(const QString& name, ContactLevel contact, bool production = false) {
+    void save(const QString& name, AccessMode mode, bool production = false) {
         ClusterProfile profile;
         profile.name = name;
         profile.production = production;
-        profile.settings.contact = contact;
+        profile.settings.mode = mode;
         profile.settings.timing = "local";
         profile.settings.bind = anyPort(41);
         profile.settings.seeds = QStringList{closedAddress(42)};
-        QCOMPARE(m_it->profiles->save(profile), QString());
+        QCOMPARE(m_fixture->profiles->save(profile), QString());
     }
 
     /// The entries of a menu as it is when it opens.
-    QStringList offered(const char* name) {
-        auto& menu = m_it->find<QMenu>(name);
+    QStringList menuEntries(const char* name) {
+        auto& menu = m_fixture->find<QMenu>(name);
         Q_EMIT menu.aboutToShow();
         QStringList texts;
         for (const QAction* action : menu.actions()) {
@@ -42,83 +42,83 @@ class ClusterMenusTest : public QObject {
         return texts;
     }
     void choose(const char* menu, int entry) {
-        offered(menu);
-        m_it->find<QMenu>(menu).actions()[entry]->trigger();
+        menuEntries(menu);
+        m_fixture->find<QMenu>(menu).actions()[entry]->trigger();
     }
 
     /// Presses a button of the question that `ask` brings up.
-    void answering(const char* button, const std::function<void()>& ask) {
-        bool asked = false;
-        QTimer::singleShot(0, this, [&asked, button] {
+    void answerDialog(const char* button, const std::function<void()>& trigger) {
+        bool dialogOpened = false;
+        QTimer::singleShot(0, this, [&dialogOpened, button] {
             if (QWidget* question = QApplication::activeModalWidget()) {
-                asked = true;
+                dialogOpened = true;
                 question->findChild<QAbstractButton*>(QLatin1String(button))->click();
             }
         });
-        ask();
-        QVERIFY(asked);
+        trigger();
+        QVERIFY(dialogOpened);
     }
-    bool onStartPage() const { return m_it->find<WelcomeView>("welcomeView").isVisible(); }
+    bool onStartPage() const { return m_fixture->find<WelcomePage>("welcomeView").isVisible(); }
 
 private Q_SLOTS:
-    void init() { m_it = std::make_unique<WindowFixture>(); }
-    void cleanup() { m_it.reset(); }
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
+    void cleanup() { m_fixture.reset(); }
 
-    void offerWhereOneCanGoAndHow() {
-        QVERIFY(!m_it->find<QMenu>("recentMenu").menuAction()->isEnabled());
-        QCOMPARE(offered("savedMenu").size(), 3);
-        save("blue", ContactLevel::Peek);
-        save("prod-eu", ContactLevel::Join, true);
+    void listsClustersWithAccessMode() {
+        QVERIFY(!m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());
+        QCOMPARE(menuEntries("savedMenu").size(), 3);
+        save("blue", AccessMode::ObserveTcp);
+        save("prod-eu", AccessMode::Join, true);
         const QStringList both{"blue: Peek", "prod-eu (production): Join"};
-        QCOMPARE(offered("savedMenu").mid(0, 2), both);
+        QCOMPARE(menuEntries("savedMenu").mid(0, 2), both);
         // Nobody has been there yet.
-        QVERIFY(!m_it->find<QMenu>("recentMenu").menuAction()->isEnabled());
+        QVERIFY(!m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());
         choose("savedMenu", 0);
-        QTRY_VERIFY_WITH_TIMEOUT(m_it->bridge->isRunning(), kCeiling);
-        QVERIFY(m_it->find<QMenu>("recentMenu").menuAction()->isEnabled());
-        QCOMPARE(offered("recentMenu"), both.mid(0, 1));
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning(), kTimeoutMs);
+        QVERIFY(m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());
+        QCOMPARE(menuEntries("recentMenu"), both.mid(0, 1));
     }
 
-    void oneClickReadsButNeverJoins() {
-        save("blue", ContactLevel::Peek);
-        save("prod-eu", ContactLevel::Join, true);
-        answering("confirmCancel", [this] { choose("savedMenu", 1); });
-        QVERIFY(!m_it->bridge->isRunning());
+    void singleClickObservesButNeverJoins() {
+        save("blue", AccessMode::ObserveTcp);
+        save("prod-eu", AccessMode::Join, true);
+        answerDialog("confirmCancel", [this] { choose("savedMenu", 1); });
+        QVERIFY(!m_fixture->bridge->isRunning());
         choose("savedMenu", 0);
-        QTRY_VERIFY_WITH_TIMEOUT(m_it->bridge->isRunning(), kCeiling);
-        QCOMPARE(m_it->bridge->status().contactState().level, ContactLevel::Peek);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning(), kTimeoutMs);
+        QCOMPARE(m_fixture->bridge->status().connectionState().mode, AccessMode::ObserveTcp);
     }
 
-    void manageOpensASavedOneAndNewNone() {
-        save("blue", ContactLevel::Peek);
+    void manageOpensSavedProfileAndNewOpensBlank() {
+        save("blue", AccessMode::ObserveTcp);
         QString name;
-        const auto look = [&name] {
+        const auto readDialog = [&name] {
             auto* dialog = qobject_cast<ConnectionDialog*>(QApplication::activeModalWidget());
             name = dialog->profile().name;
             dialog->reject();
         };
-        QTimer::singleShot(0, this, look);
+        QTimer::singleShot(0, this, readDialog);
         choose("savedMenu", 3);
         QCOMPARE(name, QStringLiteral("blue"));
-        QTimer::singleShot(0, this, look);
+        QTimer::singleShot(0, this, readDialog);
         choose("savedMenu", 2);
         QCOMPARE(name, QString());
     }
 
-    void theStartPageIsReachedByLeavingProperly() {
+    void startPageLeavesGracefully() {
         QVERIFY(onStartPage());
-        QCOMPARE(m_it->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 2, kCeiling);
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
         QVERIFY(!onStartPage());
-        auto& start = m_it->action("actionStartPage");
-        answering("confirmCancel", [&start] { start.trigger(); });
-        QVERIFY(m_it->bridge->isRunning());
+        auto& start = m_fixture->action("actionStartPage");
+        answerDialog("confirmCancel", [&start] { start.trigger(); });
+        QVERIFY(m_fixture->bridge->isRunning());
         QVERIFY(!onStartPage());
-        answering("confirmDo", [&start] { start.trigger(); });
+        answerDialog("confirmDo", [&start] { start.trigger(); });
         QVERIFY(onStartPage());
-        QCOMPARE(m_it->bridge->status().phase(), SessionStatus::Phase::Leaving);
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->bridge->status().phase(), SessionStatus::Phase::Ended,
-                                  kCeiling);
+        QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Leaving);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
+                                  kTimeoutMs);
         QVERIFY(onStartPage());
         QVERIFY(!start.isEnabled());
     }

@@ -22,10 +22,10 @@ private Q_SLOTS:
         const StartOptions start = parse({});
         QVERIFY(!start.connection);
         QCOMPARE(start.error, QString());
-        QCOMPARE(start.shootAfterSeconds, 20);
+        QCOMPARE(start.screenshotDelaySeconds, 20);
     }
 
-    void opensADemoOfFiveUnlessTold() {
+    void demoDefaultsToFiveNodes() {
         QCOMPARE(parse({"--demo"}).connection->demoNodes, 5);
         QCOMPARE(parse({"--demo", "--theme", "dark"}).connection->demoNodes, 5);
         QCOMPARE(parse({"--demo", "12"}).connection->demoNodes, 12);
@@ -40,7 +40,7 @@ private Q_SLOTS:
         QCOMPARE(live.error, QString());
         QVERIFY(live.connection->lab->live);
         QCOMPARE(live.connection->lab->nodes, 10);
-        QCOMPARE(live.connection->lab->dialect, QStringLiteral("serf"));
+        QCOMPARE(live.connection->lab->app, QStringLiteral("serf"));
         QCOMPARE(parse({"--live", "--simulate", "3"}).connection->lab->nodes, 3);
         const StartOptions open = parse({"--live", "--bind", "10.0.0.5", "--label", "class"});
         QCOMPARE(open.connection->lab->bind, QStringLiteral("10.0.0.5"));
@@ -52,7 +52,7 @@ private Q_SLOTS:
         QVERIFY(parse({"--simulate", "absent.demo"}).error.contains("absent.demo"));
     }
 
-    void joinsWithEverythingSaid() {
+    void parsesAllJoinOptions() {
         const StartOptions start = parse(
             {"--join",     "a:1",     "--join", "b:2",       "--name", "scope",    "--bind",
              "10.0.0.7:0", "--label", "blue",   "--dialect", "serf",   "--timing", "wan",
@@ -60,11 +60,11 @@ private Q_SLOTS:
         QCOMPARE(start.error, QString());
         const ConnectionSettings& settings = *start.connection;
         QCOMPARE(settings.seeds, (QStringList{"a:1", "b:2"}));
-        QVERIFY(settings.merges);
+        QVERIFY(settings.allowMerge);
         QCOMPARE(settings.name, QStringLiteral("scope"));
         QCOMPARE(settings.bind, QStringLiteral("10.0.0.7:0"));
         QCOMPARE(settings.label, QStringLiteral("blue"));
-        QCOMPARE(settings.dialect, QStringLiteral("serf"));
+        QCOMPARE(settings.app, QStringLiteral("serf"));
         QCOMPARE(settings.timing, QStringLiteral("wan"));
         QCOMPARE(settings.tags.size(), 2);
         QCOMPARE(settings.keys.size(), 1);
@@ -85,7 +85,7 @@ private Q_SLOTS:
             (QVector<QByteArray>{QByteArray(16, 'o'), QByteArray(24, 'f'), QByteArray(32, 'e')}));
     }
 
-    void takesAProfileByNameAndKeysFromOutside() {
+    void acceptsProfileWithExplicitKeys() {
         const StartOptions start = parse({"--profile", " prod-eu ", "--key", key(16, 'o')});
         QCOMPARE(start.error, QString());
         QCOMPARE(start.profile, QStringLiteral("prod-eu"));
@@ -93,17 +93,17 @@ private Q_SLOTS:
         QVERIFY(!start.connection);
     }
 
-    void readsEveryDialectWithoutJoining() {
+    void observeModeAcceptsEveryApp() {
         const StartOptions start = parse({"--peek", "a:1", "--dialect", "alertmanager"});
         QCOMPARE(start.error, QString());
-        QCOMPARE(start.connection->dialect, QStringLiteral("alertmanager"));
-        QCOMPARE(parse({"--peek", "a:1"}).connection->dialect, QStringLiteral("auto"));
+        QCOMPARE(start.connection->app, QStringLiteral("alertmanager"));
+        QCOMPARE(parse({"--peek", "a:1"}).connection->app, QStringLiteral("auto"));
         const StartOptions member = parse({"--join", "a:1", "--dialect", "auto"});
         QCOMPARE(member.error, QString());
-        QCOMPARE(member.connection->dialect, parse({"--join", "a:1"}).connection->dialect);
+        QCOMPARE(member.connection->app, parse({"--join", "a:1"}).connection->app);
     }
 
-    void neverJoinsInTheClearForWantOfAKey() {
+    void rejectsEmptyKeySources() {
         QTemporaryDir directory;
         const auto fileWith = [&](const QByteArray& text) {
             QFile file(directory.filePath("keys"));
@@ -165,13 +165,13 @@ private Q_SLOTS:
         QVERIFY(parse({"--version"}).printAndExit.startsWith("swimscope "));
     }
 
-    void keepsLookAndScreenshots() {
+    void parsesAppearanceAndScreenshotOptions() {
         const StartOptions start = parse(
             {"--theme", "dark", "--lang", "zh_CN", "--shoot", "pictures", "--shoot-after", "3"});
         QCOMPARE(start.theme, QStringLiteral("dark"));
         QCOMPARE(start.language, QStringLiteral("zh_CN"));
-        QCOMPARE(start.shootDirectory, QStringLiteral("pictures"));
-        QCOMPARE(start.shootAfterSeconds, 3);
+        QCOMPARE(start.screenshotDirectory, QStringLiteral("pictures"));
+        QCOMPARE(start.screenshotDelaySeconds, 3);
     }
 };
 

@@ -21,29 +21,29 @@ using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 namespace swim = swimscope::swim;
 
-class ConnectionFlowTest : public QObject {
+class ConnectionControllerTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<WindowFixture> m_it;
-    std::unique_ptr<SessionBridge> m_somebody;
+    std::unique_ptr<WindowFixture> m_fixture;
+    std::unique_ptr<SessionBridge> m_peer;
 
     static QString key() { return QString::fromLatin1(QByteArray(32, 'k').toBase64()); }
 
     /// A member of the kind that anybody runs, at `address`.
-    void listen(const QString& address, const QVector<QByteArray>& keys = {}) {
-        m_somebody = std::make_unique<SessionBridge>();
-        ConnectionSettings theirs;
-        theirs.name = "somebody";
-        theirs.bind = address;
-        theirs.timing = "local";
-        theirs.keys = keys;
-        QCOMPARE(m_somebody->start(theirs), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!m_somebody->status().address().isEmpty(), kCeiling);
+    void startPeer(const QString& address, const QVector<QByteArray>& keys = {}) {
+        m_peer = std::make_unique<SessionBridge>();
+        ConnectionSettings peerSettings;
+        peerSettings.name = "somebody";
+        peerSettings.bind = address;
+        peerSettings.timing = "local";
+        peerSettings.keys = keys;
+        QCOMPARE(m_peer->start(peerSettings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(!m_peer->status().address().isEmpty(), kTimeoutMs);
     }
 
     /// Opens the dialog by `open` and acts in it; it has to be gone afterwards.
-    void inTheDialog(std::function<void(ConnectionDialog&)> act,
-                     const char* open = "actionConnect") {
+    void withConnectionDialog(std::function<void(ConnectionDialog&)> act,
+                              const char* open = "actionConnect") {
         bool acted = false;
         QTimer::singleShot(0, this, [&acted, act = std::move(act)] {
             auto* dialog = qobject_cast<ConnectionDialog*>(QApplication::activeModalWidget());
@@ -55,8 +55,8 @@ class ConnectionFlowTest : public QObject {
                 }
             }
         });
-        auto* button = m_it->window->findChild<QAbstractButton*>(QLatin1String(open));
-        button != nullptr ? button->click() : m_it->action(open).trigger();
+        auto* button = m_fixture->window->findChild<QAbstractButton*>(QLatin1String(open));
+        button != nullptr ? button->click() : m_fixture->action(open).trigger();
         QVERIFY(acted);
     }
 
@@ -69,140 +69,141 @@ class ConnectionFlowTest : public QObject {
         parent.findChild<QAbstractButton*>(QLatin1String(button))->click();
     }
     /// Acts in the next window of this name that waits for an answer, whenever it comes.
-    void whenAsked(const char* name, std::function<void(QWidget&)> act) {
-        auto* looking = new QTimer(this);
-        connect(looking, &QTimer::timeout, this, [looking, name, act = std::move(act)] {
-            QWidget* asking = QApplication::activeModalWidget();
-            if (asking != nullptr && asking->objectName() == QLatin1String(name)) {
-                looking->stop();
-                looking->deleteLater();
-                act(*asking);
+    void onNextDialog(const char* name, std::function<void(QWidget&)> act) {
+        auto* timer = new QTimer(this);
+        connect(timer, &QTimer::timeout, this, [timer, name, act = std::move(act)] {
+            QWidget* modal = QApplication::activeModalWidget();
+            if (modal != nullptr && modal->objectName() == QLatin1String(name)) {
+                timer->stop();
+                timer->deleteLater();
+                act(*modal);
             }
         });
-        looking->start(0);
+        timer->start(0);
     }
-    QString shown(const char* label) { return m_it->find<QLabel>(label).text(); }
-    FailureStrip& strip() { return m_it->find<FailureStrip>("failureStrip"); }
-    QString stripSentence() { return strip().findChild<QLabel*>("verdictSentence")->text(); }
+    QString labelText(const char* label) { return m_fixture->find<QLabel>(label).text(); }
+    FailureBanner& strip() { return m_fixture->find<FailureBanner>("failureStrip"); }
+    QString failureText() { return strip().findChild<QLabel*>("verdictSentence")->text(); }
 
 private Q_SLOTS:
-    void init() { m_it = std::make_unique<WindowFixture>(); }
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
     void cleanup() {
-        m_it.reset();
-        m_somebody.reset();
+        m_fixture.reset();
+        m_peer.reset();
     }
 
     void asksBeforeJoiningWithTheConsulClientRole() {
         QString detail;
-        whenAsked("connectionDialog", [&](QWidget& widget) {
+        onNextDialog("connectionDialog", [&](QWidget& widget) {
             auto& dialog = static_cast<ConnectionDialog&>(widget);
             ClusterProfile cluster;
-            cluster.settings.contact = ContactLevel::Join;
+            cluster.settings.mode = AccessMode::Join;
             cluster.settings.seeds = {closedAddress(11)};
             cluster.settings.tags = {{"role", "node"}};
-            dialog.edit(cluster);
-            whenAsked("confirmDialog", [&](QWidget& question) {
+            dialog.editProfile(cluster);
+            onNextDialog("confirmDialog", [&](QWidget& question) {
                 detail = question.findChild<QLabel*>("confirmDetail")->text();
-                whenAsked("connectionDialog", [](QWidget& again) { again.close(); });
+                onNextDialog("connectionDialog", [](QWidget& again) { again.close(); });
                 press(question, "confirmCancel");
             });
             press(dialog, "connectButton");
         });
-        m_it->action("actionConnect").trigger();
+        m_fixture->action("actionConnect").trigger();
         QVERIFY2(detail.contains("serfHealth"), qPrintable(detail));
-        QVERIFY(!m_it->bridge->isRunning());
+        QVERIFY(!m_fixture->bridge->isRunning());
     }
 
-    void fromANewProfileToAClusterThatAnswers() {
+    void createsProfileDiagnosesAndConnects() {
         const QString address = closedAddress(11);
-        inTheDialog([&](ConnectionDialog& dialog) {
+        withConnectionDialog([&](ConnectionDialog& dialog) {
             type(dialog, "titleEdit", "prod-eu");
             type(dialog, "seedsEdit", address);
             type(dialog, "keysEdit", key());
             dialog.findChild<QAbstractButton*>("productionBox")->click();
             press(dialog, "saveButton");
         });
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->keyring.entries.size(), 1, kCeiling);
-        QVERIFY(m_it->window->close());
-        m_it->close();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->keyring.entries.size(), 1, kTimeoutMs);
+        QVERIFY(m_fixture->window->close());
+        m_fixture->close();
 
-        m_it->open();
-        auto& recent = m_it->find<QListWidget>("recentList");
+        m_fixture->open();
+        auto& recent = m_fixture->find<QListWidget>("recentList");
         QCOMPARE(recent.count(), 1);
-        inTheDialog([&](ConnectionDialog& dialog) {
+        withConnectionDialog([&](ConnectionDialog& dialog) {
             dialog.findChild<QListWidget*>("profileList")->setCurrentRow(1);
             auto* keys = dialog.findChild<QLineEdit*>("keysEdit");
-            QTRY_COMPARE_WITH_TIMEOUT(keys->text(), key(), kCeiling);
+            QTRY_COMPARE_WITH_TIMEOUT(keys->text(), key(), kTimeoutMs);
             press(dialog, "testButton");
-            auto* sentence = dialog.findChild<QLabel*>("verdictSentence");
+            auto* label = dialog.findChild<QLabel*>("verdictSentence");
             QTRY_COMPARE_WITH_TIMEOUT(
-                sentence->text(), QStringLiteral("Nothing listens at %1.").arg(address), kCeiling);
+                label->text(), QStringLiteral("Nothing listens at %1.").arg(address), kTimeoutMs);
             QVERIFY(!dialog.findChild<QLabel*>("verdictEvidence")->text().isEmpty());
-            QVERIFY(dialog.findChild<VerdictPanel*>()->isVisible());
+            QVERIFY(dialog.findChild<DiagnosisPanel*>()->isVisible());
         });
 
         QTest::mouseClick(recent.viewport(), Qt::LeftButton, {},
                           recent.visualItemRect(recent.item(0)).center());
-        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kCeiling);
-        QVERIFY2(stripSentence().contains(address), qPrintable(stripSentence()));
-        QCOMPARE(m_it->window->windowTitle(), QStringLiteral("prod-eu (production) - Swimscope"));
-        QVERIFY(m_it->find<QLabel>("stripProduction").isVisible());
-        QCOMPARE(nameless(*m_it->window).join('\n'), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kTimeoutMs);
+        QVERIFY2(failureText().contains(address), qPrintable(failureText()));
+        QCOMPARE(m_fixture->window->windowTitle(),
+                 QStringLiteral("prod-eu (production) - Swimscope"));
+        QVERIFY(m_fixture->find<QLabel>("stripProduction").isVisible());
+        QCOMPARE(findUnnamedWidgets(*m_fixture->window).join('\n'), QString());
 
-        listen(address, {QByteArray(32, 'k')});
+        startPeer(address, {QByteArray(32, 'k')});
         press(strip(), "retryButton");
-        QTRY_VERIFY_WITH_TIMEOUT(m_it->bridge->status().observers() > 0, kCeiling);
-        QTRY_VERIFY_WITH_TIMEOUT(!strip().isVisible(), kCeiling);
-        QCOMPARE(m_it->alive(), 1);
-        QTRY_COMPARE_WITH_TIMEOUT(m_somebody->nodes().nodeNames().size(), 1, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().observerCount() > 0, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!strip().isVisible(), kTimeoutMs);
+        QCOMPARE(m_fixture->aliveCount(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(m_peer->nodes().nodeNames().size(), 1, kTimeoutMs);
     }
 
-    void aMemberThatIsNotLetInIsExaminedToo() {
+    void diagnosesFailedJoin() {
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Join;
+        settings.mode = AccessMode::Join;
         settings.name = "scope";
         settings.bind = anyPort(12);
         settings.timing = "local";
         settings.seeds = QStringList{closedAddress(13)};
-        QCOMPARE(m_it->window->startSession(settings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kCeiling);
-        QVERIFY2(stripSentence().contains("Nothing listens"), qPrintable(stripSentence()));
-        listen(closedAddress(13));
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kTimeoutMs);
+        QVERIFY2(failureText().contains("Nothing listens"), qPrintable(failureText()));
+        startPeer(closedAddress(13));
         press(strip(), "retryButton");
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 2, kCeiling);
-        QTRY_VERIFY_WITH_TIMEOUT(!strip().isVisible(), kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!strip().isVisible(), kTimeoutMs);
     }
 
-    void diagnosesAgainOnARequest() {
+    void diagnosesAgainOnRequest() {
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Peek;
+        settings.mode = AccessMode::ObserveTcp;
         settings.seeds = QStringList{closedAddress(14)};
-        QCOMPARE(m_it->window->startSession(settings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kCeiling);
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kTimeoutMs);
         auto& button = *strip().findChild<QPushButton*>("diagnoseButton");
         button.click();
         QVERIFY(!button.isEnabled());
-        QTRY_VERIFY_WITH_TIMEOUT(button.isEnabled(), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(button.isEnabled(), kTimeoutMs);
         QVERIFY(strip().isVisible());
     }
 
-    void connectingAgainBeginsWithANewConnection() {
-        inTheDialog([](ConnectionDialog& dialog) {
+    void connectActionOpensBlankConnection() {
+        withConnectionDialog([](ConnectionDialog& dialog) {
             type(dialog, "titleEdit", "lab");
             type(dialog, "seedsEdit", closedAddress(15));
             type(dialog, "keysEdit", key());
             press(dialog, "saveButton");
             dialog.accept();
         });
-        QVERIFY(m_it->bridge->isRunning());
-        QCOMPARE(m_it->window->windowTitle(), QStringLiteral("lab - Swimscope"));
-        inTheDialog([](ConnectionDialog& dialog) {
+        QVERIFY(m_fixture->bridge->isRunning());
+        QCOMPARE(m_fixture->window->windowTitle(), QStringLiteral("lab - Swimscope"));
+        withConnectionDialog([](ConnectionDialog& dialog) {
             const ClusterProfile fresh = dialog.profile();
             QCOMPARE(fresh.id + fresh.name + fresh.settings.seeds.join(','), QString());
             QVERIFY(fresh.settings.keys.isEmpty());
         });
         // To change the one that runs is another button.
-        inTheDialog(
+        withConnectionDialog(
             [](ConnectionDialog& dialog) {
                 QCOMPARE(dialog.profile().name, QStringLiteral("lab"));
                 QCOMPARE(dialog.profile().settings.keys.size(), 1);
@@ -210,73 +211,73 @@ private Q_SLOTS:
             "clusterButton");
     }
 
-    void startsAProfileWithKeysFromOutside() {
-        listen(closedAddress(16), {QByteArray(32, 'k')});
+    void startsProfileWithExplicitKeys() {
+        startPeer(closedAddress(16), {QByteArray(32, 'k')});
         ClusterProfile profile;
         profile.name = "lab";
-        profile.settings.contact = ContactLevel::Peek;
+        profile.settings.mode = AccessMode::ObserveTcp;
         profile.settings.seeds = QStringList{closedAddress(16)};
-        QCOMPARE(m_it->profiles->save(profile), QString());
-        m_it->window->startProfile(profile.id, {QByteArray(32, 'k')});
-        QTRY_VERIFY_WITH_TIMEOUT(m_it->bridge->status().observers() > 0, kCeiling);
-        QVERIFY(m_it->keyring.entries.isEmpty());
+        QCOMPARE(m_fixture->profiles->save(profile), QString());
+        m_fixture->window->startProfile(profile.id, {QByteArray(32, 'k')});
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().observerCount() > 0, kTimeoutMs);
+        QVERIFY(m_fixture->keyring.entries.isEmpty());
     }
 
-    void aKeyThatCouldNotBeKeptIsAskedForWhereverOneComesFrom() {
+    void promptsForMissingKeyFromEveryEntryPoint() {
         const QString address = closedAddress(17);
-        listen(address, {QByteArray(32, 'k')});
-        m_it->keyring.trouble = SecretService::Fate::NoService;
-        inTheDialog([&](ConnectionDialog& dialog) {
+        startPeer(address, {QByteArray(32, 'k')});
+        m_fixture->keyring.forcedResult = SecretService::Status::NoService;
+        withConnectionDialog([&](ConnectionDialog& dialog) {
             type(dialog, "titleEdit", "lab");
             type(dialog, "seedsEdit", address);
             type(dialog, "keysEdit", key());
             press(dialog, "saveButton");
         });
         ConnectionSettings unsaved;
-        unsaved.contact = ContactLevel::Peek;
+        unsaved.mode = AccessMode::ObserveTcp;
         unsaved.seeds = QStringList{address};
         unsaved.keys = {QByteArray(32, 'k')};
-        QCOMPARE(m_it->window->startSession(unsaved), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(m_it->window->close(), kCeiling);
-        m_it->close();
-        m_it->open();
+        QCOMPARE(m_fixture->window->startSession(unsaved), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->window->close(), kTimeoutMs);
+        m_fixture->close();
+        m_fixture->open();
 
-        const QString saved = m_it->profiles->profiles().first().id;
+        const QString saved = m_fixture->profiles->profiles().first().id;
         const auto openRecent = [this](int row) {
-            auto& recent = m_it->find<QListWidget>("recentList");
+            auto& recent = m_fixture->find<QListWidget>("recentList");
             Q_EMIT recent.itemActivated(recent.item(row));
         };
         const auto fromTheMenu = [this] {
-            auto& menu = m_it->find<QMenu>("savedMenu");
+            auto& menu = m_fixture->find<QMenu>("savedMenu");
             Q_EMIT menu.aboutToShow();
             menu.actions().first()->trigger();
         };
-        QCOMPARE(m_it->find<QListWidget>("recentList").count(), 2);
-        const std::vector<std::function<void()>> ways{
+        QCOMPARE(m_fixture->find<QListWidget>("recentList").count(), 2);
+        const std::vector<std::function<void()>> entryPoints{
             [&] { openRecent(0); }, [&] { openRecent(1); }, fromTheMenu,
-            [&] { m_it->window->startProfile(saved, {}); }};
-        for (const auto& go : ways) {
+            [&] { m_fixture->window->startProfile(saved, {}); }};
+        for (const auto& open : entryPoints) {
             QString hint;
-            QString why;
+            QString failure;
             QString focused;
-            whenAsked("connectionDialog", [&](QWidget& dialog) {
+            onNextDialog("connectionDialog", [&](QWidget& dialog) {
                 hint = dialog.findChild<QLabel*>("keysHint")->text();
-                why = dialog.findChild<QLabel*>("connectionFailure")->text();
+                failure = dialog.findChild<QLabel*>("connectionFailure")->text();
                 focused = dialog.focusWidget()->objectName();
                 static_cast<ConnectionDialog&>(dialog).reject();
             });
-            go();
-            QTRY_VERIFY2_WITH_TIMEOUT(hint.contains("type it again"), qPrintable(hint), kCeiling);
+            open();
+            QTRY_VERIFY2_WITH_TIMEOUT(hint.contains("type it again"), qPrintable(hint), kTimeoutMs);
             QCOMPARE(focused, QStringLiteral("keysEdit"));
             // The name can be changed while that stands there.
-            QCOMPARE(why, QStringLiteral("The key of this connection is missing"));
-            QVERIFY(!m_it->bridge->isRunning());
+            QCOMPARE(failure, QStringLiteral("The key of this connection is missing"));
+            QVERIFY(!m_fixture->bridge->isRunning());
         }
 
         // Without it one goes on by choice only.
-        whenAsked("connectionDialog", [this](QWidget& dialog) {
-            whenAsked("confirmDialog", [this](QWidget& question) {
-                whenAsked("connectionDialog", [](QWidget& again) {
+        onNextDialog("connectionDialog", [this](QWidget& dialog) {
+            onNextDialog("confirmDialog", [this](QWidget& question) {
+                onNextDialog("connectionDialog", [](QWidget& again) {
                     type(static_cast<ConnectionDialog&>(again), "keysEdit", key());
                     press(again, "connectButton");
                 });
@@ -285,9 +286,9 @@ private Q_SLOTS:
             press(dialog, "connectButton");
         });
         fromTheMenu();
-        QTRY_VERIFY_WITH_TIMEOUT(m_it->bridge->status().observers() > 0, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().observerCount() > 0, kTimeoutMs);
     }
 };
 
-SWIMSCOPE_GUI_TEST(ConnectionFlowTest)
+SWIMSCOPE_GUI_TEST(ConnectionControllerTest)
 #include "connection_flow_test.moc"

@@ -20,7 +20,7 @@ using namespace swimscope::gui::test;
 
 namespace {
 
-constexpr int kLongEnough = 60000;
+constexpr int kNotifyTimeoutMs = 60000;
 
 /// The desktop's notification service, as far as programs see it.
 class FakeService final : public QObject {
@@ -28,18 +28,18 @@ class FakeService final : public QObject {
     Q_CLASSINFO("D-Bus Interface", "org.freedesktop.Notifications")
 
 public:
-    struct Shown {
+    struct Notification {
         quint32 replaces = 0;
         QString title;
         QString body;
         uint urgency = 0;
     };
-    QList<Shown> shown;
+    QList<Notification> notifications;
 
 public Q_SLOTS:
     quint32 Notify(const QString&, quint32 replaces, const QString&, const QString& title,
                    const QString& body, const QStringList&, const QVariantMap& hints, int) {
-        shown << Shown{replaces, title, body, hints.value("urgency").toUInt()};
+        notifications << Notification{replaces, title, body, hints.value("urgency").toUInt()};
         return 7;
     }
     void CloseNotification(quint32) {}
@@ -60,17 +60,17 @@ class DesktopAlertsTest : public QObject {
     std::unique_ptr<QWidget> m_window;
     FindingsModel m_findings;
     SessionStatus m_status;
-    QAction m_wanted;
+    QAction m_enabledAction;
     DesktopAlerts* m_alerts = nullptr;
-    Story m_story;
+    EventBuilder m_events;
 
-    void begin(bool demo, LabKind lab) {
+    void startSession(bool demo, LabKind lab) {
         m_findings.clear();
-        m_status.starting(QStringLiteral("x"), demo, ContactLevel::Peek, lab);
-        m_alerts->begin();
+        m_status.setStarting(QStringLiteral("x"), demo, AccessMode::ObserveTcp, lab);
+        m_alerts->resetForSession();
     }
-    void conclude(const StatusBuilder& status) {
-        m_findings.apply(m_story.after(1000).add(observe::Concluded{status}).take());
+    void applyStatus(const StatusBuilder& status) {
+        m_findings.apply(m_events.after(1000).add(observe::StatusUpdated{status}).take());
     }
 
 private Q_SLOTS:
@@ -79,7 +79,7 @@ private Q_SLOTS:
                     {QStringLiteral("--session"), QStringLiteral("--nofork"),
                      QStringLiteral("--print-address")});
         QVERIFY2(m_bus.waitForStarted(), "the package dbus-daemon is not installed");
-        QVERIFY(m_bus.waitForReadyRead(kLongEnough));
+        QVERIFY(m_bus.waitForReadyRead(kNotifyTimeoutMs));
         const QByteArray address = m_bus.readLine().trimmed();
         qputenv("DBUS_SESSION_BUS_ADDRESS", address);
         QDBusConnection desktop =
@@ -92,12 +92,12 @@ private Q_SLOTS:
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_settings.path());
     }
     void init() {
-        m_service.shown.clear();
-        m_wanted.setCheckable(true);
+        m_service.notifications.clear();
+        m_enabledAction.setCheckable(true);
         m_window = std::make_unique<QWidget>();
         m_alerts = new DesktopAlerts(
-            m_findings, m_status, m_wanted, [] { return QStringLiteral("prod"); },
-            /*remember=*/true, *m_window);
+            m_findings, m_status, m_enabledAction, [] { return QStringLiteral("prod"); },
+            /*persistent=*/true, *m_window);
     }
     void cleanupTestCase() {
         m_window.reset();
@@ -105,40 +105,40 @@ private Q_SLOTS:
         m_bus.waitForFinished();
     }
 
-    void tellsADeathInAClusterOnceAndNothingOfLabs() {
-        const StatusBuilder sick =
+    void notifiesOnceForRealClustersOnly() {
+        const StatusBuilder unhealthy =
             StatusBuilder()
-                .headline(diagnosis::Severity::Critical, base::sentence("something is wrong"))
+                .headline(diagnosis::Severity::Critical, base::phrase("something is wrong"))
                 .dead("<b>in-a-lab</b>");
         for (const auto& [demo, lab] :
              {std::pair(true, LabKind::None), std::pair(false, LabKind::Simulation),
               std::pair(false, LabKind::Live)}) {
-            begin(demo, lab);
-            conclude(sick);
+            startSession(demo, lab);
+            applyStatus(unhealthy);
         }
-        begin(/*demo=*/false, LabKind::None);
-        conclude(StatusBuilder()
-                     .headline(diagnosis::Severity::Critical, base::sentence("something is wrong"))
-                     .dead("<b>db-3</b>"));
-        QTRY_COMPARE_WITH_TIMEOUT(m_service.shown.size(), 1, kLongEnough);
-        const FakeService::Shown shown = m_service.shown.first();
-        QCOMPARE(shown.title, QStringLiteral("1 dead, prod"));
-        QCOMPARE(shown.body, QStringLiteral("The member &lt;b&gt;db-3&lt;/b&gt; is gone"));
+        startSession(/*demo=*/false, LabKind::None);
+        applyStatus(StatusBuilder()
+                        .headline(diagnosis::Severity::Critical, base::phrase("something is wrong"))
+                        .dead("<b>db-3</b>"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_service.notifications.size(), 1, kNotifyTimeoutMs);
+        const FakeService::Notification notification = m_service.notifications.first();
+        QCOMPARE(notification.title, QStringLiteral("1 dead, prod"));
+        QCOMPARE(notification.body, QStringLiteral("The member &lt;b&gt;db-3&lt;/b&gt; is gone"));
 
-        QSignalSpy summoned(m_alerts, &DesktopAlerts::summoned);
+        QSignalSpy requested(m_alerts, &DesktopAlerts::windowRequested);
         QTRY_VERIFY_WITH_TIMEOUT((Q_EMIT m_service.ActionInvoked(7, "default"),
-                                  QCoreApplication::processEvents(), !summoned.isEmpty()),
-                                 kLongEnough);
-        QCOMPARE(summoned.first().value(0).toString(), QStringLiteral("dead <b>db-3</b>"));
-        QCOMPARE(m_service.shown.size(), 1);
+                                  QCoreApplication::processEvents(), !requested.isEmpty()),
+                                 kNotifyTimeoutMs);
+        QCOMPARE(requested.first().value(0).toString(), QStringLiteral("dead <b>db-3</b>"));
+        QCOMPARE(m_service.notifications.size(), 1);
     }
 
-    void keepsMutesOfACluster() {
-        begin(/*demo=*/false, LabKind::None);
+    void persistsMutesPerCluster() {
+        startSession(/*demo=*/false, LabKind::None);
         m_alerts->mute(QStringLiteral("dead db-3"), /*muted=*/true);
-        begin(/*demo=*/true, LabKind::None);
+        startSession(/*demo=*/true, LabKind::None);
         QVERIFY(!m_alerts->isMuted(QStringLiteral("dead db-3")));
-        begin(/*demo=*/false, LabKind::None);
+        startSession(/*demo=*/false, LabKind::None);
         QVERIFY(m_alerts->isMuted(QStringLiteral("dead db-3")));
     }
 };

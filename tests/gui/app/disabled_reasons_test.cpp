@@ -18,32 +18,32 @@ using namespace swimscope::gui::test;
 class DisabledReasonsTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<WindowFixture> m_it;
+    std::unique_ptr<WindowFixture> m_fixture;
 
     /// A menu as it is when it opens, and whatever opens from it.
-    static void look(QMenu& menu, QStringList& found) {
+    static void checkMenu(QMenu& menu, QStringList& found) {
         Q_EMIT menu.aboutToShow();
         for (const QAction* action : menu.actions()) {
             // Without a tooltip of its own an action gives its text; a title is no action.
-            const bool silent = action->toolTip() == QAction(action->text()).toolTip();
+            const bool lacksToolTip = action->toolTip() == QAction(action->text()).toolTip();
             if (!action->isEnabled() && action->isVisible() && !action->isSeparator() &&
-                action->objectName() != "faultTitle" && (silent || !menu.toolTipsVisible())) {
+                action->objectName() != "faultTitle" && (lacksToolTip || !menu.toolTipsVisible())) {
                 found << menu.objectName() + ": " + action->text();
             }
             if (action->menu() != nullptr) {
-                look(*action->menu(), found);
+                checkMenu(*action->menu(), found);
             }
         }
     }
-    static QString silentActions(const QMainWindow& window) {
+    static QString actionsWithoutReason(const QMainWindow& window) {
         QStringList found;
         for (const QAction* action : window.menuBar()->actions()) {
-            look(*action->menu(), found);
+            checkMenu(*action->menu(), found);
         }
         return found.join('\n');
     }
 
-    static QString silentButtons(const QWidget& root) {
+    static QString buttonsWithoutReason(const QWidget& root) {
         QStringList found;
         for (const QAbstractButton* button : root.findChildren<QAbstractButton*>()) {
             if (button->isVisibleTo(&root) && !button->isEnabled() &&
@@ -55,41 +55,42 @@ class DisabledReasonsTest : public QObject {
     }
 
     void checkEveryPage() {
-        for (int view = 0; view < ViewRail::ViewCount; ++view) {
-            if (m_it->action(qPrintable(QStringLiteral("actionView%1").arg(view))).isEnabled()) {
-                m_it->window->showView(view);
-                QCOMPARE(silentActions(*m_it->window), QString());
-                QCOMPARE(silentButtons(*m_it->window), QString());
+        for (int view = 0; view < SideBar::ViewCount; ++view) {
+            if (m_fixture->action(qPrintable(QStringLiteral("actionView%1").arg(view)))
+                    .isEnabled()) {
+                m_fixture->window->showView(view);
+                QCOMPARE(actionsWithoutReason(*m_fixture->window), QString());
+                QCOMPARE(buttonsWithoutReason(*m_fixture->window), QString());
             }
         }
     }
 
 private Q_SLOTS:
-    void init() { m_it = std::make_unique<WindowFixture>(); }
-    void cleanup() { m_it.reset(); }
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
+    void cleanup() { m_fixture.reset(); }
 
     void onTheStartPage() {
-        QCOMPARE(silentActions(*m_it->window), QString());
-        QCOMPARE(silentButtons(*m_it->window), QString());
+        QCOMPARE(actionsWithoutReason(*m_fixture->window), QString());
+        QCOMPARE(buttonsWithoutReason(*m_fixture->window), QString());
     }
 
-    void whileOneReadsAndAfterwards() {
+    void duringAndAfterObserveSession() {
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Peek;
+        settings.mode = AccessMode::ObserveTcp;
         settings.seeds = QStringList{closedAddress(31)};
-        QCOMPARE(m_it->window->startSession(settings), QString());
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
         checkEveryPage();
-        m_it->bridge->stop();
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->bridge->status().phase(), SessionStatus::Phase::Ended,
-                                  kCeiling);
+        m_fixture->bridge->stop();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
+                                  kTimeoutMs);
         checkEveryPage();
     }
 
     void inTheDemo() {
-        QCOMPARE(m_it->startDemo(2), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 3, kCeiling);
-        for (const QString& node : {m_it->peer(), m_it->bridge->status().nodeName()}) {
-            m_it->window->selectNode(node);
+        QCOMPARE(m_fixture->startDemo(2), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+        for (const QString& node : {m_fixture->peer(), m_fixture->bridge->status().nodeName()}) {
+            m_fixture->window->selectNode(node);
             checkEveryPage();
         }
     }
@@ -97,23 +98,23 @@ private Q_SLOTS:
     void inTheLab() {
         LabRequest request;
         request.nodes = 3;
-        QCOMPARE(m_it->window->startLab(request), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(m_it->bridge->lab().hasNodes(), kCeiling);
+        QCOMPARE(m_fixture->window->startLab(request), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->lab().hasNodes(), kTimeoutMs);
         checkEveryPage();
         for (const int view :
              {LabPage::Map, LabPage::SpaceTime, LabPage::Compare, LabPage::DisseminationRun}) {
-            m_it->window->showLabView(view);
-            QCOMPARE(silentButtons(*m_it->window), QString());
+            m_fixture->window->showLabView(view);
+            QCOMPARE(buttonsWithoutReason(*m_fixture->window), QString());
         }
     }
 
     void inTheDialogs() {
-        ConnectionDialog connection(*m_it->profiles, *m_it->vault);
+        ConnectionDialog connection(*m_fixture->profiles, *m_fixture->vault);
         connection.show();
-        QCOMPARE(silentButtons(connection), QString());
+        QCOMPARE(buttonsWithoutReason(connection), QString());
         NewLabDialog lab;
         lab.show();
-        QCOMPARE(silentButtons(lab), QString());
+        QCOMPARE(buttonsWithoutReason(lab), QString());
     }
 };
 

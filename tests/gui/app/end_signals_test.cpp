@@ -13,28 +13,28 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class EndSignalsTest : public QObject {
+class TerminationSignalsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void tellsEachOfTheThree() {
-        const EndSignals signals;
+    void emitsForEachSignal() {
+        const TerminationSignals signals;
         for (const int signal : {SIGTERM, SIGINT, SIGHUP}) {
-            QSignalSpy received(&signals, &EndSignals::received);
+            QSignalSpy received(&signals, &TerminationSignals::received);
             std::raise(signal);
-            QTRY_COMPARE_WITH_TIMEOUT(received.count(), 1, kCeiling);
+            QTRY_COMPARE_WITH_TIMEOUT(received.count(), 1, kTimeoutMs);
         }
     }
 
     void throwsWithoutAFileDescriptor() {
-        rlimit usual{};
-        QCOMPARE(getrlimit(RLIMIT_NOFILE, &usual), 0);
-        const auto restore = qScopeGuard([&usual] { setrlimit(RLIMIT_NOFILE, &usual); });
-        const rlimit none{0, usual.rlim_max};
+        rlimit original{};
+        QCOMPARE(getrlimit(RLIMIT_NOFILE, &original), 0);
+        const auto restore = qScopeGuard([&original] { setrlimit(RLIMIT_NOFILE, &original); });
+        const rlimit none{0, original.rlim_max};
         QCOMPARE(setrlimit(RLIMIT_NOFILE, &none), 0);
-        QVERIFY_THROWS_EXCEPTION(std::system_error, const EndSignals signals);
+        QVERIFY_THROWS_EXCEPTION(std::system_error, const TerminationSignals signals);
     }
 };
 
-SWIMSCOPE_GUI_TEST(EndSignalsTest)
+SWIMSCOPE_GUI_TEST(TerminationSignalsTest)
 #include "end_signals_test.moc"

@@ -34,18 +34,18 @@ private Q_SLOTS:
         const QString program = QCoreApplication::applicationDirPath() + "/../tests/interop/gopeer";
         m_peer.start(program, {"-name", "go", "-bind", ownHost(1), "-meta", "zone=a"});
         QVERIFY2(m_peer.waitForStarted(), "the target swimscope_gopeer is not built");
-        QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted("started"), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted("started"), kTimeoutMs);
         m_otherPeer.start(program, {"-name", "other", "-bind", ownHost(3), "-join", ownHost(1)});
-        QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted("other"), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted("other"), kTimeoutMs);
         m_fixture = std::make_unique<WindowFixture>();
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Join;
+        settings.mode = AccessMode::Join;
         settings.name = "scope";
         settings.bind = anyPort(2);
         settings.timing = "local";
         settings.seeds = QStringList{ownHost(1) + ":7946"};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->alive(), 3, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
     }
 
     void cleanup() {
@@ -58,12 +58,12 @@ private Q_SLOTS:
 
     void showsMetadataAndRtt() {
         QCOMPARE(peerRecord().meta, swimscope::base::toBytes("zone=a"));
-        QTRY_VERIFY_WITH_TIMEOUT(peerRecord().lastRtt().has_value(), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(peerRecord().lastRtt().has_value(), kTimeoutMs);
         QVERIFY(m_fixture->bridge->nodes().record("scope")->tags.contains("swimscope"));
     }
 
     void deliversATypedMessageUnchanged() {
-        m_fixture->window->showView(ViewRail::Messages);
+        m_fixture->window->showView(SideBar::Messages);
         m_fixture->find<QToolButton>("sendingPill").click();
         m_fixture->find<QComboBox>("targetNode").setCurrentText("go");
         auto& editor = m_fixture->find<QPlainTextEdit>("payloadText");
@@ -73,9 +73,9 @@ private Q_SLOTS:
             editor.clear();
             QTest::keyClicks(&editor, QString::fromUtf8(typed));
             m_fixture->find<QToolButton>(mode).click();
-            QTRY_VERIFY_WITH_TIMEOUT(send.isEnabled(), kCeiling);
+            QTRY_VERIFY_WITH_TIMEOUT(send.isEnabled(), kTimeoutMs);
             QTest::mouseClick(&send, Qt::LeftButton);
-            QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted('"' + typed.toHex() + '"'), kCeiling);
+            QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted('"' + typed.toHex() + '"'), kTimeoutMs);
         }
     }
 
@@ -83,13 +83,13 @@ private Q_SLOTS:
         const ClusterHeadline& headline = m_fixture->bridge->findings().headline();
         auto& button = m_fixture->find<QPushButton>("headlineAcknowledge");
         m_peer.kill();
-        QTRY_VERIFY_WITH_TIMEOUT(button.isVisible(), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(button.isVisible(), kTimeoutMs);
         button.click();
-        QTRY_VERIFY_WITH_TIMEOUT(peerRecord().isAcknowledged(), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(peerRecord().isAcknowledged(), kTimeoutMs);
         QCOMPARE(peerRecord().state(), MemberState::Dead);
         QVERIFY(headline.level() != ClusterHeadline::Level::Healthy);
         button.click();
-        QTRY_VERIFY_WITH_TIMEOUT(!peerRecord().isAcknowledged(), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(!peerRecord().isAcknowledged(), kTimeoutMs);
         QCOMPARE(peerRecord().state(), MemberState::Dead);
     }
 };

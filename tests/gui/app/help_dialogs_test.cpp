@@ -17,37 +17,37 @@ class HelpDialogsTest : public QObject {
     QMainWindow m_window;
 
     /// Reads every word of the dialog that `open` runs, then closes it by Escape.
-    QStringList wordsOf(const std::function<void()>& open) {
-        QStringList words;
+    QStringList collectDialogText(const std::function<void()>& open) {
+        QStringList texts;
         QTimer::singleShot(0, &m_window, [&] {
             QWidget* dialog = QApplication::activeModalWidget();
             for (const QLabel* label : dialog->findChildren<QLabel*>()) {
-                words << label->text();
+                texts << label->text();
             }
-            words << dialog->accessibleName();
+            texts << dialog->accessibleName();
             QTest::keyClick(dialog, Qt::Key_Escape);
         });
         open();
-        return words;
+        return texts;
     }
 
 private Q_SLOTS:
     void listsEveryShortcut() {
         auto* menus = new WindowMenus(m_window);
         menus->retranslate();
-        const QStringList words = wordsOf([&] { showShortcuts(*menus, &m_window); });
-        for (const QAction* action : menus->withShortcuts()) {
+        const QStringList texts = collectDialogText([&] { showShortcuts(*menus, &m_window); });
+        for (const QAction* action : menus->actionsWithShortcuts()) {
             const QString keys = action->shortcut().toString(QKeySequence::NativeText);
-            QVERIFY2(words.contains(keys), qPrintable(keys));
+            QVERIFY2(texts.contains(keys), qPrintable(keys));
         }
-        QVERIFY(words.contains("Ctrl+Enter"));
+        QVERIFY(texts.contains("Ctrl+Enter"));
     }
 
-    void saysWhatItIs() {
-        const QString words = wordsOf([&] { showAbout(&m_window); }).join('\n');
-        QVERIFY(words.contains("Swimscope"));
-        QVERIFY(words.contains("Apache-2.0"));
-        QVERIFY(words.contains(QString::fromLatin1(qVersion())));
+    void aboutShowsNameLicenseAndQtVersion() {
+        const QString texts = collectDialogText([&] { showAbout(&m_window); }).join('\n');
+        QVERIFY(texts.contains("Swimscope"));
+        QVERIFY(texts.contains("Apache-2.0"));
+        QVERIFY(texts.contains(QString::fromLatin1(qVersion())));
     }
 };
 

@@ -11,7 +11,7 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::nameless;
+using swimscope::gui::test::findUnnamedWidgets;
 
 class HelpWindowTest : public QObject {
     Q_OBJECT
@@ -19,8 +19,8 @@ class HelpWindowTest : public QObject {
     Translator m_translator;
     std::unique_ptr<HelpWindow> m_help;
 
-    QStringList contents() const { return contentsOf(*m_help); }
-    static QStringList contentsOf(const HelpWindow& help) {
+    QStringList contents() const { return tableOfContents(*m_help); }
+    static QStringList tableOfContents(const HelpWindow& help) {
         QStringList titles;
         const auto* list = help.findChild<QListWidget*>("helpContents");
         for (int row = 0; row < list->count(); ++row) {
@@ -29,10 +29,10 @@ class HelpWindowTest : public QObject {
         return titles;
     }
     QString text() const { return m_help->findChild<QTextBrowser*>("helpText")->toPlainText(); }
-    void search(const QString& words) {
+    void search(const QString& query) {
         auto* field = m_help->findChild<QLineEdit*>("helpSearch");
         field->clear();
-        QTest::keyClicks(field, words);
+        QTest::keyClicks(field, query);
     }
 
 private Q_SLOTS:
@@ -42,29 +42,29 @@ private Q_SLOTS:
     }
     void cleanup() { m_translator.setLanguage("en"); }
 
-    void hasEveryPageUnderItsNameAndTheOpenOneFirst_data() {
+    void listsCurrentPageFirst_data() {
         QTest::addColumn<QString>("language");
         QTest::newRow("English") << "en";
         QTest::newRow("Chinese") << "zh_CN";
     }
-    void hasEveryPageUnderItsNameAndTheOpenOneFirst() {
+    void listsCurrentPageFirst() {
         QFETCH(QString, language);
         m_translator.setLanguage(language);
         m_help = std::make_unique<HelpWindow>(nullptr);
-        const ViewRail rail;
-        const auto items = rail.findChildren<RailItem*>();
-        QCOMPARE(items.size(), int(ViewRail::ViewCount));
+        const SideBar sideBar;
+        const auto items = sideBar.findChildren<SideBarItem*>();
+        QCOMPARE(items.size(), int(SideBar::ViewCount));
         for (int view = 0; view < items.size(); ++view) {
             m_help->showPage(view);
             QCOMPARE(contents().value(1), items[view]->text());
         }
-        QCOMPARE(nameless(*m_help).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(*m_help).join('\n'), QString());
     }
 
-    void opensOverADialogAtWhatIsAboutIt() {
+    void opensAtTopicOfModalDialog() {
         QWidget window;
-        DialogHelp keys([] { return int(ViewRail::Events); }, &window);
-        const auto firstOf = [&](const char* name) {
+        DialogHelpFilter keys([] { return int(SideBar::Events); }, &window);
+        const auto firstTopic = [&](const char* name) {
             QDialog dialog;
             dialog.setObjectName(QLatin1String(name));
             QLineEdit field(&dialog);
@@ -74,21 +74,21 @@ private Q_SLOTS:
                 QTest::keyClick(&field, Qt::Key_F1);
                 const auto windows = dialog.findChildren<HelpWindow*>();
                 if (windows.size() == 1 && windows[0]->isVisible()) {
-                    first = contentsOf(*windows[0]).value(1);
+                    first = tableOfContents(*windows[0]).value(1);
                 }
                 dialog.reject();
             });
             dialog.exec();
             return first;
         };
-        QCOMPARE(firstOf("connectionDialog"), QStringLiteral("Connecting to a cluster"));
-        QCOMPARE(firstOf("newLabDialog"), QStringLiteral("A new lab"));
-        QCOMPARE(firstOf("invitationWindow"), QStringLiteral("A class joins"));
-        QCOMPARE(firstOf("confirmDialog"), QStringLiteral("Questions"));
-        QCOMPARE(firstOf("anyOther"), QStringLiteral("Events"));
+        QCOMPARE(firstTopic("connectionDialog"), QStringLiteral("Connecting to a cluster"));
+        QCOMPARE(firstTopic("newLabDialog"), QStringLiteral("A new lab"));
+        QCOMPARE(firstTopic("invitationWindow"), QStringLiteral("A class joins"));
+        QCOMPARE(firstTopic("confirmDialog"), QStringLiteral("Questions"));
+        QCOMPARE(firstTopic("anyOther"), QStringLiteral("Events"));
     }
 
-    void saysTheSameInBothLanguages() {
+    void hasSameSectionsInBothLanguages() {
         m_help->showPage(0);
         const QString english = text();
         const auto count = contents().size();
@@ -98,8 +98,8 @@ private Q_SLOTS:
         QVERIFY(text().contains(QStringLiteral("孤岛")));
     }
 
-    void leavesWhatSpeaksOfTheWords() {
-        m_help->showPage(ViewRail::Beliefs);
+    void searchFiltersSections() {
+        m_help->showPage(SideBar::MemberViews);
         search("island");
         QVERIFY(contents().contains("Island"));
         QVERIFY(contents().contains("Beliefs"));
@@ -107,11 +107,11 @@ private Q_SLOTS:
         search("island no-such-word");
         QCOMPARE(contents(), QStringList());
         QVERIFY(!text().isEmpty());
-        m_help->showPage(ViewRail::Nodes);
+        m_help->showPage(SideBar::Nodes);
         QVERIFY(contents().contains("Key"));
     }
 
-    void goesToATopicAndScrollsFromTheField() {
+    void scrollsFromContentsAndSearchField() {
         m_help->showPage(0);
         auto* list = m_help->findChild<QListWidget*>("helpContents");
         const auto* bar = m_help->findChild<QTextBrowser*>("helpText")->verticalScrollBar();

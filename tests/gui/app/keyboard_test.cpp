@@ -26,18 +26,18 @@ using namespace swimscope::gui::test;
 class KeyboardTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<WindowFixture> m_it;
+    std::unique_ptr<WindowFixture> m_fixture;
 
-    MainWindow& window() { return *m_it->window; }
+    MainWindow& window() { return *m_fixture->window; }
 
-    static void settle() {
+    static void processEvents() {
         for (int i = 0; i < 3; ++i) {
             QCoreApplication::sendPostedEvents();
             QCoreApplication::processEvents();
         }
     }
 
-    static bool isStop(const QWidget& widget, const QWidget& root) {
+    static bool isTabStop(const QWidget& widget, const QWidget& root) {
         return (widget.focusPolicy() & Qt::TabFocus) && widget.isVisibleTo(&root) &&
                widget.isEnabled() && widget.window() == root.window() &&
                widget.focusProxy() == nullptr;
@@ -52,134 +52,133 @@ class KeyboardTest : public QObject {
     /// What is painted where the focus is shows it.
     static bool showsFocus(QWidget& stop) {
         QWidget& around = *stop.window();
-        const QRect place =
-            QRect(stop.mapTo(&around, QPoint()), stop.size()).adjusted(-2, -2, 2, 2);
-        const QImage with = around.grab(place).toImage();
+        const QRect area = QRect(stop.mapTo(&around, QPoint()), stop.size()).adjusted(-2, -2, 2, 2);
+        const QImage with = around.grab(area).toImage();
         stop.clearFocus();
-        settle();
-        const QImage without = around.grab(place).toImage();
+        processEvents();
+        const QImage without = around.grab(area).toImage();
         stop.setFocus(Qt::TabFocusReason);
-        settle();
+        processEvents();
         return with != without;
     }
 
     /// Tab by Tab, once around.
-    static QStringList walk(const QString& place, QWidget& root) {
+    static QStringList checkTabChain(const QString& context, QWidget& root) {
         root.activateWindow();
         if (!QTest::qWaitForWindowActive(&root)) {
-            return {place + ": is not active"};
+            return {context + ": is not active"};
         }
-        settle();
-        QStringList offences;
+        processEvents();
+        QStringList violations;
         QList<QWidget*> stops;
         if (QApplication::focusWidget() == nullptr) {
             QTest::keyClick(&root, Qt::Key_Tab);
         }
         if (QApplication::focusWidget() == nullptr) {
-            return {place + ": Tab leads nowhere"};
+            return {context + ": Tab leads nowhere"};
         }
         while (stops.size() < 200 && !stops.contains(QApplication::focusWidget())) {
             QWidget* stop = QApplication::focusWidget();
             stops << stop;
             if (!stop->isVisible()) {
-                offences << place + ": the focus is on hidden " + pathOf(*stop);
+                violations << context + ": the focus is on hidden " + widgetPath(*stop);
             }
             QTest::keyClick(stop, Qt::Key_Tab);
-            settle();
+            processEvents();
             QWidget* next = QApplication::focusWidget();
             if (!isEmptyView(*next) && !showsFocus(*next)) {
-                offences << place + ": no focus to be seen on " + pathOf(*next);
+                violations << context + ": no focus to be seen on " + widgetPath(*next);
             }
         }
         for (QWidget* widget : root.findChildren<QWidget*>()) {
-            if (isStop(*widget, root) && !stops.contains(widget)) {
-                offences << place + ": Tab does not reach " + pathOf(*widget);
+            if (isTabStop(*widget, root) && !stops.contains(widget)) {
+                violations << context + ": Tab does not reach " + widgetPath(*widget);
             }
         }
-        return offences;
+        return violations;
     }
 
-    static void judge(const QStringList& offences) {
-        for (const QString& offence : offences) {
-            qWarning("%s", qPrintable(offence));
+    static void verifyNoViolations(const QStringList& violations) {
+        for (const QString& violation : violations) {
+            qWarning("%s", qPrintable(violation));
         }
-        QCOMPARE(offences.size(), 0);
+        QCOMPARE(violations.size(), 0);
     }
 
 private Q_SLOTS:
     void initTestCase() {
-        WholeTextStyle::install(QStringLiteral("Fusion"));
+        ElidingProxyStyle::install(QStringLiteral("Fusion"));
         applyBodyFont();
-        Motion::instance().choose(Motion::Choice::Reduced);
+        MotionSettings::instance().setPreference(MotionSettings::Preference::Reduced);
         ThemeNotifier::instance().apply(ThemeChoice::Light);
     }
     void init() {
-        m_it = std::make_unique<WindowFixture>();
+        m_fixture = std::make_unique<WindowFixture>();
         window().resize(1280, 800);
     }
-    void cleanup() { m_it.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void reachesThePagesOfACluster() {
-        SessionBridge& bridge = *m_it->bridge;
-        bridge.status().starting("scope", /*demo=*/false, ContactLevel::Join);
-        Story story;
-        story.started("scope");
+        SessionBridge& bridge = *m_fixture->bridge;
+        bridge.status().setStarting("scope", /*demo=*/false, AccessMode::Join);
+        EventBuilder events;
+        events.started("scope");
         for (const char* name : {"scope", "web-1", "web-2", "db-1"}) {
-            story.joined(name);
+            events.joined(name);
         }
-        story.after(2000).suspected("web-2", "db-1").message("web-1", "hello");
-        answered(story,
-                 {Table("web-1").holds("web-1").holds("db-1"), Table("db-1").holds("web-1")});
-        const auto reports = story.take();
+        events.after(2000).suspected("web-2", "db-1").message("web-1", "hello");
+        addPollRound(events, {MemberViewBuilder("web-1").add("web-1").add("db-1"),
+                              MemberViewBuilder("db-1").add("web-1")});
+        const auto reports = events.take();
         bridge.nodes().apply(reports);
         bridge.events().apply(reports);
         bridge.messages().apply(reports);
-        bridge.beliefs().apply(reports);
+        bridge.memberViews().apply(reports);
         bridge.findings().apply(reports);
-        bridge.links().apply(reports);
+        bridge.connectivity().apply(reports);
         bridge.status().apply(reports);
         Q_EMIT bridge.started();
-        settle();
+        processEvents();
         window().selectNode("web-1");
-        QStringList offences = walk("first", window());
-        for (int view = ViewRail::Nodes; view <= ViewRail::Messages; ++view) {
+        QStringList violations = checkTabChain("first", window());
+        for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
             window().showView(view);
-            settle();
-            offences << walk(QStringLiteral("page %1").arg(view), window());
+            processEvents();
+            violations << checkTabChain(QStringLiteral("page %1").arg(view), window());
         }
-        judge(offences);
+        verifyNoViolations(violations);
     }
 
-    void reachesTheFirstScreen() { judge(walk("first screen", window())); }
+    void reachesTheWelcomeScreen() { verifyNoViolations(checkTabChain("first screen", window())); }
 
     void reachesTheLab() {
-        SessionBridge& bridge = *m_it->bridge;
-        bridge.status().starting({}, /*demo=*/false, ContactLevel::Join, LabKind::Simulation);
-        Q_EMIT bridge.labBegins();
-        bridge.lab().show(labFrame(6));
+        SessionBridge& bridge = *m_fixture->bridge;
+        bridge.status().setStarting({}, /*demo=*/false, AccessMode::Join, LabKind::Simulation);
+        Q_EMIT bridge.labStarting();
+        bridge.lab().setFrame(labFrame(6));
         Q_EMIT bridge.started();
-        settle();
+        processEvents();
         bridge.lab().select({2});
-        QStringList offences;
+        QStringList violations;
         for (int view = 0; view < LabPage::ViewCount; ++view) {
             window().showLabView(view);
-            settle();
-            offences << walk(QStringLiteral("lab %1").arg(view), window());
+            processEvents();
+            violations << checkTabChain(QStringLiteral("lab %1").arg(view), window());
         }
-        judge(offences);
+        verifyNoViolations(violations);
     }
 
     void reachesTheConnectionDialog() {
-        ConnectionDialog dialog(*m_it->profiles, *m_it->vault);
+        ConnectionDialog dialog(*m_fixture->profiles, *m_fixture->vault);
         dialog.show();
         dialog.findChild<QAbstractButton*>("advancedButton")->click();
-        judge(walk("connection", dialog));
+        verifyNoViolations(checkTabChain("connection", dialog));
     }
 
-    void reachesTheDialogForALab() {
+    void reachesTheNewLabDialog() {
         NewLabDialog dialog;
         dialog.show();
-        judge(walk("new lab", dialog));
+        verifyNoViolations(checkTabChain("new lab", dialog));
     }
 };
 

@@ -22,10 +22,10 @@
 namespace {
 
 using swimscope::diagnosis::Verdict;
-using swimscope::gui::BeliefsModel;
 using swimscope::gui::LabMap;
 using swimscope::gui::LabModel;
-using swimscope::gui::test::kCeiling;
+using swimscope::gui::MemberViewsModel;
+using swimscope::gui::test::kTimeoutMs;
 using swimscope::gui::test::WindowFixture;
 namespace base = swimscope::base;
 namespace gui = swimscope::gui;
@@ -35,7 +35,7 @@ namespace swim = swimscope::swim;
 class LabEndToEndTest : public QObject {
     Q_OBJECT
 
-    static constexpr sim::HostId kVictim = 30;
+    static constexpr sim::HostId kKilledNode = 30;
 
     std::unique_ptr<WindowFixture> m_fixture;
 
@@ -44,10 +44,11 @@ class LabEndToEndTest : public QObject {
     void press(const char* button) {
         QTest::mouseClick(&m_fixture->find<QAbstractButton>(button), Qt::LeftButton);
     }
-    QPoint placeOf(sim::HostId host) { return map().nodeRect(int(host) - 1).center(); }
+    QPoint nodeCenter(sim::HostId host) { return map().nodeRect(int(host) - 1).center(); }
     /// The menu that a right click opens, and one of its entries.
-    void choose(const QPoint& place, const char* menuName, const QString& entry) {
-        QContextMenuEvent click(QContextMenuEvent::Mouse, place, map().mapToGlobal(place));
+    void triggerContextMenuEntry(const QPoint& position, const char* menuName,
+                                 const QString& entry) {
+        QContextMenuEvent click(QContextMenuEvent::Mouse, position, map().mapToGlobal(position));
         QApplication::sendEvent(&map(), &click);
         QPointer<QMenu> menu = map().findChild<QMenu*>(QLatin1String(menuName));
         QVERIFY(menu != nullptr);
@@ -61,143 +62,146 @@ class LabEndToEndTest : public QObject {
         }
         QFAIL(qPrintable(entry));
     }
-    void openFifty() {
+    void openFiftyNodeLab() {
         QTimer::singleShot(0, this, [] {
             auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
             dialog->findChild<QSpinBox*>("newLabNodes")->setValue(50);
             QTest::mouseClick(dialog->findChild<QPushButton*>("newLabOpen"), Qt::LeftButton);
         });
         press("welcomeNewLab");
-        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(50), kCeiling);
-        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().running, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(50), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().running, kTimeoutMs);
     }
     void pause() {
         if (lab().frame().running) {
             press("labRun");
         }
-        QTRY_VERIFY_WITH_TIMEOUT(!lab().frame().running, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(!lab().frame().running, kTimeoutMs);
     }
-    void fast() {
+    void setMaxSpeed() {
         auto& speed = m_fixture->find<QComboBox>("labSpeed");
         speed.setCurrentIndex(speed.count() - 1);
         Q_EMIT speed.activated(speed.currentIndex());
     }
-    swim::State believed(sim::HostId host) {
-        return lab().node(host)->belief.value_or(swim::State::Left);
+    swim::State reportedState(sim::HostId host) {
+        return lab().node(host)->reportedState.value_or(swim::State::Left);
     }
     /// What is concluded of the killed node, as the matrix has it.
-    Verdict inMatrix() {
-        m_fixture->window->showView(gui::ViewRail::Beliefs);
-        BeliefsModel& beliefs = m_fixture->bridge->beliefs();
-        const int row = beliefs.rowOf(lab().nodeName(kVictim));
-        const Verdict held = row < 0 ? Verdict::Unknown : beliefs.member(row).verdict();
-        m_fixture->window->showView(gui::ViewRail::Lab);
-        return held;
+    Verdict matrixVerdict() {
+        m_fixture->window->showView(gui::SideBar::MemberViews);
+        MemberViewsModel& views = m_fixture->bridge->memberViews();
+        const int row = views.rowOf(lab().nodeName(kKilledNode));
+        const Verdict verdict = row < 0 ? Verdict::Unknown : views.member(row).verdict();
+        m_fixture->window->showView(gui::SideBar::Lab);
+        return verdict;
     }
 
 private Q_SLOTS:
     void init() {
         m_fixture = std::make_unique<WindowFixture>();
-        openFifty();
+        openFiftyNodeLab();
     }
     void cleanup() { m_fixture.reset(); }
 
-    void aKilledNodeIsSuspectThenDeadAndTheKillIsUndone() {
-        choose(placeOf(kVictim), "mapNodeMenu", "faultKill");
-        QTRY_VERIFY_WITH_TIMEOUT(lab().node(kVictim)->truth == sim::LabTruth::Killed, kCeiling);
+    void killedNodeFailsAndUndoRestoresIt() {
+        triggerContextMenuEntry(nodeCenter(kKilledNode), "mapNodeMenu", "faultKill");
+        QTRY_VERIFY_WITH_TIMEOUT(lab().node(kKilledNode)->truth == sim::HostStatus::Killed,
+                                 kTimeoutMs);
         pause();
         const std::uint64_t before = lab().frame().steps;
         for (int i = 1; i <= 10; ++i) {
             press("labStepForth");
-            QTRY_COMPARE_WITH_TIMEOUT(lab().frame().steps, before + std::uint64_t(i), kCeiling);
+            QTRY_COMPARE_WITH_TIMEOUT(lab().frame().steps, before + std::uint64_t(i), kTimeoutMs);
         }
         // At its usual speed: the doubt lasts four seconds at least, which nobody overlooks.
         press("labRun");
-        QTRY_VERIFY_WITH_TIMEOUT(believed(kVictim) == swim::State::Suspect, kCeiling);
-        QVERIFY2(map().textOf(kVictim - 1).contains("suspect"),
-                 qPrintable(map().textOf(kVictim - 1)));
-        QTRY_VERIFY_WITH_TIMEOUT(inMatrix() == Verdict::Suspect || inMatrix() == Verdict::Dead,
-                                 kCeiling);
-        fast();
-        QTRY_VERIFY_WITH_TIMEOUT(believed(kVictim) == swim::State::Dead, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(reportedState(kKilledNode) == swim::State::Suspect, kTimeoutMs);
+        QVERIFY2(map().nodeDescription(kKilledNode - 1).contains("suspect"),
+                 qPrintable(map().nodeDescription(kKilledNode - 1)));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            matrixVerdict() == Verdict::Suspect || matrixVerdict() == Verdict::Dead, kTimeoutMs);
+        setMaxSpeed();
+        QTRY_VERIFY_WITH_TIMEOUT(reportedState(kKilledNode) == swim::State::Dead, kTimeoutMs);
         pause();
-        QVERIFY2(map().textOf(kVictim - 1).contains("dead"), qPrintable(map().textOf(kVictim - 1)));
-        QTRY_COMPARE_WITH_TIMEOUT(inMatrix(), Verdict::Dead, kCeiling);
+        QVERIFY2(map().nodeDescription(kKilledNode - 1).contains("dead"),
+                 qPrintable(map().nodeDescription(kKilledNode - 1)));
+        QTRY_COMPARE_WITH_TIMEOUT(matrixVerdict(), Verdict::Dead, kTimeoutMs);
         press("labUndo");
-        QTRY_VERIFY_WITH_TIMEOUT(lab().node(kVictim)->truth == sim::LabTruth::Running, kCeiling);
-        QCOMPARE(believed(kVictim), swim::State::Alive);
-        QTRY_COMPARE_WITH_TIMEOUT(inMatrix(), Verdict::Alive, kCeiling);
-        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().branches->size() > 1, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().node(kKilledNode)->truth == sim::HostStatus::Running,
+                                 kTimeoutMs);
+        QCOMPARE(reportedState(kKilledNode), swim::State::Alive);
+        QTRY_COMPARE_WITH_TIMEOUT(matrixVerdict(), Verdict::Alive, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().branches->size() > 1, kTimeoutMs);
     }
 
-    void aDrawnPartitionIsTwoHalvesUntilItHeals() {
+    void drawnPartitionSplitsClusterUntilHealed() {
         press("mapPartition");
         // Around the right half of the ring.
         const QRect area = map().rect();
         const QPoint top(area.center().x() + 2, 4);
         const QPoint bottom(area.center().x() + 2, area.height() - 4);
         QTest::mousePress(&map(), Qt::LeftButton, Qt::NoModifier, top);
-        for (const QPoint& place :
+        for (const QPoint& position :
              {QPoint(area.width() - 4, 4), QPoint(area.width() - 4, area.height() - 4), bottom}) {
-            QMouseEvent move(QEvent::MouseMove, place, map().mapToGlobal(place), Qt::NoButton,
+            QMouseEvent move(QEvent::MouseMove, position, map().mapToGlobal(position), Qt::NoButton,
                              Qt::LeftButton, Qt::NoModifier);
             QApplication::sendEvent(&map(), &move);
         }
         QTest::mouseRelease(&map(), Qt::LeftButton, Qt::NoModifier, bottom);
         // At its usual speed: after half a minute the halves begin to forget each other.
-        const auto doubted = [this] {
+        const auto countNotAlive = [this] {
             std::size_t suspects = 0;
             for (const sim::LabNode& node : lab().frame().nodes) {
-                suspects += node.belief != swim::State::Alive ? 1 : 0;
+                suspects += node.reportedState != swim::State::Alive ? 1 : 0;
             }
             return suspects;
         };
-        QTRY_VERIFY_WITH_TIMEOUT(doubted() >= 20, kCeiling);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->beliefs().islands().size(), 2, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(countNotAlive() >= 20, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->memberViews().groups().size(), 2, kTimeoutMs);
         pause();
         lab().select({1});
-        choose(placeOf(1), "mapNodeMenu", "faultHeal");
-        fast();
+        triggerContextMenuEntry(nodeCenter(1), "mapNodeMenu", "faultHeal");
+        setMaxSpeed();
         press("labRun");
-        QTRY_VERIFY_WITH_TIMEOUT(doubted() == 0, kCeiling);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->beliefs().islands().empty(), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(countNotAlive() == 0, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->memberViews().groups().empty(), kTimeoutMs);
         QVERIFY(lab().frame().problems.empty());
     }
 
-    void aMessageIsDroppedInThePastAndABranchBegins() {
-        fast();
+    void droppingPastMessageCreatesBranch() {
+        setMaxSpeed();
         QTRY_VERIFY_WITH_TIMEOUT(lab().frame().now > base::Instant(std::chrono::seconds(5)),
-                                 kCeiling);
+                                 kTimeoutMs);
         pause();
         const base::Instant reached = lab().frame().now;
         auto& slider = m_fixture->find<gui::TimeSlider>("labTimeSlider");
         slider.setFocus();
         QTest::keyClick(&slider, Qt::Key_PageUp);
-        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().now < reached, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().now < reached, kTimeoutMs);
         // Somewhere something flies.
-        const gui::ShownFlight* flight = nullptr;
-        QPointF place;
+        const gui::VisibleFlight* flight = nullptr;
+        QPointF position;
         for (int tries = 0; tries < 2000 && flight == nullptr; ++tries) {
             const std::uint64_t steps = lab().frame().steps;
             press("labStepForth");
-            QTRY_VERIFY_WITH_TIMEOUT(lab().frame().steps > steps, kCeiling);
-            for (const gui::ShownFlight& shown : map().flights().shown()) {
-                const int from = int(shown.message.from) - 1;
-                const int to = int(shown.message.to) - 1;
+            QTRY_VERIFY_WITH_TIMEOUT(lab().frame().steps > steps, kTimeoutMs);
+            for (const gui::VisibleFlight& candidate : map().flights().visible()) {
+                const int from = int(candidate.message.from) - 1;
+                const int to = int(candidate.message.to) - 1;
                 // A mouse knows whole pixels only.
                 const QPointF at =
-                    gui::chordOf(map().scene(), from, to).at(shown.progress).toPoint();
-                if (shown.message.serial != 0 && map().nodeUnder(at) < 0 &&
-                    gui::flightAt(map().scene(), map().flights().shown(), at) == &shown) {
-                    flight = &shown;
-                    place = at;
+                    gui::makeChord(map().scene(), from, to).at(candidate.progress).toPoint();
+                if (candidate.message.serial != 0 && map().nodeAt(at) < 0 &&
+                    gui::flightAt(map().scene(), map().flights().visible(), at) == &candidate) {
+                    flight = &candidate;
+                    position = at;
                 }
             }
         }
         QVERIFY(flight != nullptr);
         QCOMPARE(lab().frame().branches->size(), std::size_t(1));
-        choose(place.toPoint(), "mapMessageMenu", "Drop this message");
-        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().branches->size(), std::size_t(2), kCeiling);
+        triggerContextMenuEntry(position.toPoint(), "mapMessageMenu", "Drop this message");
+        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().branches->size(), std::size_t(2), kTimeoutMs);
         QVERIFY(lab().frame().now < reached);
     }
 };

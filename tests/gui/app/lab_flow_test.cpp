@@ -8,10 +8,10 @@
 
 namespace {
 
-using swimscope::gui::LabFlow;
+using swimscope::gui::LabController;
 using swimscope::gui::LabRequest;
 
-class LabFlowTest : public QObject {
+class LabControllerTest : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_directory;
@@ -26,25 +26,26 @@ class LabFlowTest : public QObject {
     }
 
 private Q_SLOTS:
-    void tellsARunFromAScript() {
+    void distinguishesSavedRunFromScript() {
         LabRequest script;
-        QCOMPARE(LabFlow::read(write("split.demo", "nodes 3\n"), script), QString());
+        QCOMPARE(LabController::loadFile(write("split.demo", "nodes 3\n"), script), QString());
         QCOMPARE(script.title, QStringLiteral("split"));
         QCOMPARE(script.script, QByteArray("nodes 3\n"));
         LabRequest run;
-        QCOMPARE(LabFlow::read(write("a.run", "swimscope run 1\nname main\n"), run), QString());
+        QCOMPARE(LabController::loadFile(write("a.run", "swimscope run 1\nname main\n"), run),
+                 QString());
         QVERIFY(run.script.isEmpty());
         QVERIFY(run.savedRun.startsWith("swimscope run"));
     }
 
-    void saysWhatCannotBeRead() {
+    void reportsUnreadableFile() {
         LabRequest request;
         const QString path = m_directory.filePath("absent.demo");
-        QVERIFY(LabFlow::read(path, request).contains(path));
+        QVERIFY(LabController::loadFile(path, request).contains(path));
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(LabFlowTest)
+SWIMSCOPE_GUI_TEST(LabControllerTest)
 #include "lab_flow_test.moc"

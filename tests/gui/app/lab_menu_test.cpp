@@ -17,7 +17,7 @@ namespace sim = swimscope::sim;
 class LabMenuTest : public QObject {
     Q_OBJECT
 
-    static QAction& actionIn(const QMenu& menu, const char* name) {
+    static QAction& findAction(const QMenu& menu, const char* name) {
         return *menu.findChild<QAction*>(QLatin1String(name));
     }
     static sim::LabCommand request(const QSignalSpy& requested, int at) {
@@ -25,68 +25,70 @@ class LabMenuTest : public QObject {
     }
 
 private Q_SLOTS:
-    void isThereWhileThereIsALab() {
+    void isVisibleOnlyWithLab() {
         LabModel model;
         LabMenu menu(model);
         QVERIFY(!menu.menuAction()->isVisible());
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         QVERIFY(menu.menuAction()->isVisible());
         model.clear();
         QVERIFY(!menu.menuAction()->isVisible());
     }
 
-    void timeGoesByIt() {
+    void controlsLabTime() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         LabMenu menu(model);
         QSignalSpy requested(&model, &LabModel::requested);
-        actionIn(menu, "labMenuRun").trigger();
-        actionIn(menu, "labMenuStepEvent").trigger();
-        actionIn(menu, "labMenuStepPeriod").trigger();
-        actionIn(menu, "labMenuStepTick").trigger();
-        QVERIFY(std::holds_alternative<sim::GoOn>(request(requested, 0)));
-        QCOMPARE(std::get<sim::Step>(request(requested, 1)).unit, sim::Step::Unit::Event);
-        QCOMPARE(std::get<sim::Step>(request(requested, 2)).unit, sim::Step::Unit::ProbePeriod);
-        QCOMPARE(std::get<sim::Step>(request(requested, 3)).unit, sim::Step::Unit::GossipTick);
-        QVERIFY(!actionIn(menu, "labMenuBack").isEnabled());
+        findAction(menu, "labMenuRun").trigger();
+        findAction(menu, "labMenuStepEvent").trigger();
+        findAction(menu, "labMenuStepPeriod").trigger();
+        findAction(menu, "labMenuStepTick").trigger();
+        QVERIFY(std::holds_alternative<sim::ResumePlayback>(request(requested, 0)));
+        QCOMPARE(std::get<sim::StepPlayback>(request(requested, 1)).unit,
+                 sim::StepPlayback::Unit::Event);
+        QCOMPARE(std::get<sim::StepPlayback>(request(requested, 2)).unit,
+                 sim::StepPlayback::Unit::ProbePeriod);
+        QCOMPARE(std::get<sim::StepPlayback>(request(requested, 3)).unit,
+                 sim::StepPlayback::Unit::GossipTick);
+        QVERIFY(!findAction(menu, "labMenuBack").isEnabled());
         auto frame = labFrame(3);
         frame->steps = 9;
         frame->running = true;
-        model.show(frame);
+        model.setFrame(frame);
         Q_EMIT menu.aboutToShow();
-        QCOMPARE(actionIn(menu, "labMenuRun").text(), QStringLiteral("&Pause"));
-        actionIn(menu, "labMenuBack").trigger();
+        QCOMPARE(findAction(menu, "labMenuRun").text(), QStringLiteral("&Pause"));
+        findAction(menu, "labMenuBack").trigger();
         QCOMPARE(std::get<sim::SeekSteps>(request(requested, 4)).steps, std::uint64_t(8));
     }
 
-    void realSocketsAndALabThatIsOverCannotBeStepped() {
+    void disablesSteppingForLiveAndEndedLabs() {
         LabModel model;
         auto frame = labFrame(3);
         frame->live = true;
-        model.show(frame);
+        model.setFrame(frame);
         LabMenu menu(model);
-        QVERIFY(!actionIn(menu, "labMenuRun").isEnabled());
-        QVERIFY(!actionIn(menu, "labMenuRun").toolTip().isEmpty());
-        model.show(labFrame(3));
+        QVERIFY(!findAction(menu, "labMenuRun").isEnabled());
+        QVERIFY(!findAction(menu, "labMenuRun").toolTip().isEmpty());
+        model.setFrame(labFrame(3));
         Q_EMIT menu.aboutToShow();
-        QVERIFY(actionIn(menu, "labMenuRun").isEnabled());
-        model.end();
+        QVERIFY(findAction(menu, "labMenuRun").isEnabled());
+        model.markEnded();
         Q_EMIT menu.aboutToShow();
-        QVERIFY(!actionIn(menu, "labMenuRun").isEnabled());
+        QVERIFY(!findAction(menu, "labMenuRun").isEnabled());
     }
 
-    void faultsAreThoseOfTheSelection() {
+    void faultsApplyToSelection() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         model.select({2});
         LabMenu menu(model);
         auto* faults = menu.findChild<QMenu*>("labMenuFaults");
         Q_EMIT faults->aboutToShow();
         QSignalSpy requested(&model, &LabModel::requested);
-        actionIn(*faults, "faultKill").trigger();
-        const auto intervention =
-            std::get<sim::InterventionRun>(request(requested, 0)).intervention;
-        QCOMPARE(std::get<sim::Kill>(std::get<sim::Fault>(intervention)).host, sim::HostId(2));
+        findAction(*faults, "faultKill").trigger();
+        const auto action = std::get<sim::ApplyAction>(request(requested, 0)).action;
+        QCOMPARE(std::get<sim::Kill>(std::get<sim::Fault>(action)).host, sim::HostId(2));
     }
 };
 

@@ -16,7 +16,7 @@ namespace {
 
 using swimscope::gui::LabModel;
 using swimscope::gui::LessonLibrary;
-using swimscope::gui::test::kCeiling;
+using swimscope::gui::test::kTimeoutMs;
 using swimscope::gui::test::WindowFixture;
 namespace base = swimscope::base;
 namespace sim = swimscope::sim;
@@ -28,34 +28,34 @@ class LessonEndToEndTest : public QObject {
 
     LabModel& lab() { return m_fixture->bridge->lab(); }
     QString text(const char* label) { return m_fixture->find<QLabel>(label).text(); }
-    bool over() { return lab().frame().now >= base::Instant(lab().frame().script->duration); }
-    static bool isChinese(const QString& words) {
-        return std::any_of(words.begin(), words.end(),
+    bool isFinished() { return lab().frame().now >= base::Instant(lab().frame().script->duration); }
+    static bool isChinese(const QString& string) {
+        return std::any_of(string.begin(), string.end(),
                            [](QChar letter) { return letter.script() == QChar::Script_Han; });
     }
     /// The number of the right choice of the question that is shown.
-    int rightChoice() {
+    int correctChoice() {
         for (const sim::ScriptEntry& entry : lab().frame().script->entries) {
-            const auto* question = std::get_if<sim::Prediction>(&entry.what);
+            const auto* question = std::get_if<sim::Prediction>(&entry.content);
             if (question != nullptr &&
                 QString::fromStdString(question->text.at("zh_CN")) == text("lessonQuestion")) {
                 const auto right = std::find_if(
                     question->choices.begin(), question->choices.end(),
-                    [](const sim::Prediction::Choice& choice) { return choice.right; });
+                    [](const sim::Prediction::Choice& choice) { return choice.correct; });
                 return static_cast<int>(right - question->choices.begin());
             }
         }
         return -1;
     }
-    int questions() {
+    int questionCount() {
         const auto& entries = lab().frame().script->entries;
         return static_cast<int>(
             std::count_if(entries.begin(), entries.end(), [](const sim::ScriptEntry& entry) {
-                return std::holds_alternative<sim::Prediction>(entry.what);
+                return std::holds_alternative<sim::Prediction>(entry.content);
             }));
     }
-    void answer() {
-        const int right = rightChoice();
+    void answerCorrectly() {
+        const int right = correctChoice();
         QVERIFY2(right >= 0, qPrintable(text("lessonQuestion")));
         const auto name = QStringLiteral("lessonChoice%1").arg(right).toLatin1();
         auto& choice = m_fixture->find<QRadioButton>(name.constData());
@@ -71,11 +71,11 @@ private Q_SLOTS:
     }
     void cleanup() { m_fixture.reset(); }
 
-    void itsTitleChangesWithTheLanguage() {
+    void titleFollowsLanguage() {
         const auto lesson = [this] { return &m_fixture->find<QPushButton>("lesson1"); };
-        QTRY_VERIFY_WITH_TIMEOUT(isChinese(lesson()->text()), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(isChinese(lesson()->text()), kTimeoutMs);
         QTest::mouseClick(lesson(), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kTimeoutMs);
         const auto titles = [this] {
             return m_fixture->window->windowTitle() +
                    m_fixture->find<QPushButton>("clusterButton").text();
@@ -83,14 +83,14 @@ private Q_SLOTS:
         const QString chinese = titles();
         QVERIFY(isChinese(chinese));
         m_fixture->translator.setLanguage(QStringLiteral("en"));
-        QTRY_VERIFY_WITH_TIMEOUT(!isChinese(titles()), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(!isChinese(titles()), kTimeoutMs);
         m_fixture->translator.setLanguage(QStringLiteral("zh_CN"));
-        QTRY_COMPARE_WITH_TIMEOUT(titles(), chinese, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(titles(), chinese, kTimeoutMs);
         QVERIFY(isChinese(text("beliefsCaption")));
         QCOMPARE(text("beliefsCaption"), text("lessonCaption"));
     }
 
-    void playsInChineseToItsEnd_data() {
+    void playsToEndInChinese_data() {
         QTest::addColumn<int>("number");
         const auto lessons = static_cast<int>(LessonLibrary(QString()).lessons().size());
         QVERIFY(lessons > 0);
@@ -98,44 +98,44 @@ private Q_SLOTS:
             QTest::addRow("lesson %d", number) << number;
         }
     }
-    void playsInChineseToItsEnd() {
+    void playsToEndInChinese() {
         QFETCH(int, number);
         const QByteArray name = "lesson" + QByteArray::number(number);
         const auto lesson = [&] { return &m_fixture->find<QPushButton>(name.constData()); };
-        QTRY_VERIFY_WITH_TIMEOUT(isChinese(lesson()->text()), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(isChinese(lesson()->text()), kTimeoutMs);
         QTest::mouseClick(lesson(), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kTimeoutMs);
         auto& speed = m_fixture->find<QComboBox>("labSpeed");
         speed.setCurrentIndex(speed.count() - 1);
         Q_EMIT speed.activated(speed.currentIndex());
-        int asked = 0;
-        auto& playOn = m_fixture->find<QPushButton>("lessonPlayOn");
+        int answered = 0;
+        auto& continueButton = m_fixture->find<QPushButton>("lessonPlayOn");
         QSet<QString> captions;
         connect(&lab(), &LabModel::frameChanged, this, [&] { captions << text("lessonCaption"); });
-        const auto waits = [&] { return !lab().frame().running && playOn.isVisible(); };
-        while (!over()) {
-            QTRY_VERIFY_WITH_TIMEOUT(over() || waits(), kCeiling);
-            if (!over()) {
-                const bool judged = m_fixture->find<QLabel>("lessonBecause").isVisible();
+        const auto isWaiting = [&] { return !lab().frame().running && continueButton.isVisible(); };
+        while (!isFinished()) {
+            QTRY_VERIFY_WITH_TIMEOUT(isFinished() || isWaiting(), kTimeoutMs);
+            if (!isFinished()) {
+                const bool showsExplanation = m_fixture->find<QLabel>("lessonBecause").isVisible();
                 // A fast run may have come to its next question before anybody looks.
-                const auto place = [this] {
+                const auto progress = [this] {
                     return std::make_tuple(lab().frame().now, text("lessonQuestion"),
                                            m_fixture->find<QLabel>("lessonBecause").isVisible());
                 };
-                const auto before = place();
-                if (judged) {
+                const auto before = progress();
+                if (showsExplanation) {
                     QVERIFY(isChinese(text("lessonBecause")));
-                    QTest::mouseClick(&playOn, Qt::LeftButton);
+                    QTest::mouseClick(&continueButton, Qt::LeftButton);
                 } else {
-                    answer();
-                    ++asked;
+                    answerCorrectly();
+                    ++answered;
                 }
-                QTRY_VERIFY_WITH_TIMEOUT(lab().frame().running || over() || place() != before,
-                                         kCeiling);
+                QTRY_VERIFY_WITH_TIMEOUT(
+                    lab().frame().running || isFinished() || progress() != before, kTimeoutMs);
             }
         }
         lab().disconnect(this);
-        QCOMPARE(asked, questions());
+        QCOMPARE(answered, questionCount());
         QVERIFY(!captions.isEmpty());
         for (const QString& caption : captions) {
             QVERIFY2(caption.isEmpty() || isChinese(caption), qPrintable(caption));

@@ -19,11 +19,11 @@
 
 namespace {
 
-using swimscope::gui::BeliefsModel;
 using swimscope::gui::LabMap;
 using swimscope::gui::LabModel;
-using swimscope::gui::ViewRail;
-using swimscope::gui::test::kCeiling;
+using swimscope::gui::MemberViewsModel;
+using swimscope::gui::SideBar;
+using swimscope::gui::test::kTimeoutMs;
 using swimscope::gui::test::WindowFixture;
 namespace sim = swimscope::sim;
 namespace swim = swimscope::swim;
@@ -35,9 +35,11 @@ class LiveLabEndToEndTest : public QObject {
     QProcess m_agent;
 
     LabModel& lab() { return m_fixture->bridge->lab(); }
-    const sim::LabNode* pupil() { return lab().node(lab().hostNamed(QStringLiteral("pupil"))); }
+    const sim::LabNode* externalNode() {
+        return lab().node(lab().findHost(QStringLiteral("pupil")));
+    }
 
-    void openLive() {
+    void openLiveLab() {
         QTimer::singleShot(0, this, [] {
             auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
             QTest::mouseClick(dialog->findChild<QToolButton*>("labKind1"), Qt::LeftButton);
@@ -50,8 +52,8 @@ class LiveLabEndToEndTest : public QObject {
             QTest::mouseClick(dialog->findChild<QPushButton*>("newLabOpen"), Qt::LeftButton);
         });
         QTest::mouseClick(&m_fixture->find<QPushButton>("welcomeNewLab"), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(3), kCeiling);
-        QTRY_COMPARE_WITH_TIMEOUT(lab().node(3)->belief, swim::State::Alive, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(3), kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(lab().node(3)->reportedState, swim::State::Alive, kTimeoutMs);
     }
     void startAgent(const QString& seed) {
         const QString host = ownHost(9);
@@ -72,30 +74,32 @@ private Q_SLOTS:
         m_agent.waitForFinished();
     }
 
-    void aSerfAgentJoinsAndIsKilled() {
-        openLive();
+    void serfAgentJoinsAndFails() {
+        openLiveLab();
         QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("LIVE LAB"));
-        const QString door =
+        const QString seed =
             QString::fromStdString(lab().frame().identities->front().address.toString());
-        startAgent(door);
-        QTRY_VERIFY_WITH_TIMEOUT(pupil() != nullptr && pupil()->belief == swim::State::Alive,
-                                 kCeiling);
-        QVERIFY(pupil()->outside);
+        startAgent(seed);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            externalNode() != nullptr && externalNode()->reportedState == swim::State::Alive,
+            kTimeoutMs);
+        QVERIFY(externalNode()->external);
         auto& map = m_fixture->find<LabMap>("labMap");
-        const int place = static_cast<int>(pupil()->id) - 1;
-        QVERIFY2(map.textOf(place).contains("pupil"), qPrintable(map.textOf(place)));
+        const int index = static_cast<int>(externalNode()->id) - 1;
+        QVERIFY2(map.nodeDescription(index).contains("pupil"),
+                 qPrintable(map.nodeDescription(index)));
 
         m_agent.kill();
-        QTRY_VERIFY_WITH_TIMEOUT(pupil()->belief == swim::State::Suspect, kCeiling);
-        QTRY_VERIFY_WITH_TIMEOUT(pupil()->belief == swim::State::Dead, kCeiling);
-        QVERIFY2(map.textOf(place).contains("dead"), qPrintable(map.textOf(place)));
-        m_fixture->window->showView(ViewRail::Beliefs);
-        BeliefsModel& beliefs = m_fixture->bridge->beliefs();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            beliefs.rowOf(QStringLiteral("pupil")) >= 0 &&
-                beliefs.member(beliefs.rowOf(QStringLiteral("pupil"))).verdict() ==
-                    swimscope::diagnosis::Verdict::Dead,
-            kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(externalNode()->reportedState == swim::State::Suspect, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(externalNode()->reportedState == swim::State::Dead, kTimeoutMs);
+        QVERIFY2(map.nodeDescription(index).contains("dead"),
+                 qPrintable(map.nodeDescription(index)));
+        m_fixture->window->showView(SideBar::MemberViews);
+        MemberViewsModel& views = m_fixture->bridge->memberViews();
+        QTRY_VERIFY_WITH_TIMEOUT(views.rowOf(QStringLiteral("pupil")) >= 0 &&
+                                     views.member(views.rowOf(QStringLiteral("pupil"))).verdict() ==
+                                         swimscope::diagnosis::Verdict::Dead,
+                                 kTimeoutMs);
     }
 };
 

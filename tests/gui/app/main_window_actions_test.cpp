@@ -31,61 +31,61 @@ using namespace swimscope::gui::test;
 class MainWindowActionsTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<WindowFixture> m_it;
+    std::unique_ptr<WindowFixture> m_fixture;
 
     void type(const QString& line) {
-        auto& input = m_it->find<QLineEdit>("consoleInput");
+        auto& input = m_fixture->find<QLineEdit>("consoleInput");
         input.setText(line);
         QTest::keyClick(&input, Qt::Key_Return);
     }
-    QString consoleText() { return rows(m_it->bridge->console(), {0}).join('\n'); }
+    QString consoleText() { return rows(m_fixture->bridge->console(), {0}).join('\n'); }
 
 private Q_SLOTS:
-    void init() { m_it = std::make_unique<WindowFixture>(); }
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
     void cleanup() {
-        m_it.reset();
+        m_fixture.reset();
         ThemeNotifier::instance().setDesktopProbe({});
-        Zoom::instance().set(100);
+        Zoom::instance().setPercent(100);
         ThemeNotifier::instance().apply(ThemeChoice::Light);
     }
 
-    void remembersHowItLooked() {
-        m_it->window->resize(1280, 800);
-        QCOMPARE(m_it->startDemo(1), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(m_it->action("actionDetails").isChecked(), kCeiling);
-        auto* header = m_it->find<NodeTableView>("nodeTable").horizontalHeader();
+    void restoresAppearance() {
+        m_fixture->window->resize(1280, 800);
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionDetails").isChecked(), kTimeoutMs);
+        auto* header = m_fixture->find<NodeTableView>("nodeTable").horizontalHeader();
         header->resizeSection(NodeTableModel::Name, 222);
         header->hideSection(NodeTableModel::Loss);
-        m_it->action("actionDetails").trigger();
-        m_it->action("actionThemeDark").trigger();
+        m_fixture->action("actionDetails").trigger();
+        m_fixture->action("actionThemeDark").trigger();
         // A remembered size never exceeds the screen, and the smallest screen here has 800 pixels.
-        m_it->window->resize(780, 600);
-        m_it->bridge->stop();
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->bridge->status().phase(), SessionStatus::Phase::Ended,
-                                  kCeiling);
-        QVERIFY(m_it->window->close());
-        m_it->close();
+        m_fixture->window->resize(780, 600);
+        m_fixture->bridge->stop();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
+                                  kTimeoutMs);
+        QVERIFY(m_fixture->window->close());
+        m_fixture->close();
         QCOMPARE(QSettings().value("theme").toString(), QStringLiteral("dark"));
-        m_it->open();
-        QCOMPARE(m_it->window->size(), QSize(780, 600));
-        header = m_it->find<NodeTableView>("nodeTable").horizontalHeader();
+        m_fixture->open();
+        QCOMPARE(m_fixture->window->size(), QSize(780, 600));
+        header = m_fixture->find<NodeTableView>("nodeTable").horizontalHeader();
         QCOMPARE(header->sectionSize(NodeTableModel::Name), 222);
         QVERIFY(header->isSectionHidden(NodeTableModel::Loss));
-        m_it->window->resize(1280, 800);
-        QCOMPARE(m_it->startDemo(1), QString());
-        QVERIFY(!m_it->find<QDockWidget>("detailsDock").isVisible());
+        m_fixture->window->resize(1280, 800);
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QVERIFY(!m_fixture->find<QDockWidget>("detailsDock").isVisible());
     }
 
     void neverWritesKeysToTheSettings() {
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Peek;
+        settings.mode = AccessMode::ObserveTcp;
         settings.seeds = QStringList{closedAddress(51)};
         settings.keys = {QByteArray(32, 'k')};
-        QCOMPARE(m_it->window->startSession(settings), QString());
-        m_it->bridge->stop();
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->bridge->status().phase(), SessionStatus::Phase::Ended,
-                                  kCeiling);
-        m_it->window->close();
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        m_fixture->bridge->stop();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
+                                  kTimeoutMs);
+        m_fixture->window->close();
         QSettings stored;
         stored.sync();
         QFile file(stored.fileName());
@@ -96,192 +96,192 @@ private Q_SLOTS:
         QVERIFY(!bytes.contains(QByteArray(32, 'k').toBase64()));
     }
 
-    void waitsForTheLeaveHoweverOftenItIsClosed() {
-        QCOMPARE(m_it->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 2, kCeiling);
-        auto* leaveTicker = m_it->window->findChild<QTimer*>("leaveTicker");
+    void repeatedCloseWaitsForLeave() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        auto* leaveTicker = m_fixture->window->findChild<QTimer*>("leaveTicker");
         QVERIFY(leaveTicker != nullptr);
-        m_it->window->close();
+        m_fixture->window->close();
         // A second has gone by, as the window counts them.
         QMetaObject::invokeMethod(leaveTicker, "timeout");
-        m_it->window->close();
-        QVERIFY(m_it->window->isVisible());
-        QTRY_VERIFY_WITH_TIMEOUT(!m_it->window->isVisible(), kCeiling);
+        m_fixture->window->close();
+        QVERIFY(m_fixture->window->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->window->isVisible(), kTimeoutMs);
     }
 
-    void leavesPolitelyBeforeItCloses() {
-        QCOMPARE(m_it->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 2, kCeiling);
-        m_it->window->close();
-        QVERIFY(m_it->window->isVisible());
-        QCOMPARE(m_it->bridge->status().phase(), SessionStatus::Phase::Leaving);
-        QTRY_VERIFY_WITH_TIMEOUT(!m_it->window->isVisible(), kCeiling);
+    void leavesGracefullyBeforeClosing() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        m_fixture->window->close();
+        QVERIFY(m_fixture->window->isVisible());
+        QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Leaving);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->window->isVisible(), kTimeoutMs);
     }
 
-    void copiesRowsAndTheAddressToJoinAt() {
-        QCOMPARE(m_it->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 2, kCeiling);
-        m_it->window->selectNode(m_it->peer());
-        m_it->action("actionCopyRows").trigger();
-        QVERIFY(QApplication::clipboard()->text().contains(m_it->peer()));
-        m_it->action("actionCopyJson").trigger();
+    void copiesRowsAndJoinAddress() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        m_fixture->window->selectNode(m_fixture->peer());
+        m_fixture->action("actionCopyRows").trigger();
+        QVERIFY(QApplication::clipboard()->text().contains(m_fixture->peer()));
+        m_fixture->action("actionCopyJson").trigger();
         QVERIFY(QApplication::clipboard()->text().startsWith("["));
-        m_it->action("actionCopyAddress").trigger();
-        QCOMPARE(QApplication::clipboard()->text(), m_it->bridge->status().address());
+        m_fixture->action("actionCopyAddress").trigger();
+        QCOMPARE(QApplication::clipboard()->text(), m_fixture->bridge->status().address());
     }
 
-    void exportsTheRowsThatAreShown() {
-        QVERIFY(!m_it->action("actionExportRows").isEnabled());
-        QCOMPARE(m_it->startDemo(2), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 3, kCeiling);
-        m_it->find<NodesView>("nodesView").setFilter("name:" + m_it->peer());
+    void exportsVisibleRows() {
+        QVERIFY(!m_fixture->action("actionExportRows").isEnabled());
+        QCOMPARE(m_fixture->startDemo(2), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+        m_fixture->find<NodesPage>("nodesView").setFilter("name:" + m_fixture->peer());
         const QTemporaryDir directory;
         const QString path = directory.filePath("peers.json");
-        QTimer::singleShot(0, m_it->window.get(), [&] {
+        QTimer::singleShot(0, m_fixture->window.get(), [&] {
             auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
             QVERIFY(dialog != nullptr);
             dialog->selectFile(path);
             QMetaObject::invokeMethod(dialog, "accept");
         });
-        m_it->action("actionExportRows").trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path), kCeiling);
+        m_fixture->action("actionExportRows").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path), kTimeoutMs);
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QJsonArray rows = QJsonDocument::fromJson(file.readAll()).array();
         QCOMPARE(rows.size(), 1);
-        QCOMPARE(rows[0].toObject()["node"].toString(), m_it->peer());
+        QCOMPARE(rows[0].toObject()["node"].toString(), m_fixture->peer());
         // The next one begins where this one went.
         QString folder;
         QString name;
-        QTimer::singleShot(0, m_it->window.get(), [&] {
+        QTimer::singleShot(0, m_fixture->window.get(), [&] {
             auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
             folder = dialog->directory().path();
             name = QFileInfo(dialog->selectedFiles().value(0)).fileName();
             dialog->reject();
         });
-        m_it->action("actionExportRows").trigger();
+        m_fixture->action("actionExportRows").trigger();
         QCOMPARE(QDir(folder).canonicalPath(), QDir(directory.path()).canonicalPath());
         QCOMPARE(name, "Demo-nodes-" + QDate::currentDate().toString(Qt::ISODate) + ".csv");
     }
 
     void showsANodeThatTheFilterHides() {
-        QCOMPARE(m_it->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 2, kCeiling);
-        m_it->find<NodesView>("nodesView").setFilter("name:nobody");
-        QCOMPARE(m_it->bridge->nodes().rowCount(), 0);
-        Q_EMIT m_it->find<RowMenu>("rowMenus").nodeRequested(m_it->peer());
-        QCOMPARE(m_it->find<NodeTableView>("nodeTable").selectedNode(), m_it->peer());
-        QVERIFY(m_it->bridge->nodes().rowOf(m_it->peer()) >= 0);
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        m_fixture->find<NodesPage>("nodesView").setFilter("name:nobody");
+        QCOMPARE(m_fixture->bridge->nodes().rowCount(), 0);
+        Q_EMIT m_fixture->find<RowMenu>("rowMenus").nodeRequested(m_fixture->peer());
+        QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_fixture->peer());
+        QVERIFY(m_fixture->bridge->nodes().rowOf(m_fixture->peer()) >= 0);
     }
 
-    void readsAMembersTableWhenToldTo() {
-        QCOMPARE(m_it->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 2, kCeiling);
-        Q_EMIT m_it->find<RowMenu>("rowMenus").peekRequested(m_it->peer());
-        QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains("lists 2 members"), kCeiling);
+    void fetchesMemberListOnRequest() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        Q_EMIT m_fixture->find<RowMenu>("rowMenus").fetchRequested(m_fixture->peer());
+        QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains("lists 2 members"), kTimeoutMs);
     }
 
     void stepsThroughTheNodes() {
-        QCOMPARE(m_it->startDemo(2), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 3, kCeiling);
-        auto& table = m_it->find<NodeTableView>("nodeTable");
-        auto& nodes = m_it->bridge->nodes();
+        QCOMPARE(m_fixture->startDemo(2), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+        auto& table = m_fixture->find<NodeTableView>("nodeTable");
+        auto& nodes = m_fixture->bridge->nodes();
         const auto nameAt = [&](int row) {
             return nodes.index(row, 0).data(NodeTableModel::NodeNameRole).toString();
         };
-        m_it->window->selectNode(nameAt(0));
-        m_it->action("actionNextNode").trigger();
+        m_fixture->window->selectNode(nameAt(0));
+        m_fixture->action("actionNextNode").trigger();
         QCOMPARE(table.selectedNode(), nameAt(1));
-        m_it->action("actionPreviousNode").trigger();
-        m_it->action("actionPreviousNode").trigger();
+        m_fixture->action("actionPreviousNode").trigger();
+        m_fixture->action("actionPreviousNode").trigger();
         QCOMPARE(table.selectedNode(), nameAt(0));
     }
 
-    void locksTheConsoleWithTheStrip() {
-        QCOMPARE(m_it->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 2, kCeiling);
-        m_it->window->setConsoleShown(true);
-        m_it->find<QToolButton>("sendingPill").click();
+    void sendLockAppliesToConsole() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        m_fixture->window->setConsoleVisible(true);
+        m_fixture->find<QToolButton>("sendingPill").click();
         type("broadcast hello");
         QVERIFY2(consoleText().contains("Sending is locked"), qPrintable(consoleText()));
-        QCOMPARE(m_it->bridge->messages().rowCount(), 0);
-        for (const QString& line :
-             QStringList{"\"send\" " + m_it->peer() + " hi", "se\"nd\" " + m_it->peer() + " hi",
-                         "send\t" + m_it->peer() + "\thi", "\"broadcast\" hi", "event\tdeploy"}) {
-            m_it->bridge->console().clear();
+        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
+        for (const QString& line : QStringList{
+                 "\"send\" " + m_fixture->peer() + " hi", "se\"nd\" " + m_fixture->peer() + " hi",
+                 "send\t" + m_fixture->peer() + "\thi", "\"broadcast\" hi", "event\tdeploy"}) {
+            m_fixture->bridge->console().clear();
             type(line);
             QVERIFY2(consoleText().contains("Sending is locked"), qPrintable(line));
         }
-        QCOMPARE(m_it->bridge->messages().rowCount(), 0);
+        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
         type("members");
-        QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains(m_it->peer()), kCeiling);
-        m_it->find<QToolButton>("sendingPill").click();
+        QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains(m_fixture->peer()), kTimeoutMs);
+        m_fixture->find<QToolButton>("sendingPill").click();
         type("broadcast hello");
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->bridge->messages().rowCount(), 1, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount(), 1, kTimeoutMs);
     }
 
-    void followsTheDesktopsThemeWhileItRuns() {
+    void followsDesktopThemeChanges() {
         bool dark = false;
         ThemeNotifier::instance().setDesktopProbe([&] { return dark; });
-        m_it->action("actionThemeSystem").trigger();
+        m_fixture->action("actionThemeSystem").trigger();
         QVERIFY(!theme().isDark);
         const auto desktopChanges = [&](bool toDark) {
             dark = toDark;
             QEvent change(QEvent::ThemeChange);
-            QCoreApplication::sendEvent(m_it->window.get(), &change);
+            QCoreApplication::sendEvent(m_fixture->window.get(), &change);
         };
         desktopChanges(true);
         QVERIFY(theme().isDark);
         QCOMPARE(QApplication::palette(), Theme::dark().palette());
         desktopChanges(false);
         QVERIFY(!theme().isDark);
-        m_it->action("actionThemeLight").trigger();
+        m_fixture->action("actionThemeLight").trigger();
         desktopChanges(true);
         QVERIFY(!theme().isDark);
-        m_it->action("actionThemeSystem").trigger();
+        m_fixture->action("actionThemeSystem").trigger();
         QVERIFY(theme().isDark);
     }
 
-    void keepsItsPaletteWhenTheDesktopIsLookedAt() {
-        m_it->action("actionThemeDark").trigger();
+    void themeDetectionKeepsPalette() {
+        m_fixture->action("actionThemeDark").trigger();
         QEvent change(QEvent::ThemeChange);
-        QCoreApplication::sendEvent(m_it->window.get(), &change);
+        QCoreApplication::sendEvent(m_fixture->window.get(), &change);
         QVERIFY(theme().isDark);
         QCOMPARE(QApplication::palette(), Theme::dark().palette());
     }
 
-    void zoomsByKeysAndRemembers() {
+    void zoomsAndPersistsZoom() {
         const double body = QApplication::font().pointSizeF();
-        m_it->action("actionZoomIn").trigger();
-        m_it->action("actionZoomIn").trigger();
-        m_it->action("actionZoomOut").trigger();
+        m_fixture->action("actionZoomIn").trigger();
+        m_fixture->action("actionZoomIn").trigger();
+        m_fixture->action("actionZoomOut").trigger();
         QCOMPARE(Zoom::instance().percent(), 110);
         QVERIFY(qAbs(QApplication::font().pointSizeF() - body * 1.1) < 0.01);
-        QVERIFY(m_it->window->close());
-        m_it->close();
-        Zoom::instance().set(100);
-        m_it->open();
+        QVERIFY(m_fixture->window->close());
+        m_fixture->close();
+        Zoom::instance().setPercent(100);
+        m_fixture->open();
         QCOMPARE(Zoom::instance().percent(), 110);
-        m_it->action("actionZoomReset").trigger();
+        m_fixture->action("actionZoomReset").trigger();
         QVERIFY(qAbs(QApplication::font().pointSizeF() - body) < 0.01);
     }
 
     void choosesThemes() {
-        m_it->action("actionThemeDark").trigger();
+        m_fixture->action("actionThemeDark").trigger();
         QVERIFY(theme().isDark);
-        QVERIFY(m_it->action("actionThemeDark").isChecked());
-        m_it->action("actionThemeLight").trigger();
+        QVERIFY(m_fixture->action("actionThemeDark").isChecked());
+        m_fixture->action("actionThemeLight").trigger();
         QVERIFY(!theme().isDark);
     }
 
-    void speaksTheChosenLanguageAtOnce() {
-        m_it->action("actionLanguageChinese").trigger();
-        QCOMPARE(m_it->translator.language(), QStringLiteral("zh_CN"));
-        QTRY_VERIFY_WITH_TIMEOUT(m_it->action("actionQuit").text() != QStringLiteral("&Quit"),
-                                 kCeiling);
-        m_it->action("actionLanguageEnglish").trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->action("actionQuit").text(), QStringLiteral("&Quit"),
-                                  kCeiling);
+    void switchesLanguageImmediately() {
+        m_fixture->action("actionLanguageChinese").trigger();
+        QCOMPARE(m_fixture->translator.language(), QStringLiteral("zh_CN"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionQuit").text() != QStringLiteral("&Quit"),
+                                 kTimeoutMs);
+        m_fixture->action("actionLanguageEnglish").trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->action("actionQuit").text(), QStringLiteral("&Quit"),
+                                  kTimeoutMs);
     }
 };
 

@@ -18,15 +18,15 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class MainWindowContactTest : public QObject {
+class MainWindowAccessModeTest : public QObject {
     Q_OBJECT
 
-    using Kind = swimscope::observe::ContactState::Kind;
+    using Kind = swimscope::observe::ConnectionState::Kind;
 
-    std::unique_ptr<WindowFixture> m_it;
-    std::unique_ptr<SessionBridge> m_somebody;
+    std::unique_ptr<WindowFixture> m_fixture;
+    std::unique_ptr<SessionBridge> m_peer;
 
-    void whenAsked(std::function<void(QWidget&)> act) {
+    void onNextDialog(std::function<void(QWidget&)> act) {
         QTimer::singleShot(0, this,
                            [act = std::move(act)] { act(*QApplication::activeModalWidget()); });
     }
@@ -34,211 +34,212 @@ class MainWindowContactTest : public QObject {
         parent.findChild<QAbstractButton*>(QLatin1String(button))->click();
     }
     /// Joins, after typing the name where it has to be typed.
-    static void agree(QWidget& question) {
+    static void confirm(QWidget& question) {
         if (auto* name = question.findChild<QLineEdit*>("confirmTyped")) {
             name->setText("prod-eu");
         }
         press(question, "confirmDo");
     }
-    ClusterProfile saveMember(bool production) {
+    ClusterProfile saveJoinProfile(bool production) {
         ClusterProfile profile;
         profile.name = "prod-eu";
         profile.production = production;
-        profile.settings.contact = ContactLevel::Join;
+        profile.settings.mode = AccessMode::Join;
         profile.settings.name = "scope";
         profile.settings.bind = anyPort(21);
         profile.settings.timing = "local";
-        m_it->profiles->save(profile);
+        m_fixture->profiles->save(profile);
         return profile;
     }
-    void startAlone(bool production) {
-        whenAsked(agree);
-        m_it->window->startProfile(saveMember(production).id, {});
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->bridge->status().phase(), SessionStatus::Phase::Joined,
-                                  kCeiling);
+    void startWithoutPeers(bool production) {
+        onNextDialog(confirm);
+        m_fixture->window->startProfile(saveJoinProfile(production).id, {});
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Joined,
+                                  kTimeoutMs);
     }
 
-    Kind kind() const { return m_it->bridge->status().contactState().kind; }
+    Kind kind() const { return m_fixture->bridge->status().connectionState().kind; }
     /// A member that anybody runs, and whom it joins.
-    void runSomebody(const QStringList& seeds) {
-        ConnectionSettings theirs;
-        theirs.name = "somebody";
-        theirs.bind = anyPort(24);
-        theirs.timing = "local";
-        theirs.seeds = seeds;
-        m_somebody = std::make_unique<SessionBridge>();
-        QCOMPARE(m_somebody->start(theirs), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!m_somebody->status().address().isEmpty(), kCeiling);
+    void startPeer(const QStringList& seeds) {
+        ConnectionSettings peerSettings;
+        peerSettings.name = "somebody";
+        peerSettings.bind = anyPort(24);
+        peerSettings.timing = "local";
+        peerSettings.seeds = seeds;
+        m_peer = std::make_unique<SessionBridge>();
+        QCOMPARE(m_peer->start(peerSettings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(!m_peer->status().address().isEmpty(), kTimeoutMs);
     }
-    void startWithSomebody(bool production) {
-        startAlone(production);
-        runSomebody({m_it->bridge->status().address()});
-        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Joined, kCeiling);
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 2, kCeiling);
+    void startWithPeer(bool production) {
+        startWithoutPeers(production);
+        startPeer({m_fixture->bridge->status().address()});
+        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Joined, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
     }
     void type(const char* line) {
-        m_it->window->setConsoleShown(true);
-        auto& input = m_it->find<QLineEdit>("consoleInput");
+        m_fixture->window->setConsoleVisible(true);
+        auto& input = m_fixture->find<QLineEdit>("consoleInput");
         input.setText(QLatin1String(line));
         QTest::keyClick(&input, Qt::Key_Return);
     }
 
 private Q_SLOTS:
-    void init() { m_it = std::make_unique<WindowFixture>(); }
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
     void cleanup() {
-        m_it.reset();
-        m_somebody.reset();
+        m_fixture.reset();
+        m_peer.reset();
     }
 
-    void readsStraightFromTheWelcomeScreen() {
-        auto& seed = m_it->find<QLineEdit>("welcomeSeed");
+    void observesFromWelcomeScreen() {
+        auto& seed = m_fixture->find<QLineEdit>("welcomeSeed");
         QTest::keyClicks(&seed, "host:99999");
         QTest::keyClick(&seed, Qt::Key_Return);
-        QVERIFY(!m_it->bridge->isRunning());
-        QVERIFY(m_it->find<QLabel>("welcomeProblem").isVisible());
+        QVERIFY(!m_fixture->bridge->isRunning());
+        QVERIFY(m_fixture->find<QLabel>("welcomeProblem").isVisible());
         seed.clear();
         QTest::keyClicks(&seed, closedAddress(22));
         QTest::keyClick(&seed, Qt::Key_Return);
-        QVERIFY(m_it->bridge->isRunning());
-        QCOMPARE(m_it->find<QLabel>("stripWord").text(), QStringLiteral("PEEK"));
+        QVERIFY(m_fixture->bridge->isRunning());
+        QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("PEEK"));
     }
 
-    void lockedMessagesOfAReaderLeadToJoining() {
+    void unlockInObserveModeOffersJoin() {
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Peek;
+        settings.mode = AccessMode::ObserveTcp;
         settings.seeds = QStringList{closedAddress(22)};
-        QCOMPARE(m_it->window->startSession(settings), QString());
-        m_it->window->showView(ViewRail::Messages);
-        auto& way = m_it->find<QPushButton>("unlockButton");
-        QVERIFY(way.isVisible());
-        QVERIFY(!way.accessibleDescription().isEmpty());
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        m_fixture->window->showView(SideBar::Messages);
+        auto& unlockButton = m_fixture->find<QPushButton>("unlockButton");
+        QVERIFY(unlockButton.isVisible());
+        QVERIFY(!unlockButton.accessibleDescription().isEmpty());
         bool opened = false;
-        whenAsked([&opened](QWidget& dialog) {
+        onNextDialog([&opened](QWidget& dialog) {
             opened = qobject_cast<ConfirmDialog*>(&dialog) != nullptr;
             static_cast<QDialog&>(dialog).reject();
         });
-        way.click();
+        unlockButton.click();
         QVERIFY(opened);
     }
 
-    void offersNoMeasurementWhereNoDatagramsAreTaken() {
+    void disablesMeasurementForTcpOnlyCluster() {
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Peek;
+        settings.mode = AccessMode::ObserveTcp;
         settings.seeds = QStringList{closedAddress(22)};
-        QCOMPARE(m_it->window->startSession(settings), QString());
-        const auto& measure = m_it->find<QPushButton>("measureLinks");
-        QTRY_VERIFY_WITH_TIMEOUT(measure.isEnabled(), kCeiling);
-        Story story;
-        auto view = *Table("loki-1").holds("loki-1").answer(story.instant());
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        const auto& measure = m_fixture->find<QPushButton>("measureLinks");
+        QTRY_VERIFY_WITH_TIMEOUT(measure.isEnabled(), kTimeoutMs);
+        EventBuilder events;
+        auto view = *MemberViewBuilder("loki-1").add("loki-1").build(events.instant());
         view.tcpOnly = true;
-        story.add(swimscope::watch::Event(swimscope::watch::Answered{
-            std::make_shared<const swimscope::watch::View>(std::move(view))}));
-        m_it->bridge->status().apply(story.take());
+        events.add(swimscope::watch::PollerEvent(swimscope::watch::FetchSucceeded{
+            std::make_shared<const swimscope::watch::MemberView>(std::move(view))}));
+        m_fixture->bridge->status().apply(events.take());
         QVERIFY(!measure.isEnabled());
         QVERIFY2(measure.toolTip().contains("TCP"), qPrintable(measure.toolTip()));
     }
 
-    void aProfileThatJoinsIsAskedAboutHoweverItIsStarted() {
-        const QString profile = saveMember(true).id;
+    void joinProfileAlwaysRequiresConfirmation() {
+        const QString profile = saveJoinProfile(true).id;
         bool typed = false;
-        whenAsked([&typed](QWidget& dialog) {
+        onNextDialog([&typed](QWidget& dialog) {
             typed = dialog.findChild<QLineEdit*>("confirmTyped") != nullptr;
             press(dialog, "confirmCancel");
         });
-        m_it->window->startProfile(profile, {});
+        m_fixture->window->startProfile(profile, {});
         QVERIFY(typed);
-        QVERIFY(!m_it->bridge->isRunning());
+        QVERIFY(!m_fixture->bridge->isRunning());
     }
 
-    void theLastChosenLevelHolds() {
-        const auto level = [this] { return m_it->bridge->status().contactState().level; };
-        startAlone(false);
-        m_it->action("actionContactPeek").trigger();
-        m_it->action("actionContactTap").trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(level(), ContactLevel::Tap, kCeiling);
+    void lastChosenModeWins() {
+        const auto level = [this] { return m_fixture->bridge->status().connectionState().mode; };
+        startWithoutPeers(false);
+        m_fixture->action("actionContactPeek").trigger();
+        m_fixture->action("actionContactTap").trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(level(), AccessMode::Observe, kTimeoutMs);
     }
 
-    void joiningIsTakenBackBeforeTheWindowHearsOfIt() {
-        const auto level = [this] { return m_it->bridge->status().contactState().level; };
+    void cancelsJoinBeforeModeIsReported() {
+        const auto level = [this] { return m_fixture->bridge->status().connectionState().mode; };
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Peek;
+        settings.mode = AccessMode::ObserveTcp;
         settings.name = "scope";
         settings.bind = anyPort(23);
         settings.timing = "local";
         settings.seeds = QStringList{closedAddress(22)};
-        QCOMPARE(m_it->window->startSession(settings), QString());
-        whenAsked(agree);
-        m_it->action("actionContactJoin").trigger();
-        QCOMPARE(level(), ContactLevel::Peek);
-        m_it->action("actionContactPeek").trigger();
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        onNextDialog(confirm);
+        m_fixture->action("actionContactJoin").trigger();
+        QCOMPARE(level(), AccessMode::ObserveTcp);
+        m_fixture->action("actionContactPeek").trigger();
         QTRY_VERIFY_WITH_TIMEOUT(
-            rows(m_it->bridge->events(), {1, 2}).contains(QLatin1String("leave scope")), kCeiling);
-        QTRY_COMPARE_WITH_TIMEOUT(level(), ContactLevel::Peek, kCeiling);
+            rows(m_fixture->bridge->events(), {1, 2}).contains(QLatin1String("leave scope")),
+            kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(level(), AccessMode::ObserveTcp, kTimeoutMs);
     }
 
     /// Nobody can ping us where we say that we are.
-    void whoeverWasRefusedCanJoinAllTheSame() {
-        runSomebody({});
+    void refusedJoinCanBeOverridden() {
+        startPeer({});
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Join;
+        settings.mode = AccessMode::Join;
         settings.name = "scope";
         settings.bind = anyPort(23);
         settings.advertise = closedAddress(25);
         settings.timing = "local";
-        settings.seeds = QStringList{m_somebody->status().address()};
-        QCOMPARE(m_it->window->startSession(settings), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Refused, kCeiling);
-        QVERIFY(m_somebody->nodes().record("scope") == nullptr);
-        QCOMPARE(m_it->find<QLabel>("stripWord").text(), QStringLiteral("REFUSED"));
-        QCOMPARE(m_it->find<QLabel>("statusWho").text(), QStringLiteral("not a member"));
-        QString asked;
-        whenAsked([&asked](QWidget& question) {
+        settings.seeds = QStringList{m_peer->status().address()};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Refused, kTimeoutMs);
+        QVERIFY(m_peer->nodes().record("scope") == nullptr);
+        QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("REFUSED"));
+        QCOMPARE(m_fixture->find<QLabel>("statusWho").text(), QStringLiteral("not a member"));
+        QString dialogText;
+        onNextDialog([&dialogText](QWidget& question) {
             for (const QLabel* label : question.findChildren<QLabel*>()) {
-                asked += label->text();
+                dialogText += label->text();
             }
-            agree(question);
+            confirm(question);
         });
-        m_it->action("actionContactJoin").trigger();
-        QVERIFY2(asked.contains("would accuse us"), qPrintable(asked));
-        QTRY_VERIFY_WITH_TIMEOUT(m_somebody->nodes().record("scope") != nullptr, kCeiling);
+        m_fixture->action("actionContactJoin").trigger();
+        QVERIFY2(dialogText.contains("would accuse us"), qPrintable(dialogText));
+        QTRY_VERIFY_WITH_TIMEOUT(m_peer->nodes().record("scope") != nullptr, kTimeoutMs);
     }
 
-    void whereNobodyWouldHearItNothingIsAskedAndTheReasonIsSaid() {
-        startAlone(false);
-        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Alone, kCeiling);
-        press(m_it->find<SafetyStrip>("safetyStrip"), "sendingPill");
-        m_it->window->showView(ViewRail::Messages);
-        m_it->find<QAbstractButton>("toEveryone").click();
-        const auto& send = m_it->find<QPushButton>("sendButton");
+    void blocksBroadcastWithoutPeers() {
+        startWithoutPeers(false);
+        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Alone, kTimeoutMs);
+        press(m_fixture->find<ConnectionBanner>("safetyStrip"), "sendingPill");
+        m_fixture->window->showView(SideBar::Messages);
+        m_fixture->find<QAbstractButton>("toEveryone").click();
+        const auto& send = m_fixture->find<QPushButton>("sendButton");
         QVERIFY(!send.isEnabled());
         QVERIFY2(send.toolTip().contains("Nobody else"), qPrintable(send.toolTip()));
         type("broadcast hello");
         QCOMPARE(QApplication::activeModalWidget(), nullptr);
-        QCOMPARE(m_it->bridge->messages().rowCount(), 0);
+        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
     }
 
-    void sendingToProductionIsAllowedByADecision() {
-        startWithSomebody(true);
-        auto& strip = m_it->find<SafetyStrip>("safetyStrip");
-        whenAsked([](QWidget& dialog) { press(dialog, "confirmCancel"); });
+    void sendingToProductionRequiresConfirmation() {
+        startWithPeer(true);
+        auto& strip = m_fixture->find<ConnectionBanner>("safetyStrip");
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
         press(strip, "sendingPill");
         QVERIFY(!strip.isSendingAllowed());
-        whenAsked([](QWidget& dialog) { press(dialog, "confirmDo"); });
-        press(*m_it->window, "unlockButton");
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
+        press(*m_fixture->window, "unlockButton");
         QVERIFY(strip.isSendingAllowed());
     }
 
-    void aTypedBroadcastIsAskedAboutToo() {
-        startWithSomebody(false);
-        press(m_it->find<SafetyStrip>("safetyStrip"), "sendingPill");
-        whenAsked([](QWidget& dialog) { press(dialog, "confirmCancel"); });
+    void consoleBroadcastRequiresConfirmation() {
+        startWithPeer(false);
+        press(m_fixture->find<ConnectionBanner>("safetyStrip"), "sendingPill");
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
         type("broadcast hello");
-        QCOMPARE(m_it->bridge->messages().rowCount(), 0);
-        whenAsked([](QWidget& dialog) { press(dialog, "confirmDo"); });
+        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
         type("broadcast hello");
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->bridge->messages().rowCount(), 1, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount(), 1, kTimeoutMs);
     }
 };
 
-SWIMSCOPE_GUI_TEST(MainWindowContactTest)
+SWIMSCOPE_GUI_TEST(MainWindowAccessModeTest)
 #include "main_window_contact_test.moc"

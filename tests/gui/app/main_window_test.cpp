@@ -21,91 +21,91 @@ namespace swim = swimscope::swim;
 class MainWindowTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<WindowFixture> m_it;
+    std::unique_ptr<WindowFixture> m_fixture;
 
-    MainWindow& window() { return *m_it->window; }
-    int view() { return m_it->find<SessionPages>("sessionPages").view(); }
+    MainWindow& window() { return *m_fixture->window; }
+    int view() { return m_fixture->find<SessionPages>("sessionPages").view(); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
         QTest::keyClick(&window(), key, modifiers);
     }
 
 private Q_SLOTS:
     void init() {
-        m_it = std::make_unique<WindowFixture>();
+        m_fixture = std::make_unique<WindowFixture>();
         window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&window()));
     }
-    void cleanup() { m_it.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void beginsAtTheWelcomeScreen() {
-        QVERIFY(m_it->find<QWidget>("welcomeView").isVisible());
-        QVERIFY(!m_it->find<QWidget>("viewRail").isVisible());
+        QVERIFY(m_fixture->find<QWidget>("welcomeView").isVisible());
+        QVERIFY(!m_fixture->find<QWidget>("viewRail").isVisible());
         QCOMPARE(window().windowTitle(), QStringLiteral("Swimscope"));
-        QCOMPARE(nameless(window()).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
     }
 
     void showsALiveDemo() {
-        QCOMPARE(m_it->startDemo(3), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 4, kCeiling);
-        auto& table = m_it->find<NodeTableView>("nodeTable");
+        QCOMPARE(m_fixture->startDemo(3), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
+        auto& table = m_fixture->find<NodeTableView>("nodeTable");
         QVERIFY(table.isVisible());
         QCOMPARE(table.model()->rowCount(), 4);
         QVERIFY(window().windowTitle().contains("Demo"));
-        QVERIFY(m_it->find<SafetyStrip>("safetyStrip").isSendingAllowed());
-        QTRY_VERIFY_WITH_TIMEOUT(!table.selectedNode().isEmpty(), kCeiling);
-        for (int number = 0; number < ViewRail::ViewCount; ++number) {
+        QVERIFY(m_fixture->find<ConnectionBanner>("safetyStrip").isSendingAllowed());
+        QTRY_VERIFY_WITH_TIMEOUT(!table.selectedNode().isEmpty(), kTimeoutMs);
+        for (int number = 0; number < SideBar::ViewCount; ++number) {
             window().showView(number);
-            QCOMPARE(nameless(window()).join('\n'), QString());
+            QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
         }
     }
 
-    void turnsARowDeadWhenItsNodeIsKilled() {
-        QCOMPARE(m_it->startDemo(3), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 4, kCeiling);
-        const QString victim = m_it->peer();
-        window().selectNode(victim);
-        QVERIFY(m_it->action("actionKill").isEnabled());
-        m_it->action("actionKill").trigger();
-        auto& nodes = m_it->bridge->nodes();
-        QTRY_COMPARE_WITH_TIMEOUT(nodes.record(victim)->state(), MemberState::Dead, kCeiling);
-        const QModelIndex state = nodes.index(nodes.rowOf(victim), NodeTableModel::StateColumn);
+    void showsKilledNodeAsDead() {
+        QCOMPARE(m_fixture->startDemo(3), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
+        const QString killed = m_fixture->peer();
+        window().selectNode(killed);
+        QVERIFY(m_fixture->action("actionKill").isEnabled());
+        m_fixture->action("actionKill").trigger();
+        auto& nodes = m_fixture->bridge->nodes();
+        QTRY_COMPARE_WITH_TIMEOUT(nodes.record(killed)->state(), MemberState::Dead, kTimeoutMs);
+        const QModelIndex state = nodes.index(nodes.rowOf(killed), NodeTableModel::StateColumn);
         QCOMPARE(state.data().toString(), QStringLiteral("dead"));
-        QVERIFY(m_it->action("actionRestart").isEnabled());
-        m_it->action("actionRestart").trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(m_it->alive(), 4, kCeiling);
+        QVERIFY(m_fixture->action("actionRestart").isEnabled());
+        m_fixture->action("actionRestart").trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
     }
 
     void switchesViewsByKey() {
-        QCOMPARE(m_it->startDemo(1), QString());
+        QCOMPARE(m_fixture->startDemo(1), QString());
         press(Qt::Key_2, Qt::ControlModifier);
-        QCOMPARE(view(), int(ViewRail::Beliefs));
+        QCOMPARE(view(), int(SideBar::MemberViews));
         press(Qt::Key_5, Qt::ControlModifier);
-        QCOMPARE(view(), int(ViewRail::Events));
+        QCOMPARE(view(), int(SideBar::Events));
         press(Qt::Key_6, Qt::ControlModifier);
-        QCOMPARE(view(), int(ViewRail::Messages));
-        QCOMPARE(m_it->find<ViewRail>("viewRail").view(), int(ViewRail::Messages));
+        QCOMPARE(view(), int(SideBar::Messages));
+        QCOMPARE(m_fixture->find<SideBar>("viewRail").view(), int(SideBar::Messages));
         press(Qt::Key_1, Qt::ControlModifier);
-        QCOMPARE(view(), int(ViewRail::Nodes));
+        QCOMPARE(view(), int(SideBar::Nodes));
     }
 
     void togglesTheDetailsByF9() {
         window().resize(1280, 800);
-        QCOMPARE(m_it->startDemo(1), QString());
-        auto& dock = m_it->find<QDockWidget>("detailsDock");
-        QTRY_VERIFY_WITH_TIMEOUT(dock.isVisible(), kCeiling);
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        auto& dock = m_fixture->find<QDockWidget>("detailsDock");
+        QTRY_VERIFY_WITH_TIMEOUT(dock.isVisible(), kTimeoutMs);
         press(Qt::Key_F9);
         QVERIFY(!dock.isVisible());
         press(Qt::Key_F9);
         QVERIFY(dock.isVisible());
     }
 
-    void refusesToStartWithAWrongAddress() {
+    void rejectsInvalidBindAddress() {
         ConnectionSettings settings;
         settings.bind = "nonsense";
         const QString error = window().startSession(settings);
         QVERIFY(!error.isEmpty());
         QVERIFY(!error.contains('\n'));
-        QVERIFY(m_it->find<QWidget>("welcomeView").isVisible());
+        QVERIFY(m_fixture->find<QWidget>("welcomeView").isVisible());
     }
 };
 

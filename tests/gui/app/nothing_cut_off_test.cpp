@@ -47,26 +47,26 @@ using namespace swimscope::gui::test;
 
 /// Every page, dialog, menu and drop-down in both languages and in a longer one, on a small and on
 /// a usual screen, with names as real clusters have them. QT_SCALE_FACTOR makes it a dense one.
-class NothingCutOffTest : public QObject {
+class TextClippingTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<TestLanguage> m_language;
-    std::unique_ptr<WindowFixture> m_it;
+    std::unique_ptr<WindowFixture> m_fixture;
     QSize m_screen;
-    QStringList m_offences;
-    Tooltips m_tooltips = Tooltips::Help;
+    QStringList m_violations;
+    Tooltips m_tooltips = Tooltips::Allowed;
 
-    MainWindow& window() { return *m_it->window; }
+    MainWindow& window() { return *m_fixture->window; }
 
     /// Almost 70 characters, and what tells them apart stands in the middle; or an ordinary name.
-    std::string nameOf(int number) const {
-        return m_tooltips == Tooltips::DoNotHelp
+    std::string nodeName(int number) const {
+        return m_tooltips == Tooltips::NotAllowed
                    ? "web-" + std::to_string(number)
                    : "mimir-store-gateway-production-" + std::to_string(number) +
                          ".mimir-headless.eu-west.cluster.local";
     }
 
-    static void settle() {
+    static void processEvents() {
         for (int i = 0; i < 4; ++i) {
             QCoreApplication::sendPostedEvents();
             QCoreApplication::processEvents();
@@ -74,213 +74,218 @@ class NothingCutOffTest : public QObject {
     }
 
     /// One line for each offence, after the test's name with the language.
-    void complain(const QString& place, const QSize& size, const QString& what) {
-        m_offences
-            << QStringLiteral("%1x%2 %3: %4").arg(size.width()).arg(size.height()).arg(place, what);
+    void addViolation(const QString& context, const QSize& size, const QString& message) {
+        m_violations << QStringLiteral("%1x%2 %3: %4")
+                            .arg(size.width())
+                            .arg(size.height())
+                            .arg(context, message);
     }
 
-    void look(const QString& place, QWidget& root) {
-        settle();
-        const QSize room = root.isWindow() ? m_screen : root.size();
-        if (root.width() > room.width() || root.height() > room.height()) {
-            complain(place, root.size(), QStringLiteral("is larger than the screen"));
+    void checkWidget(const QString& context, QWidget& root) {
+        processEvents();
+        const QSize available = root.isWindow() ? m_screen : root.size();
+        if (root.width() > available.width() || root.height() > available.height()) {
+            addViolation(context, root.size(), QStringLiteral("is larger than the screen"));
         }
-        for (const QString& offence : cutOff(root, m_tooltips)) {
-            complain(place, root.size(), offence);
+        for (const QString& violation : findTruncatedText(root, m_tooltips)) {
+            addViolation(context, root.size(), violation);
         }
     }
 
-    void judge() {
-        for (const QString& offence : std::as_const(m_offences)) {
-            qWarning("%s", qPrintable(offence));
+    void verifyNoViolations() {
+        for (const QString& violation : std::as_const(m_violations)) {
+            qWarning("%s", qPrintable(violation));
         }
-        QCOMPARE(m_offences.size(), 0);
+        QCOMPARE(m_violations.size(), 0);
     }
 
     /// Reports to all models, as a session gives them.
-    void tell(Story& story) {
-        const auto reports = story.take();
-        SessionBridge& bridge = *m_it->bridge;
+    void applyEvents(EventBuilder& events) {
+        const auto reports = events.take();
+        SessionBridge& bridge = *m_fixture->bridge;
         bridge.nodes().apply(reports);
         bridge.events().apply(reports);
         bridge.messages().apply(reports);
-        bridge.beliefs().apply(reports);
+        bridge.memberViews().apply(reports);
         bridge.findings().apply(reports);
-        bridge.links().apply(reports);
+        bridge.connectivity().apply(reports);
         bridge.status().apply(reports);
     }
 
-    void tellCluster(ContactLevel contact) {
-        SessionBridge& bridge = *m_it->bridge;
-        bridge.status().starting(QString::fromStdString(nameOf(1)), /*demo=*/false, contact);
-        Story story;
-        story.started(nameOf(1));
+    void populateCluster(AccessMode mode) {
+        SessionBridge& bridge = *m_fixture->bridge;
+        bridge.status().setStarting(QString::fromStdString(nodeName(1)), /*demo=*/false, mode);
+        EventBuilder events;
+        events.started(nodeName(1));
         for (int node = 1; node <= 12; ++node) {
-            story.joined(nameOf(node), 4, "tier=frontend");
+            events.joined(nodeName(node), 4, "tier=frontend");
         }
-        story.after(2000).suspected(nameOf(3), nameOf(4)).died(nameOf(5), nameOf(6));
-        story.answered(nameOf(2), 12.5).message(nameOf(7), "a text that is longer than most");
-        story.userEvent("deploy-" + nameOf(8), "v42");
-        std::vector<Table> tables;
+        events.after(2000).suspected(nodeName(3), nodeName(4)).died(nodeName(5), nodeName(6));
+        events.probeAcked(nodeName(2), 12.5)
+            .message(nodeName(7), "a text that is longer than most");
+        events.userEvent("deploy-" + nodeName(8), "v42");
+        std::vector<MemberViewBuilder> tables;
         for (int observer = 1; observer <= 6; ++observer) {
-            Table table(nameOf(observer));
+            MemberViewBuilder table(nodeName(observer));
             for (int node = 1; node <= 12; ++node) {
-                table.holds(nameOf(node),
-                            node == observer % 4 + 3 ? watch::Belief::Dead : watch::Belief::Alive);
+                table.add(nodeName(node), node == observer % 4 + 3 ? watch::ReportedState::Dead
+                                                                   : watch::ReportedState::Alive);
             }
             tables.push_back(table);
         }
-        gui::test::answered(story, tables);
+        gui::test::addPollRound(events, tables);
         for (int node = 2; node <= 6; ++node) {
             watch::LinkProbed probed;
-            probed.from = nameOf(1);
-            probed.to = nameOf(node);
+            probed.from = nodeName(1);
+            probed.to = nodeName(node);
             probed.rtt = std::chrono::milliseconds(node);
-            probed.verdict = node % 2 == 0 ? watch::LinkProbed::Verdict::Reaches
-                                           : watch::LinkProbed::Verdict::DoesNot;
-            story.add(watch::Event{probed});
+            probed.verdict = node % 2 == 0 ? watch::LinkProbed::Verdict::Reachable
+                                           : watch::LinkProbed::Verdict::Unreachable;
+            events.add(watch::PollerEvent{probed});
             std::swap(probed.from, probed.to);
-            probed.verdict = watch::LinkProbed::Verdict::Reaches;
-            story.add(watch::Event{probed});
+            probed.verdict = watch::LinkProbed::Verdict::Reachable;
+            events.add(watch::PollerEvent{probed});
         }
-        watch::SweepProgress sweep;
-        sweep.known = sweep.answered = 240;
-        sweep.took = std::chrono::milliseconds(12400);
-        sweep.done = true;
-        story.add(watch::Event{sweep});
-        story.add(watch::Event{watch::Unanswered{}});
-        auto status = std::make_shared<diagnosis::ClusterStatus>(*story.concluded);
+        watch::PollProgress progress;
+        progress.known = progress.answered = 240;
+        progress.elapsed = std::chrono::milliseconds(12400);
+        progress.done = true;
+        events.add(watch::PollerEvent{progress});
+        events.add(watch::PollerEvent{watch::FetchFailed{}});
+        auto status = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
         const diagnosis::ClusterStatusRef findings =
-            StatusBuilder().dead(nameOf(5)).lost(nameOf(6)).build();
+            StatusBuilder().dead(nodeName(5)).deadWithoutAddress(nodeName(6)).build();
         status->findings = findings->findings;
         status->headline.severity = diagnosis::Severity::Warning;
-        status->headline.text = base::sentence("{0} is dead since a while, and {1} says otherwise",
-                                               nameOf(5), nameOf(6));
-        story.add(observe::Concluded{status});
-        tell(story);
+        status->headline.text = base::phrase("{0} is dead since a while, and {1} says otherwise",
+                                             nodeName(5), nodeName(6));
+        events.add(observe::StatusUpdated{status});
+        applyEvents(events);
         bridge.console().add(ConsoleModel::Input, QStringLiteral("ping nobody"));
         bridge.console().add(ConsoleModel::Failure, QStringLiteral("nobody is not known"));
         Q_EMIT bridge.started();
-        settle();
-        window().selectNode(QString::fromStdString(nameOf(3)));
+        processEvents();
+        window().selectNode(QString::fromStdString(nodeName(3)));
     }
 
-    std::shared_ptr<sim::LabFrame> longFrame(int nodes) {
+    std::shared_ptr<sim::LabFrame> makeFrameWithLongNames(int nodes) {
         auto frame = labFrame(nodes);
         auto identities = std::make_shared<std::vector<sim::LabIdentity>>();
         for (int node = 1; node <= nodes; ++node) {
-            identities->push_back({nameOf(node), {base::IpAddress::v4(127, 0, 0, 1), 7946}});
+            identities->push_back({nodeName(node), {base::IpAddress::v4(127, 0, 0, 1), 7946}});
         }
         frame->identities = identities;
         frame->now = labSecond(5.5);
         frame->end = labSecond(15);
         frame->dissemination = labDissemination();
         frame->comparison = labComparison(2, 12);
-        frame->trace = doubtAndRefutation();
+        frame->trace = suspicionAndRefutation();
         frame->options = std::make_shared<const sim::LabOptions>(labOptions());
         return frame;
     }
 
-    void tellLab() {
-        SessionBridge& bridge = *m_it->bridge;
-        bridge.status().starting({}, /*demo=*/false, ContactLevel::Join, LabKind::Simulation);
-        Q_EMIT bridge.labBegins();
-        Story story;
+    void populateLab() {
+        SessionBridge& bridge = *m_fixture->bridge;
+        bridge.status().setStarting({}, /*demo=*/false, AccessMode::Join, LabKind::Simulation);
+        Q_EMIT bridge.labStarting();
+        EventBuilder events;
         for (int node = 1; node <= 6; ++node) {
-            story.joined(nameOf(node));
+            events.joined(nodeName(node));
         }
-        tell(story);
-        bridge.lab().show(longFrame(12));
+        applyEvents(events);
+        bridge.lab().setFrame(makeFrameWithLongNames(12));
         Q_EMIT bridge.started();
-        settle();
+        processEvents();
         bridge.lab().select({2});
     }
 
-    void lookAtDialog(const QString& place, const std::function<void()>& open) {
-        QTimer::singleShot(0, this, [this, place] {
+    void checkDialog(const QString& context, const std::function<void()>& open) {
+        QTimer::singleShot(0, this, [this, context] {
             auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
-            lookAtDialog(place, *dialog);
+            checkDialog(context, *dialog);
             dialog->reject();
         });
         open();
     }
 
     /// A window manager leaves a dialog what the screen has.
-    void lookAtDialog(const QString& place, QDialog& dialog) {
+    void checkDialog(const QString& context, QDialog& dialog) {
         constexpr int kTitleBar = 32;
         // Until then the display may still tell of sizes that it had before it was laid out.
-        QVERIFY(QTest::qWaitForWindowExposed(&dialog, kCeiling));
+        QVERIFY(QTest::qWaitForWindowExposed(&dialog, kTimeoutMs));
         dialog.resize(dialog.size().boundedTo(m_screen - QSize(0, kTitleBar)));
-        look(place, dialog);
-        lookAtLists(place, dialog);
+        checkWidget(context, dialog);
+        checkComboBoxes(context, dialog);
     }
 
-    void lookAtLists(const QString& place, QWidget& root) {
+    void checkComboBoxes(const QString& context, QWidget& root) {
         for (QComboBox* choice : root.findChildren<QComboBox*>()) {
             if (!choice->isVisible() || choice->count() == 0) {
                 continue;
             }
             choice->showPopup();
-            settle();
+            processEvents();
             const QAbstractItemView& list = *choice->view();
             const int last = qMin(choice->count(), choice->maxVisibleItems()) - 1;
             const auto row = [&](int number) {
                 return list.visualRect(choice->model()->index(number, choice->modelColumn()));
             };
             if (row(last).bottom() - row(0).top() >= list.viewport()->height()) {
-                complain(place, list.size(),
-                         pathOf(*choice) + QStringLiteral(" opens without all of its rows"));
+                addViolation(
+                    context, list.size(),
+                    widgetPath(*choice) + QStringLiteral(" opens without all of its rows"));
             }
             for (const QWidget* part : list.window()->findChildren<QWidget*>()) {
                 if (part->inherits("QComboBoxPrivateScroller") && part->isVisible()) {
-                    complain(place, list.size(), pathOf(*choice) + QStringLiteral(" hides a row"));
+                    addViolation(context, list.size(),
+                                 widgetPath(*choice) + QStringLiteral(" hides a row"));
                 }
             }
-            look(place + QStringLiteral(" list"), *list.window());
+            checkWidget(context + QStringLiteral(" list"), *list.window());
             choice->hidePopup();
         }
     }
 
-    void lookAtMenu(QMenu& menu) {
-        settle();
+    void checkMenu(QMenu& menu) {
+        processEvents();
         if (menu.sizeHint().height() > m_screen.height()) {
-            complain(menu.objectName(), menu.sizeHint(), QStringLiteral("scrolls"));
+            addViolation(menu.objectName(), menu.sizeHint(), QStringLiteral("scrolls"));
         }
-        look(menu.objectName(), menu);
+        checkWidget(menu.objectName(), menu);
         menu.close();
     }
 
     /// Where it is opened by the menu key.
-    void lookAtContextMenu(QWidget& widget) {
-        bool looked = false;
-        QTimer::singleShot(0, this, [this, &looked] {
+    void checkContextMenu(QWidget& widget) {
+        bool checked = false;
+        QTimer::singleShot(0, this, [this, &checked] {
             if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
-                lookAtMenu(*menu);
-                looked = true;
+                checkMenu(*menu);
+                checked = true;
             }
         });
         QContextMenuEvent event(QContextMenuEvent::Keyboard, widget.rect().center(),
                                 widget.mapToGlobal(widget.rect().center()));
         QApplication::sendEvent(&widget, &event);
-        settle();
-        QVERIFY2(looked, qPrintable(pathOf(widget)));
+        processEvents();
+        QVERIFY2(checked, qPrintable(widgetPath(widget)));
     }
 
     void saveProfiles() {
         for (int number = 1; number <= 3; ++number) {
             ClusterProfile profile;
-            profile.name = QString::fromStdString(nameOf(number));
+            profile.name = QString::fromStdString(nodeName(number));
             profile.production = number == 1;
             profile.settings.seeds << profile.name + QStringLiteral(":7946");
-            QCOMPARE(m_it->profiles->save(profile), QString());
+            QCOMPARE(m_fixture->profiles->save(profile), QString());
         }
     }
 
 private Q_SLOTS:
     void initTestCase() {
-        WholeTextStyle::install(QStringLiteral("Fusion"));
+        ElidingProxyStyle::install(QStringLiteral("Fusion"));
         applyBodyFont();
-        Motion::instance().choose(Motion::Choice::Reduced);
+        MotionSettings::instance().setPreference(MotionSettings::Preference::Reduced);
         ThemeNotifier::instance().apply(ThemeChoice::Light);
     }
 
@@ -288,20 +293,20 @@ private Q_SLOTS:
         QFETCH_GLOBAL(QString, language);
         QFETCH_GLOBAL(bool, longer);
         QFETCH_GLOBAL(QSize, screen);
-        m_offences.clear();
-        m_tooltips = Tooltips::Help;
+        m_violations.clear();
+        m_tooltips = Tooltips::Allowed;
         m_screen = screen;
-        m_it = std::make_unique<WindowFixture>();
-        m_it->translator.setLanguage(language);
+        m_fixture = std::make_unique<WindowFixture>();
+        m_fixture->translator.setLanguage(language);
         m_language = std::make_unique<TestLanguage>(
             language, longer ? TestLanguage::Longer : TestLanguage::AsTranslated);
         QCoreApplication::installTranslator(m_language.get());
         window().resize(screen);
-        settle();
+        processEvents();
         QCOMPARE(window().size(), screen);
     }
     void cleanup() {
-        m_it.reset();
+        m_fixture.reset();
         m_language.reset();
     }
 
@@ -320,206 +325,209 @@ private Q_SLOTS:
         }
     }
 
-    void theFirstScreen() {
-        look(QStringLiteral("first screen"), window());
+    void welcomeScreenFits() {
+        checkWidget(QStringLiteral("first screen"), window());
         saveProfiles();
-        look(QStringLiteral("first screen with recent clusters"), window());
-        judge();
+        checkWidget(QStringLiteral("first screen with recent clusters"), window());
+        verifyNoViolations();
     }
 
-    void thePagesOfACluster() {
-        tellCluster(ContactLevel::Join);
-        for (int view = ViewRail::Nodes; view <= ViewRail::Messages; ++view) {
+    void joinModePagesFit() {
+        populateCluster(AccessMode::Join);
+        for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
             window().showView(view);
-            look(QStringLiteral("page %1").arg(view), window());
-            lookAtLists(QStringLiteral("page %1").arg(view), window());
+            checkWidget(QStringLiteral("page %1").arg(view), window());
+            checkComboBoxes(QStringLiteral("page %1").arg(view), window());
         }
-        window().showView(ViewRail::Nodes);
+        window().showView(SideBar::Nodes);
         window().findChild<QDockWidget*>("detailsDock")->show();
-        look(QStringLiteral("details"), window());
-        window().setConsoleShown(true);
-        for (int view = ViewRail::Nodes; view <= ViewRail::Messages; ++view) {
+        checkWidget(QStringLiteral("details"), window());
+        window().setConsoleVisible(true);
+        for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
             window().showView(view);
-            look(QStringLiteral("page %1 over the console").arg(view), window());
+            checkWidget(QStringLiteral("page %1 over the console").arg(view), window());
         }
-        judge();
+        verifyNoViolations();
     }
 
-    void thePagesOfAWatchedCluster() {
-        tellCluster(ContactLevel::Peek);
-        for (int view = ViewRail::Nodes; view <= ViewRail::Messages; ++view) {
+    void observeModePagesFit() {
+        populateCluster(AccessMode::ObserveTcp);
+        for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
             window().showView(view);
-            look(QStringLiteral("watched page %1").arg(view), window());
+            checkWidget(QStringLiteral("watched page %1").arg(view), window());
         }
-        judge();
+        verifyNoViolations();
     }
 
-    void aFailedContactWithItsEvidence() {
-        m_tooltips = Tooltips::DoNotHelp;
-        tellCluster(ContactLevel::Peek);
-        auto failure = swimscope::test::foundAt(
+    void connectionFailureFits() {
+        m_tooltips = Tooltips::NotAllowed;
+        populateCluster(AccessMode::ObserveTcp);
+        auto failure = swimscope::test::makeEndpointDiagnosis(
             "10.0.0.1:7946", diagnosis::CauseCode::NothingListens,
             "The cluster at 10.0.0.1:7946 is encrypted with another key than ours.");
         failure.advice = base::verbatim(
             "Enter the key in use; 'serf keys -list' or 'consul keyring -list' on a member counts "
             "them. A wrong label spoils decryption too.");
         failure.bytes.assign(111, 0xA5);
-        m_it->bridge->status().setFailure(failure);
-        const auto& evidence = m_it->find<QLabel>("verdictEvidence");
+        m_fixture->bridge->status().setFailure(failure);
+        const auto& evidence = m_fixture->find<QLabel>("verdictEvidence");
         if (!evidence.isVisible()) {
-            m_it->find<QPushButton>("verdictToggle").click();
+            m_fixture->find<QPushButton>("verdictToggle").click();
         }
         QVERIFY(evidence.isVisible());
-        const QRegularExpression words(
+        const QRegularExpression pattern(
             QStringLiteral("verdict(Sentence|Fix|Evidence|Bytes) .* is cut"));
-        const auto lookAtStrip = [this, &words](const char* place) {
-            settle();
-            const QStringList found = cutOff(m_it->find<QWidget>("failureStrip"), m_tooltips);
-            for (const QString& offence : found.filter(words)) {
-                complain(QLatin1String(place), window().size(), offence);
+        const auto checkFailurePanel = [this, &pattern](const char* context) {
+            processEvents();
+            const QStringList found =
+                findTruncatedText(m_fixture->find<QWidget>("failureStrip"), m_tooltips);
+            for (const QString& violation : found.filter(pattern)) {
+                addViolation(QLatin1String(context), window().size(), violation);
             }
         };
-        lookAtStrip("failed contact");
-        Zoom::instance().set(150);
-        lookAtStrip("failed contact, zoomed");
-        Zoom::instance().set(100);
-        judge();
+        checkFailurePanel("failed contact");
+        Zoom::instance().setPercent(150);
+        checkFailurePanel("failed contact, zoomed");
+        Zoom::instance().setPercent(100);
+        verifyNoViolations();
     }
 
     /// As most see it: a name that everybody can read at once, and what runs for a year already.
-    void ordinaryPagesAreReadWithoutTooltips() {
+    void typicalPagesFitWithoutToolTips() {
         QFETCH_GLOBAL(bool, longer);
         if (longer) {
             return;
         }
-        m_tooltips = Tooltips::DoNotHelp;
-        for (const ContactLevel contact :
-             {ContactLevel::Peek, ContactLevel::Tap, ContactLevel::Join}) {
-            tellCluster(contact);
+        m_tooltips = Tooltips::NotAllowed;
+        for (const AccessMode mode :
+             {AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join}) {
+            populateCluster(mode);
             window().tick();
-            for (int view = ViewRail::Nodes; view <= ViewRail::Messages; ++view) {
+            for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
                 window().showView(view);
-                look(QStringLiteral("ordinary page %1, contact %2").arg(view).arg(int(contact)),
-                     window());
+                checkWidget(QStringLiteral("ordinary page %1, contact %2").arg(view).arg(int(mode)),
+                            window());
             }
-            window().showView(ViewRail::Findings);
-            auto& card = m_it->find<FindingCard>("findingDetails");
-            card.setAsksBefore(true);
-            auto& list = m_it->find<QListView>("findingsList");
+            window().showView(SideBar::Findings);
+            auto& card = m_fixture->find<FindingCard>("findingDetails");
+            card.setManualLookup(true);
+            auto& list = m_fixture->find<QListView>("findingsList");
             for (int row = 0; row < list.model()->rowCount(); ++row) {
                 list.setCurrentIndex(list.model()->index(row, 0));
-                card.setMute(/*offered=*/true, /*muted=*/true);
-                look(QStringLiteral("finding %1").arg(row), window());
+                card.setMute(/*available=*/true, /*muted=*/true);
+                checkWidget(QStringLiteral("finding %1").arg(row), window());
             }
         }
-        judge();
+        verifyNoViolations();
     }
 
-    void theLab() {
-        tellLab();
+    void labViewsFit() {
+        populateLab();
         for (int view = 0; view < LabPage::ViewCount; ++view) {
             window().showLabView(view);
-            look(QStringLiteral("lab %1").arg(view), window());
-            lookAtLists(QStringLiteral("lab %1").arg(view), window());
+            checkWidget(QStringLiteral("lab %1").arg(view), window());
+            checkComboBoxes(QStringLiteral("lab %1").arg(view), window());
         }
         window().showLabView(LabPage::Map);
-        lookAtContextMenu(m_it->find<QWidget>("labMap"));
-        judge();
+        checkContextMenu(m_fixture->find<QWidget>("labMap"));
+        verifyNoViolations();
     }
 
-    void theLessonsAndAMessageOfTheLab() {
-        tellLab();
+    void lessonsAndMessagePanelFit() {
+        populateLab();
         window().showLabView(LabPage::Map);
         const auto script = lessonScript();
-        const auto show = [&](int second, bool running, const char* place) {
+        const auto show = [&](int second, bool running, const char* context) {
             const auto frame = lessonFrame(script, second, running);
-            frame->identities = longFrame(3)->identities;
-            m_it->bridge->lab().show(frame);
-            look(QLatin1String(place), window());
+            frame->identities = makeFrameWithLongNames(3)->identities;
+            m_fixture->bridge->lab().setFrame(frame);
+            checkWidget(QLatin1String(context), window());
         };
         show(3, true, "lesson, told");
         show(5, true, "lesson, before the question");
         show(5, false, "lesson, question");
-        m_it->find<QRadioButton>("lessonChoice0").click();
-        look(QStringLiteral("lesson, predicted"), window());
+        m_fixture->find<QRadioButton>("lessonChoice0").click();
+        checkWidget(QStringLiteral("lesson, predicted"), window());
         show(13, true, "lesson, judged");
-        const auto frame = longFrame(12);
+        const auto frame = makeFrameWithLongNames(12);
         auto inspection = std::make_shared<sim::LabInspection>();
         inspection->serial = 88;
         inspection->message = {88,  sim::MessageKind::Ping, 1, 2, labSecond(5.4), labSecond(5.9),
                                1234};
         inspection->parts = {{base::verbatim("ping"),
                               {{base::verbatim("seqNo"), base::verbatim("88")},
-                               {base::verbatim("node"), base::verbatim(nameOf(2))}}}};
+                               {base::verbatim("node"), base::verbatim(nodeName(2))}}}};
         frame->inspection = inspection;
         frame->messages.push_back(inspection->message);
-        m_it->bridge->lab().show(frame);
-        QVERIFY(m_it->find<QWidget>("messagePanel").isVisible());
-        look(QStringLiteral("message of the lab"), window());
-        judge();
+        m_fixture->bridge->lab().setFrame(frame);
+        QVERIFY(m_fixture->find<QWidget>("messagePanel").isVisible());
+        checkWidget(QStringLiteral("message of the lab"), window());
+        verifyNoViolations();
     }
 
-    void theCompletions() {
-        tellCluster(ContactLevel::Join);
-        window().showView(ViewRail::Nodes);
-        m_it->action("actionFind").trigger();
-        for (const char* begun : {"s", "state:", "name:"}) {
+    void completionPopupsFit() {
+        populateCluster(AccessMode::Join);
+        window().showView(SideBar::Nodes);
+        m_fixture->action("actionFind").trigger();
+        for (const char* prefix : {"s", "state:", "name:"}) {
             auto* field = qobject_cast<QLineEdit*>(window().focusWidget());
             QVERIFY(field != nullptr);
             field->clear();
-            QTest::keyClicks(field, QLatin1String(begun));
-            settle();
-            QWidget* words = QApplication::activePopupWidget();
-            QVERIFY2(words != nullptr, begun);
-            look(QStringLiteral("completions of %1").arg(QLatin1String(begun)), *words);
-            words->hide();
+            QTest::keyClicks(field, QLatin1String(prefix));
+            processEvents();
+            QWidget* popup = QApplication::activePopupWidget();
+            QVERIFY2(popup != nullptr, prefix);
+            checkWidget(QStringLiteral("completions of %1").arg(QLatin1String(prefix)), *popup);
+            popup->hide();
         }
-        judge();
+        verifyNoViolations();
     }
 
-    void theMessageBoxes() {
-        const QString path = QStringLiteral("/nowhere/") + QString::fromStdString(nameOf(1));
-        lookAtDialog(QStringLiteral("not opened"),
-                     [&] { window().findChild<LabFlow*>()->open(path); });
-        judge();
+    void messageBoxesFit() {
+        const QString path = QStringLiteral("/nowhere/") + QString::fromStdString(nodeName(1));
+        checkDialog(QStringLiteral("not opened"),
+                    [&] { window().findChild<LabController*>()->open(path); });
+        verifyNoViolations();
     }
 
-    void theDialogs() {
+    void dialogsFit() {
         saveProfiles();
-        ConnectionDialog connection(*m_it->profiles, *m_it->vault, &window());
+        ConnectionDialog connection(*m_fixture->profiles, *m_fixture->vault, &window());
         connection.show();
-        lookAtDialog(QStringLiteral("connection"), connection);
+        checkDialog(QStringLiteral("connection"), connection);
         connection.findChild<QPushButton*>("advancedButton")->click();
-        lookAtDialog(QStringLiteral("connection, advanced"), connection);
+        checkDialog(QStringLiteral("connection, advanced"), connection);
         connection.hide();
         NewLabDialog lab({}, &window());
         lab.show();
-        lookAtDialog(QStringLiteral("new lab"), lab);
+        checkDialog(QStringLiteral("new lab"), lab);
         lab.hide();
-        lookAtDialog(QStringLiteral("shortcuts"),
-                     [this] { m_it->action("actionShortcuts").trigger(); });
-        lookAtDialog(QStringLiteral("about"), [this] { m_it->action("actionAbout").trigger(); });
+        checkDialog(QStringLiteral("shortcuts"),
+                    [this] { m_fixture->action("actionShortcuts").trigger(); });
+        checkDialog(QStringLiteral("about"),
+                    [this] { m_fixture->action("actionAbout").trigger(); });
         ClusterProfile cluster;
-        cluster.name = QString::fromStdString(nameOf(1));
+        cluster.name = QString::fromStdString(nodeName(1));
         cluster.production = true;
-        const AskedCluster asked(cluster, 240);
-        lookAtDialog(QStringLiteral("allow sending"), [&] { mayAllowSending(asked, &window()); });
-        lookAtDialog(QStringLiteral("join"), [&] { mayJoin(asked, &window()); });
-        lookAtDialog(QStringLiteral("broadcast"), [&] { mayBroadcast(asked, &window()); });
-        judge();
+        const ConfirmationContext context(cluster, 240);
+        checkDialog(QStringLiteral("allow sending"),
+                    [&] { confirmAllowSending(context, &window()); });
+        checkDialog(QStringLiteral("join"), [&] { confirmJoin(context, &window()); });
+        checkDialog(QStringLiteral("broadcast"), [&] { confirmBroadcast(context, &window()); });
+        verifyNoViolations();
     }
 
-    void theMenus() {
-        tellCluster(ContactLevel::Join);
-        look(QStringLiteral("menu bar"), *window().menuBar());
+    void menusFit() {
+        populateCluster(AccessMode::Join);
+        checkWidget(QStringLiteral("menu bar"), *window().menuBar());
         for (QMenu* menu : window().menuBar()->findChildren<QMenu*>()) {
             menu->popup({0, 0});
-            lookAtMenu(*menu);
+            checkMenu(*menu);
         }
-        lookAtContextMenu(m_it->find<QWidget>("nodeTable"));
-        judge();
+        checkContextMenu(m_fixture->find<QWidget>("nodeTable"));
+        verifyNoViolations();
     }
 };
 
-SWIMSCOPE_GUI_TEST(NothingCutOffTest)
+SWIMSCOPE_GUI_TEST(TextClippingTest)
 #include "nothing_cut_off_test.moc"

@@ -26,7 +26,7 @@ namespace swim = swimscope::swim;
 
 /// Three real Serf agents, watched through the window as an operator would: nothing but the dialog,
 /// the keys and what stands on the screen.
-class PeekEndToEndTest : public QObject {
+class ObserveEndToEndTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<WindowFixture> m_fixture;
@@ -44,13 +44,13 @@ class PeekEndToEndTest : public QObject {
         }
         agent->start(QStringLiteral("serf"), arguments);
         QVERIFY2(agent->waitForStarted(), "the package serf is not installed");
-        QByteArray said;
-        QTRY_VERIFY_WITH_TIMEOUT((said += agent->readAll()).contains("Serf agent running"),
-                                 kCeiling);
+        QByteArray output;
+        QTRY_VERIFY_WITH_TIMEOUT((output += agent->readAll()).contains("Serf agent running"),
+                                 kTimeoutMs);
         m_agents.push_back(std::move(agent));
     }
 
-    void connectAsAPerson() {
+    void connectThroughDialog() {
         QTimer::singleShot(0, this, [] {
             auto* dialog = qobject_cast<ConnectionDialog*>(QApplication::activeModalWidget());
             if (dialog == nullptr) {
@@ -61,13 +61,13 @@ class PeekEndToEndTest : public QObject {
         });
         m_fixture->window->openConnectionDialog([] {
             ConnectionSettings settings;
-            settings.contact = ContactLevel::Peek;
+            settings.mode = AccessMode::ObserveTcp;
             return settings;
         }());
     }
 
-    int countOf(MemberState state) const { return m_fixture->bridge->nodes().countOf(state); }
-    BeliefsView& beliefs() { return *m_fixture->window->findChild<BeliefsView*>(); }
+    int countOf(MemberState state) const { return m_fixture->bridge->nodes().countByState(state); }
+    MemberViewsPage& memberViewsPage() { return *m_fixture->window->findChild<MemberViewsPage*>(); }
 
 private Q_SLOTS:
     void init() {
@@ -86,10 +86,10 @@ private Q_SLOTS:
         m_agents.clear();
     }
 
-    void readsThreeAgentsSeesOneDieAndWhoNoticed() {
-        connectAsAPerson();
-        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kCeiling);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().observers(), 3, kCeiling);
+    void detectsAgentFailureAndFirstReporter() {
+        connectThroughDialog();
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().observerCount(), 3, kTimeoutMs);
         QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("PEEK"));
         QVERIFY(!m_fixture->find<QPushButton>("sendButton").isEnabled());
         const QString summary = ScreenshotTour::summary(*m_fixture->bridge);
@@ -97,22 +97,22 @@ private Q_SLOTS:
                  qPrintable(summary));
 
         m_agents.back()->kill();
-        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Suspect), 1, kCeiling);
-        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Dead), 1, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Suspect), 1, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Dead), 1, kTimeoutMs);
 
-        m_fixture->window->showView(ViewRail::Beliefs);
-        BeliefsModel& model = m_fixture->bridge->beliefs();
-        beliefs().selectNode(QStringLiteral("s3"));
-        QTRY_VERIFY_WITH_TIMEOUT(model.rowOf(QStringLiteral("s3")) >= 0, kCeiling);
-        const auto noticed = [&] {
-            return model.facts(model.rowOf(QStringLiteral("s3")), 0).firstNotice;
+        m_fixture->window->showView(SideBar::MemberViews);
+        MemberViewsModel& model = m_fixture->bridge->memberViews();
+        memberViewsPage().selectNode(QStringLiteral("s3"));
+        QTRY_VERIFY_WITH_TIMEOUT(model.rowOf(QStringLiteral("s3")) >= 0, kTimeoutMs);
+        const auto firstReporter = [&] {
+            return model.cellDetails(model.rowOf(QStringLiteral("s3")), 0).firstReporter;
         };
-        QTRY_VERIFY_WITH_TIMEOUT(!noticed().isEmpty(), kCeiling);
-        QVERIFY2(noticed() == "s1" || noticed() == "s2", qPrintable(noticed()));
+        QTRY_VERIFY_WITH_TIMEOUT(!firstReporter().isEmpty(), kTimeoutMs);
+        QVERIFY2(firstReporter() == "s1" || firstReporter() == "s2", qPrintable(firstReporter()));
 
         QTRY_COMPARE_WITH_TIMEOUT(model.member(model.rowOf(QStringLiteral("s3"))).verdict(),
-                                  swimscope::diagnosis::Verdict::Dead, kCeiling);
-        beliefs().selectNode(QStringLiteral("s3"));
+                                  swimscope::diagnosis::Verdict::Dead, kTimeoutMs);
+        memberViewsPage().selectNode(QStringLiteral("s3"));
         m_fixture->find<QAction>("actionCopyJson").trigger();
         const QByteArray copied = QGuiApplication::clipboard()->text().toUtf8();
         QVERIFY2(copied.contains("s3") && copied.contains("dead"), copied.constData());
@@ -123,23 +123,23 @@ private Q_SLOTS:
 
     void composerRefusesADirectMessageAfterSerfIsDetected() {
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Join;
+        settings.mode = AccessMode::Join;
         settings.name = "scope";
         settings.bind = anyPort(4);
         settings.timing = "local";
         settings.seeds = QStringList{ownHost(1)};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->alive(), 4, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
         m_fixture->find<QAbstractButton>("sendingPill").click();
         QTRY_VERIFY_WITH_TIMEOUT(
             m_fixture->find<QPushButton>("sendButton").toolTip().contains("Serf protocol"),
-            kCeiling);
+            kTimeoutMs);
     }
 
-    void asksOnceBeforeLinksAreMeasured() {
-        connectAsAPerson();
-        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kCeiling);
-        m_fixture->window->showView(ViewRail::Links);
+    void confirmsMeasurementOncePerSession() {
+        connectThroughDialog();
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kTimeoutMs);
+        m_fixture->window->showView(SideBar::Connectivity);
         // Presses Measure and, if that asks anything, the given button; returns the question.
         const auto measure = [this](const char* answer) {
             QString question;
@@ -156,11 +156,12 @@ private Q_SLOTS:
         const QString question = measure("confirmCancel");
         QVERIFY2(question.contains("9 datagram"), qPrintable(question));
         QVERIFY(!measure("confirmDo").isEmpty());
-        QTRY_COMPARE_WITH_TIMEOUT(int(m_fixture->bridge->links().measuredPairs()), 6, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(int(m_fixture->bridge->connectivity().measuredPairs()), 6,
+                                  kTimeoutMs);
         QCOMPARE(measure("confirmCancel"), QString());
     }
 };
 
-SWIMSCOPE_GUI_TEST(PeekEndToEndTest)
+SWIMSCOPE_GUI_TEST(ObserveEndToEndTest)
 #include "peek_end_to_end_test.moc"
 #include "tests/gui/support/addresses.h"

@@ -13,16 +13,16 @@ class ScreenshotTourTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void photographsEveryViewAndWritesASummary() {
-        WindowFixture it;
+    void capturesEveryPageAndWritesSummary() {
+        WindowFixture fixture;
         QTemporaryDir directory;
-        QCOMPARE(it.startDemo(2), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(it.alive(), 3, kCeiling);
-        ScreenshotTour::shootFirstScreen(*it.window, directory.filePath("shots"));
-        ScreenshotTour tour(*it.window, *it.bridge, directory.filePath("shots"), 1);
+        QCOMPARE(fixture.startDemo(2), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), 3, kTimeoutMs);
+        ScreenshotTour::captureWelcomeScreen(*fixture.window, directory.filePath("shots"));
+        ScreenshotTour tour(*fixture.window, *fixture.bridge, directory.filePath("shots"), 1);
         tour.start();
         const QDir shots(directory.filePath("shots"));
-        QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
         for (const char* name :
              {"nodes", "events", "messages", "console", "connection", "welcome"}) {
             for (const char* theme : {"light", "dark"}) {
@@ -30,20 +30,20 @@ private Q_SLOTS:
                 QVERIFY2(image.width() > 400, name);
             }
         }
-        QTRY_VERIFY_WITH_TIMEOUT(!it.window->isVisible(), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(!fixture.window->isVisible(), kTimeoutMs);
     }
 
-    void photographsEveryViewOfALab() {
-        WindowFixture it;
+    void capturesEveryLabView() {
+        WindowFixture fixture;
         QTemporaryDir directory;
         LabRequest request;
         request.nodes = 8;
-        QCOMPARE(it.window->startLab(request), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(it.bridge->lab().hasNodes(), kCeiling);
-        ScreenshotTour tour(*it.window, *it.bridge, directory.filePath("shots"), 2);
+        QCOMPARE(fixture.window->startLab(request), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.bridge->lab().hasNodes(), kTimeoutMs);
+        ScreenshotTour tour(*fixture.window, *fixture.bridge, directory.filePath("shots"), 2);
         tour.start();
         const QDir shots(directory.filePath("shots"));
-        QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
         for (const char* name : {"lab-map", "lab-space-time", "lab-compare", "lab-dissemination",
                                  "lab-projector", "lab-new", "beliefs"}) {
             for (const char* theme : {"light", "dark"}) {
@@ -53,38 +53,38 @@ private Q_SLOTS:
         }
     }
 
-    void saysNothingToAClusterThatIsNotTheDemo() {
-        SessionBridge somebody;
-        ConnectionSettings theirs;
-        theirs.name = QStringLiteral("somebody");
-        theirs.bind = anyPort();
-        theirs.timing = QStringLiteral("local");
-        QCOMPARE(somebody.start(theirs), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!somebody.status().address().isEmpty(), kCeiling);
+    void sendsNothingToRealCluster() {
+        SessionBridge peer;
+        ConnectionSettings peerSettings;
+        peerSettings.name = QStringLiteral("somebody");
+        peerSettings.bind = anyPort();
+        peerSettings.timing = QStringLiteral("local");
+        QCOMPARE(peer.start(peerSettings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(!peer.status().address().isEmpty(), kTimeoutMs);
 
-        WindowFixture it;
-        ConnectionSettings ours = theirs;
-        ours.name = QStringLiteral("scope");
-        ours.seeds = QStringList{somebody.status().address()};
-        QCOMPARE(it.window->startSession(ours), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(it.alive(), 2, kCeiling);
+        WindowFixture fixture;
+        ConnectionSettings localSettings = peerSettings;
+        localSettings.name = QStringLiteral("scope");
+        localSettings.seeds = QStringList{peer.status().address()};
+        QCOMPARE(fixture.window->startSession(localSettings), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), 2, kTimeoutMs);
         QTemporaryDir directory;
-        ScreenshotTour tour(*it.window, *it.bridge, directory.filePath("shots"), 1);
+        ScreenshotTour tour(*fixture.window, *fixture.bridge, directory.filePath("shots"), 1);
         tour.start();
         const QDir shots(directory.filePath("shots"));
-        QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kCeiling);
-        QCOMPARE(it.bridge->messages().rowCount(), 0);
-        QCOMPARE(somebody.messages().rowCount(), 0);
+        QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
+        QCOMPARE(fixture.bridge->messages().rowCount(), 0);
+        QCOMPARE(peer.messages().rowCount(), 0);
     }
 
-    void summarisesWhatIsKnown() {
-        WindowFixture it;
-        QCOMPARE(it.startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(it.alive(), 2, kCeiling);
-        const QString summary = ScreenshotTour::summary(*it.bridge);
+    void summarizesSession() {
+        WindowFixture fixture;
+        QCOMPARE(fixture.startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), 2, kTimeoutMs);
+        const QString summary = ScreenshotTour::summary(*fixture.bridge);
         QVERIFY(summary.contains("scope at " + ownHost(1) + ":"));
         QVERIFY(summary.contains("2 alive, 0 suspect, 0 dead, 0 left"));
-        QVERIFY(summary.contains(it.peer()));
+        QVERIFY(summary.contains(fixture.peer()));
     }
 };
 

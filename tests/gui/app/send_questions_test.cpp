@@ -10,10 +10,10 @@
 
 using namespace swimscope::gui;
 
-class SendQuestionsTest : public QObject {
+class ConfirmationsTest : public QObject {
     Q_OBJECT
 
-    static void whenAsked(std::function<void(QWidget&)> act) {
+    static void onNextDialog(std::function<void(QWidget&)> act) {
         QTimer::singleShot(0, qApp,
                            [act = std::move(act)] { act(*QApplication::activeModalWidget()); });
     }
@@ -21,79 +21,79 @@ class SendQuestionsTest : public QObject {
         dialog.findChild<QPushButton*>(QLatin1String(button))->click();
     }
 
-    static AskedCluster cluster(const char* name, bool production, int others) {
+    static ConfirmationContext cluster(const char* name, bool production, int livePeers) {
         ClusterProfile profile;
         profile.name = QLatin1String(name);
         profile.production = production;
-        return AskedCluster(profile, others);
+        return ConfirmationContext(profile, livePeers);
     }
 
 private Q_SLOTS:
-    void whatHasNoNameIsNamedByWhatIsKnownOfIt() {
+    void unnamedClusterGetsFallbackName() {
         ClusterProfile profile;
-        QVERIFY(!AskedCluster(profile).name.isEmpty());
+        QVERIFY(!ConfirmationContext(profile).name.isEmpty());
         profile.settings.seeds = {"10.0.0.1"};
-        QCOMPARE(AskedCluster(profile).name, QStringLiteral("10.0.0.1"));
+        QCOMPARE(ConfirmationContext(profile).name, QStringLiteral("10.0.0.1"));
     }
 
-    void aTestClusterNeedsNoDecision() {
-        QVERIFY(mayAllowSending(cluster("lab", false, 3), nullptr));
+    void testClusterNeedsNoConfirmation() {
+        QVERIFY(confirmAllowSending(cluster("lab", false, 3), nullptr));
     }
 
-    void productionNeedsOne() {
-        whenAsked([](QWidget& dialog) { press(dialog, "confirmCancel"); });
-        QVERIFY(!mayAllowSending(cluster("prod-eu", true, 3), nullptr));
-        whenAsked([](QWidget& dialog) { press(dialog, "confirmDo"); });
-        QVERIFY(mayAllowSending(cluster("prod-eu", true, 3), nullptr));
+    void productionNeedsConfirmation() {
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
+        QVERIFY(!confirmAllowSending(cluster("prod-eu", true, 3), nullptr));
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
+        QVERIFY(confirmAllowSending(cluster("prod-eu", true, 3), nullptr));
     }
 
-    void aBroadcastSaysHowManyItReaches() {
-        QString sentence;
-        whenAsked([&sentence](QWidget& dialog) {
-            sentence = dialog.findChild<QLabel*>("confirmSentence")->text();
+    void broadcastShowsRecipientCount() {
+        QString text;
+        onNextDialog([&text](QWidget& dialog) {
+            text = dialog.findChild<QLabel*>("confirmSentence")->text();
             press(dialog, "confirmDo");
         });
-        QVERIFY(mayBroadcast(cluster("lab", false, 240), nullptr));
-        QVERIFY2(sentence.contains("240") && sentence.contains("lab"), qPrintable(sentence));
+        QVERIFY(confirmBroadcast(cluster("lab", false, 240), nullptr));
+        QVERIFY2(text.contains("240") && text.contains("lab"), qPrintable(text));
     }
 
-    void aBroadcastSaysWhoPassesItOn() {
+    void broadcastExplainsRelaying() {
         QString detail;
         const auto answer = [&detail](QWidget& dialog) {
             detail = dialog.findChild<QLabel*>("confirmDetail")->text();
             press(dialog, "confirmCancel");
         };
-        whenAsked(answer);
-        QVERIFY(!mayBroadcast(cluster("lab", false, 240), nullptr));
+        onNextDialog(answer);
+        QVERIFY(!confirmBroadcast(cluster("lab", false, 240), nullptr));
         QVERIFY2(detail.contains("does not forward user messages"), qPrintable(detail));
-        AskedCluster serf = cluster("lab", false, 240);
+        ConfirmationContext serf = cluster("lab", false, 240);
         serf.serf = true;
-        whenAsked(answer);
-        QVERIFY(!mayBroadcast(serf, nullptr));
+        onNextDialog(answer);
+        QVERIFY(!confirmBroadcast(serf, nullptr));
         QVERIFY2(detail.contains("until every one has it"), qPrintable(detail));
     }
 
-    void measuringLinksSaysHowManyDatagramsGoToWhom() {
-        QString asked;
-        whenAsked([&asked](QWidget& dialog) {
-            asked = dialog.findChild<QLabel*>("confirmSentence")->text() +
-                    dialog.findChild<QLabel*>("confirmDetail")->text();
+    void measurementShowsPacketAndNodeCounts() {
+        QString text;
+        onNextDialog([&text](QWidget& dialog) {
+            text = dialog.findChild<QLabel*>("confirmSentence")->text() +
+                   dialog.findChild<QLabel*>("confirmDetail")->text();
             press(dialog, "confirmDo");
         });
-        QVERIFY(mayMeasureLinks(cluster("lab", false, 6), nullptr));
-        QVERIFY2(asked.contains("36 datagram") && asked.contains("Each of 6 member"),
-                 qPrintable(asked));
+        QVERIFY(confirmMeasureConnectivity(cluster("lab", false, 6), nullptr));
+        QVERIFY2(text.contains("36 datagram") && text.contains("Each of 6 member"),
+                 qPrintable(text));
     }
 
-    void toProductionItsNameIsTyped() {
-        whenAsked([](QWidget& dialog) {
+    void productionBroadcastRequiresTypedName() {
+        onNextDialog([](QWidget& dialog) {
             QVERIFY(!dialog.findChild<QPushButton*>("confirmDo")->isEnabled());
             dialog.findChild<QLineEdit*>("confirmTyped")->setText("prod-eu");
             press(dialog, "confirmDo");
         });
-        QVERIFY(mayBroadcast(cluster("prod-eu", true, 240), nullptr));
+        QVERIFY(confirmBroadcast(cluster("prod-eu", true, 240), nullptr));
     }
 };
 
-SWIMSCOPE_GUI_TEST(SendQuestionsTest)
+SWIMSCOPE_GUI_TEST(ConfirmationsTest)
 #include "send_questions_test.moc"

@@ -53,32 +53,32 @@ private Q_SLOTS:
         QCOMPARE(QLocale().language(), QLocale::English);
     }
 
-    void saysTheEnginesSentencesInTheLanguage() {
+    void translatesEnginePhrases() {
         const auto names = [](std::size_t count) {
-            return base::listed(std::vector<std::string>{"a", "b", "c", "d"}, count);
+            return base::formatList(std::vector<std::string>{"a", "b", "c", "d"}, count);
         };
-        const base::Sentence ghost = base::sentence(
-            "{0}; {1}",
-            base::sentence("{0} is held dead by {1} of {2}", std::string("db-3"), 2,
-                           base::counted(3, "{0} observer", "{0} observers")),
-            base::plural(2, "{0}, and so does {1}", "{0}, and so do {1}",
-                         base::sentence("{0} still holds it alive at incarnation {1}",
-                                        std::string("web-1"), 7),
-                         names(3)));
+        const base::Phrase phrase =
+            base::phrase("{0}; {1}",
+                         base::phrase("{0} is held dead by {1} of {2}", std::string("db-3"), 2,
+                                      base::counted(3, "{0} observer", "{0} observers")),
+                         base::plural(2, "{0}, and so does {1}", "{0}, and so do {1}",
+                                      base::phrase("{0} still holds it alive at incarnation {1}",
+                                                   std::string("web-1"), 7),
+                                      names(3)));
         Translator translator;
         translator.setLanguage("zh_CN");
-        QCOMPARE(engineText(ghost),
+        QCOMPARE(engineText(phrase),
                  QStringLiteral("3 个观察者中有 2 个认为 db-3 已失效；web-1 仍认为它存活，"
                                 "incarnation 7，a、b、c 和另外 1 个也是如此"));
-        QCOMPARE(engineText(base::inWords(std::chrono::milliseconds(1500))),
+        QCOMPARE(engineText(base::formatDuration(std::chrono::milliseconds(1500))),
                  QStringLiteral("1.5 秒"));
         translator.setLanguage("en");
         QCOMPARE(engineText(base::counted(1, "{0} observer", "{0} observers")),
                  QStringLiteral("1 observer"));
-        QCOMPARE(engineText(ghost), englishText(ghost));
+        QCOMPARE(engineText(phrase), englishText(phrase));
     }
 
-    void followsTheDesktopUnlessTold() {
+    void defaultsToSystemLanguage() {
         Translator translator;
         translator.setLanguage({});
         QCOMPARE(translator.language(), QStringLiteral("system"));

@@ -24,9 +24,9 @@ private Q_SLOTS:
         m_menus->retranslate();
     }
 
-    void givesNoShortcutTwice() {
+    void shortcutsAreUnique() {
         QStringList seen;
-        for (const QAction* action : m_menus->withShortcuts()) {
+        for (const QAction* action : m_menus->actionsWithShortcuts()) {
             const QString keys = action->shortcut().toString();
             QVERIFY2(!seen.contains(keys), qPrintable(keys));
             seen << keys;
@@ -36,7 +36,7 @@ private Q_SLOTS:
         QVERIFY(seen.contains("Ctrl+F"));
     }
 
-    void worksWhileAFilterIsTypedInto() {
+    void shortcutsWorkInTextFields() {
         auto* field = new QLineEdit(QStringLiteral("db"));
         m_window->setCentralWidget(field);
         m_window->show();
@@ -44,22 +44,22 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         field->setFocus();
         const QSignalSpy exported(m_menus->exportRows, &QAction::triggered);
-        const QSignalSpy asked(m_menus->connectTo, &QAction::triggered);
+        const QSignalSpy connected(m_menus->connectTo, &QAction::triggered);
         QTest::keyClick(field, Qt::Key_E, Qt::ControlModifier);
         QTest::keyClick(field, Qt::Key_K, Qt::ControlModifier);
         QCOMPARE(exported.count(), 1);
-        QCOMPARE(asked.count(), 1);
+        QCOMPARE(connected.count(), 1);
         QCOMPARE(field->text(), QStringLiteral("db"));
     }
 
-    void givesEveryActionAWordAndAName() {
+    void everyActionHasTextAndObjectName() {
         for (const QAction* action : m_window->actions()) {
             QVERIFY2(!action->text().isEmpty(), qPrintable(action->objectName()));
             QVERIFY(!action->objectName().isEmpty());
         }
     }
 
-    void givesNoMnemonicTwiceInAMenu() {
+    void mnemonicsAreUniquePerMenu() {
         for (const QMenu* menu : m_window->menuBar()->findChildren<QMenu*>()) {
             QStringList seen;
             for (const QAction* action : menu->actions()) {
@@ -74,7 +74,7 @@ private Q_SLOTS:
         }
     }
 
-    void letsOneThemeBeChosen() {
+    void themeChoicesAreExclusive() {
         m_menus->themes[0]->setChecked(true);
         m_menus->themes[2]->setChecked(true);
         QVERIFY(!m_menus->themes[0]->isChecked());

@@ -14,27 +14,27 @@ namespace diagnosis = swimscope::diagnosis;
 class ConnectionDoctorTest : public QObject {
     Q_OBJECT
 
-    static constexpr int kPatience = 60000;
+    static constexpr int kTimeoutMs = 60000;
 
-    static ConnectionSettings to(const QStringList& seeds) {
+    static ConnectionSettings makeSettings(const QStringList& seeds) {
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Peek;
+        settings.mode = AccessMode::ObserveTcp;
         settings.seeds = seeds;
         return settings;
     }
-    static diagnosis::ContactFindings examine(const ConnectionSettings& settings) {
+    static diagnosis::EndpointDiagnoses runCheck(const ConnectionSettings& settings) {
         ConnectionDoctor doctor;
         QSignalSpy finished(&doctor, &ConnectionDoctor::finished);
-        if (!doctor.examine(settings).isEmpty() ||
-            (finished.isEmpty() && !finished.wait(kPatience))) {
+        if (!doctor.check(settings).isEmpty() ||
+            (finished.isEmpty() && !finished.wait(kTimeoutMs))) {
             return {};
         }
-        return finished.first().first().value<diagnosis::ContactFindings>();
+        return finished.first().first().value<diagnosis::EndpointDiagnoses>();
     }
 
 private Q_SLOTS:
-    void saysThatNothingListensAndWhatItSaw() {
-        const auto findings = examine(to({closedAddress(1)}));
+    void reportsRefusedConnectionWithEvidence() {
+        const auto findings = runCheck(makeSettings({closedAddress(1)}));
         QCOMPARE(findings.size(), 1u);
         QVERIFY(findings[0].cause == diagnosis::CauseCode::NothingListens);
         QVERIFY(engineText(findings[0].text)
@@ -42,40 +42,40 @@ private Q_SLOTS:
         QVERIFY(!findings[0].evidence.empty() && !findings[0].advice.empty());
     }
 
-    void findsAMemberHealthyAndKeepsTheOrderOfSeeds() {
-        SessionBridge somebody;
-        ConnectionSettings theirs;
-        theirs.bind = anyPort(2);
-        theirs.timing = "local";
-        QCOMPARE(somebody.start(theirs), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!somebody.status().address().isEmpty(), kPatience);
-        const auto findings = examine(to({closedAddress(1), somebody.status().address()}));
+    void reportsResultsInSeedOrder() {
+        SessionBridge peer;
+        ConnectionSettings peerSettings;
+        peerSettings.bind = anyPort(2);
+        peerSettings.timing = "local";
+        QCOMPARE(peer.start(peerSettings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(!peer.status().address().isEmpty(), kTimeoutMs);
+        const auto findings = runCheck(makeSettings({closedAddress(1), peer.status().address()}));
         QCOMPARE(findings.size(), 2u);
         QVERIFY(findings[0].cause == diagnosis::CauseCode::NothingListens);
         QVERIFY(findings[1].healthy());
-        QCOMPARE(somebody.nodes().nodeNames().size(), 1);
+        QCOMPARE(peer.nodes().nodeNames().size(), 1);
     }
 
-    void refusesWhatCannotBeTested() {
+    void rejectsInvalidSettings() {
         ConnectionDoctor doctor;
-        QVERIFY(!doctor.examine(to({})).isEmpty());
-        ConnectionSettings wrong = to({"127.0.0.1:1"});
+        QVERIFY(!doctor.check(makeSettings({})).isEmpty());
+        ConnectionSettings wrong = makeSettings({"127.0.0.1:1"});
         wrong.keys = {QByteArray(7, 'k')};
-        QVERIFY(!doctor.examine(wrong).isEmpty());
-        QVERIFY(!doctor.busy());
+        QVERIFY(!doctor.check(wrong).isEmpty());
+        QVERIFY(!doctor.isBusy());
     }
 
-    void saysNothingOnceCancelled() {
+    void emitsNothingAfterCancel() {
         ConnectionDoctor doctor;
         QSignalSpy finished(&doctor, &ConnectionDoctor::finished);
         QSignalSpy progress(&doctor, &ConnectionDoctor::progress);
-        QCOMPARE(doctor.examine(to({closedAddress(1)})), QString());
+        QCOMPARE(doctor.check(makeSettings({closedAddress(1)})), QString());
         QCOMPARE(progress.count(), 1);
-        QVERIFY(doctor.busy());
+        QVERIFY(doctor.isBusy());
         doctor.cancel();
-        QVERIFY(!doctor.busy());
+        QVERIFY(!doctor.isBusy());
         // A whole examination afterwards shows that the first one is silent.
-        QCOMPARE(examine(to({closedAddress(1)})).size(), 1u);
+        QCOMPARE(runCheck(makeSettings({closedAddress(1)})).size(), 1u);
         QVERIFY(finished.isEmpty());
     }
 };

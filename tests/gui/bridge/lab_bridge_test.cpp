@@ -22,7 +22,7 @@ namespace sim = swimscope::sim;
 namespace swim = swimscope::swim;
 
 /// Far beyond what anything here takes; only a hang reaches it.
-constexpr int kLabCeiling = 60000;
+constexpr int kLabTimeoutMs = 60000;
 
 class LabBridgeTest : public QObject {
     Q_OBJECT
@@ -35,13 +35,13 @@ class LabBridgeTest : public QObject {
         return m_bridge->start(settings);
     }
     LabModel& lab() { return m_bridge->lab(); }
-    void standStill(int nodes) {
+    void startPausedLab(int nodes) {
         LabRequest request;
         request.nodes = nodes;
         request.running = false;
         QCOMPARE(startLab(request), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(nodes), kLabCeiling);
-        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().totalCount(), nodes, kLabCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(nodes), kLabTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().totalCount(), nodes, kLabTimeoutMs);
     }
     bool isAt(int second) {
         return lab().frame().now == swimscope::base::Instant{std::chrono::seconds(second)};
@@ -50,13 +50,13 @@ class LabBridgeTest : public QObject {
         return m_bridge->events().index(row, column).data(role);
     }
     /// Pictures overtake reports: a refusal comes behind all that was told before it.
-    void awaitReports() {
-        QSignalSpy refused(&lab(), &LabModel::refused);
-        lab().requestIntervention(sim::Kill{77});
-        QTRY_COMPARE_WITH_TIMEOUT(refused.count(), 1, kLabCeiling);
+    void waitForEvents() {
+        QSignalSpy refused(&lab(), &LabModel::requestFailed);
+        lab().requestFault(sim::Kill{77});
+        QTRY_COMPARE_WITH_TIMEOUT(refused.count(), 1, kLabTimeoutMs);
     }
     /// Lines of this kind about this node; empty stands for any.
-    int told(const QString& kind, const QString& node) {
+    int countEvents(const QString& kind, const QString& node) {
         int count = 0;
         for (int row = 0; row < m_bridge->events().rowCount(); ++row) {
             count += (kind.isEmpty() || entry(row, EventLogModel::Kind).toString() == kind) &&
@@ -75,76 +75,77 @@ private Q_SLOTS:
         LabRequest request;
         request.nodes = 12;
         QCOMPARE(startLab(request), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(12), kLabCeiling);
-        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().now > swimscope::base::Instant{}, kLabCeiling);
-        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().countOf(MemberState::Alive), 12, kLabCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(12), kLabTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().now > swimscope::base::Instant{}, kLabTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().countByState(MemberState::Alive), 12,
+                                  kLabTimeoutMs);
     }
 
-    void doesWhatIsRequestedAndSaysWhatCannotBe() {
+    void appliesActionsAndReportsFailures() {
         LabRequest request;
         request.nodes = 5;
         request.running = false;
         QCOMPARE(startLab(request), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kLabCeiling);
-        lab().requestIntervention(sim::Kill{3});
-        QTRY_VERIFY_WITH_TIMEOUT(lab().node(3)->truth == sim::LabTruth::Killed, kLabCeiling);
-        QSignalSpy refused(&lab(), &LabModel::refused);
-        lab().requestIntervention(sim::Kill{77});
-        QTRY_COMPARE_WITH_TIMEOUT(refused.count(), 1, kLabCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kLabTimeoutMs);
+        lab().requestFault(sim::Kill{3});
+        QTRY_VERIFY_WITH_TIMEOUT(lab().node(3)->truth == sim::HostStatus::Killed, kLabTimeoutMs);
+        QSignalSpy refused(&lab(), &LabModel::requestFailed);
+        lab().requestFault(sim::Kill{77});
+        QTRY_COMPARE_WITH_TIMEOUT(refused.count(), 1, kLabTimeoutMs);
     }
 
-    void givesTheRunAsText() {
+    void savesAndReloadsRun() {
         LabRequest request;
         request.nodes = 3;
         request.running = false;
         QCOMPARE(startLab(request), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kLabCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kLabTimeoutMs);
         QSignalSpy saved(&m_bridge->labBridge(), &LabBridge::saved);
         m_bridge->labBridge().save();
-        QTRY_COMPARE_WITH_TIMEOUT(saved.count(), 1, kLabCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(saved.count(), 1, kLabTimeoutMs);
         LabRequest again;
         again.savedRun = saved.at(0).at(0).toByteArray();
         QCOMPARE(startLab(again), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(3), kLabCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(3), kLabTimeoutMs);
     }
 
-    void aPartitionIsSeenAsTwoIslandsOfBelief() {
+    void partitionShowsTwoGroups() {
         LabRequest request;
         request.nodes = 10;
         QCOMPARE(startLab(request), QString());
         lab().request(sim::SetSpeed{20});
-        const auto& beliefs = m_bridge->beliefs();
-        QTRY_COMPARE_WITH_TIMEOUT(beliefs.columnCount(), 10, kLabCeiling);
-        QVERIFY(beliefs.fromLab());
-        QVERIFY(beliefs.islands().empty());
+        const auto& views = m_bridge->memberViews();
+        QTRY_COMPARE_WITH_TIMEOUT(views.columnCount(), 10, kLabTimeoutMs);
+        QVERIFY(views.isFromLab());
+        QVERIFY(views.groups().empty());
         // However long it stands still, its answers are of the present.
-        const qint64 present = beliefs.clockAt(std::numeric_limits<qint64>::max());
+        const qint64 present = views.referenceTime(std::numeric_limits<qint64>::max());
         QVERIFY(present < std::numeric_limits<qint64>::max());
-        QVERIFY(beliefs.answeredAt(0) <= present);
-        lab().requestIntervention(sim::Partition{{{1, 2, 3, 4}}});
-        QTRY_COMPARE_WITH_TIMEOUT(beliefs.islands().size(), std::size_t(2), kLabCeiling);
-        QCOMPARE(beliefs.islands()[0].columns + beliefs.islands()[1].columns, 10);
-        QCOMPARE(std::min(beliefs.islands()[0].columns, beliefs.islands()[1].columns), 4);
+        QVERIFY(views.answeredAt(0) <= present);
+        lab().requestFault(sim::Partition{{{1, 2, 3, 4}}});
+        QTRY_COMPARE_WITH_TIMEOUT(views.groups().size(), std::size_t(2), kLabTimeoutMs);
+        QCOMPARE(views.groups()[0].columns + views.groups()[1].columns, 10);
+        QCOMPARE(std::min(views.groups()[0].columns, views.groups()[1].columns), 4);
     }
 
-    void goingBackTakesBackWhatWasTold() {
-        standStill(6);
-        lab().request(sim::Step{sim::Step::Unit::ProbePeriod, 2});
-        QTRY_VERIFY_WITH_TIMEOUT(isAt(2), kLabCeiling);
-        lab().requestIntervention(sim::Kill{3});
-        lab().request(sim::Step{sim::Step::Unit::ProbePeriod, 38});
-        QTRY_VERIFY_WITH_TIMEOUT(told("dead", "n-0003") == 1, kLabCeiling);
-        QTRY_VERIFY_WITH_TIMEOUT(isAt(40), kLabCeiling);
-        awaitReports();
+    void seekingBackRemovesLaterEvents() {
+        startPausedLab(6);
+        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 2});
+        QTRY_VERIFY_WITH_TIMEOUT(isAt(2), kLabTimeoutMs);
+        lab().requestFault(sim::Kill{3});
+        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 38});
+        QTRY_VERIFY_WITH_TIMEOUT(countEvents("dead", "n-0003") == 1, kLabTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(isAt(40), kLabTimeoutMs);
+        waitForEvents();
         const NodeRecord* record = m_bridge->nodes().record("n-0002");
         QVERIFY(record != nullptr && record->rtt.size() > 1);
-        const int lines = told({}, {});
+        const int lines = countEvents({}, {});
         const std::size_t samples = record->rtt.size();
         const std::size_t spans = m_bridge->nodes().record("n-0003")->history.size();
 
         lab().request(sim::SeekTime{swimscope::base::Instant{std::chrono::seconds(1)}});
-        QTRY_VERIFY_WITH_TIMEOUT(isAt(1) && told("dead", "n-0003") == 0, kLabCeiling);
-        const qint64 now = m_bridge->nodes().clock();
+        QTRY_VERIFY_WITH_TIMEOUT(isAt(1) && countEvents("dead", "n-0003") == 0, kLabTimeoutMs);
+        const qint64 now = m_bridge->nodes().referenceTime();
         for (int row = 0; row < m_bridge->events().rowCount(); ++row) {
             QVERIFY(entry(row, EventLogModel::Time, EventLogModel::TimeRole).toLongLong() <= now);
         }
@@ -154,104 +155,105 @@ private Q_SLOTS:
             QVERIFY(sample.at <= now);
         }
 
-        lab().request(sim::Step{sim::Step::Unit::ProbePeriod, 39});
-        QTRY_VERIFY_WITH_TIMEOUT(isAt(40), kLabCeiling);
-        awaitReports();
+        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 39});
+        QTRY_VERIFY_WITH_TIMEOUT(isAt(40), kLabTimeoutMs);
+        waitForEvents();
         // The same run once more, and one line about the way back.
-        QCOMPARE(told("dead", "n-0003"), 1);
-        QCOMPARE(told({}, {}), lines + 1);
+        QCOMPARE(countEvents("dead", "n-0003"), 1);
+        QCOMPARE(countEvents({}, {}), lines + 1);
         QCOMPARE(m_bridge->nodes().record("n-0002")->rtt.size(), samples);
         QCOMPARE(m_bridge->nodes().record("n-0003")->history.size(), spans);
     }
 
-    void whatIsUndoneIsNotThere() {
-        standStill(4);
-        lab().requestIntervention(sim::AddHost{});
-        lab().request(sim::Step{sim::Step::Unit::ProbePeriod, 2});
+    void undoRemovesAddedNode() {
+        startPausedLab(4);
+        lab().requestFault(sim::AddHost{});
+        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 2});
         lab().request(sim::SetViewpoint{5});
-        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->status().nodeName(), QString("n-0005"), kLabCeiling);
-        lab().request(sim::UndoIntervention{});
-        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(4), kLabCeiling);
-        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().totalCount(), 4, kLabCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->status().nodeName(), QString("n-0005"), kLabTimeoutMs);
+        lab().request(sim::UndoAction{});
+        QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(4), kLabTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().totalCount(), 4, kLabTimeoutMs);
         QVERIFY(m_bridge->nodes().record("n-0005") == nullptr);
         QCOMPARE(lab().frame().viewpoint, sim::kNoHost);
         QCOMPARE(m_bridge->status().nodeName(), QString());
     }
 
-    void anotherViewpointIsAnotherSelf() {
-        standStill(5);
-        lab().request(sim::Step{sim::Step::Unit::ProbePeriod, 12});
+    void viewpointChangesLocalNode() {
+        startPausedLab(5);
+        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 12});
         const NodeTableModel& nodes = m_bridge->nodes();
         QTRY_VERIFY_WITH_TIMEOUT(
-            nodes.record("n-0002") != nullptr && !nodes.record("n-0002")->rtt.empty(), kLabCeiling);
-        QVERIFY(nodes.record("n-0001")->self);
+            nodes.record("n-0002") != nullptr && !nodes.record("n-0002")->rtt.empty(),
+            kLabTimeoutMs);
+        QVERIFY(nodes.record("n-0001")->isLocal);
         lab().request(sim::SetViewpoint{3});
-        QTRY_VERIFY_WITH_TIMEOUT(nodes.record("n-0003")->self, kLabCeiling);
-        QVERIFY(!nodes.record("n-0001")->self);
+        QTRY_VERIFY_WITH_TIMEOUT(nodes.record("n-0003")->isLocal, kLabTimeoutMs);
+        QVERIFY(!nodes.record("n-0001")->isLocal);
         QVERIFY(nodes.record("n-0002")->rtt.empty());
         QCOMPARE(m_bridge->status().nodeName(), QString("n-0003"));
-        lab().requestIntervention(sim::Kill{3});
-        QTRY_COMPARE_WITH_TIMEOUT(nodes.totalCount(), 0, kLabCeiling);
-        lab().requestIntervention(sim::Restart{3, /*newAddress=*/false, {}});
-        QTRY_VERIFY_WITH_TIMEOUT(nodes.record("n-0003") != nullptr, kLabCeiling);
+        lab().requestFault(sim::Kill{3});
+        QTRY_COMPARE_WITH_TIMEOUT(nodes.totalCount(), 0, kLabTimeoutMs);
+        lab().requestFault(sim::Restart{3, /*newAddress=*/false, {}});
+        QTRY_VERIFY_WITH_TIMEOUT(nodes.record("n-0003") != nullptr, kLabTimeoutMs);
     }
 
-    void everybodyTellsAndIsNamed() {
-        standStill(6);
+    void globalViewpointNamesEventSources() {
+        startPausedLab(6);
         lab().request(sim::SetViewpoint{sim::kNoHost});
-        lab().requestIntervention(sim::Kill{4});
-        lab().requestIntervention(
+        lab().requestFault(sim::Kill{4});
+        lab().requestFault(
             sim::SendText{2, 5, swimscope::base::toBytes("hello"), /*reliable=*/true});
-        lab().request(sim::Step{sim::Step::Unit::ProbePeriod, 15});
+        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 15});
         // Each of the five that are left says so itself, though the lab stands still.
-        QTRY_COMPARE_WITH_TIMEOUT(told("dead", "n-0004"), 5, kLabCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(countEvents("dead", "n-0004"), 5, kLabTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().record("n-0004")->state(), MemberState::Dead,
-                                  kLabCeiling);
-        QSet<QString> tellers;
+                                  kLabTimeoutMs);
+        QSet<QString> sources;
         for (int row = 0; row < m_bridge->events().rowCount(); ++row) {
             if (entry(row, EventLogModel::Kind).toString() == "dead") {
-                tellers << entry(row, EventLogModel::Source).toString().section(", ", 0, 0);
+                sources << entry(row, EventLogModel::Source).toString().section(", ", 0, 0);
             }
         }
-        QCOMPARE(tellers.size(), 5);
-        QCOMPARE(told("resync", {}), 0);
+        QCOMPARE(sources.size(), 5);
+        QCOMPARE(countEvents("resync", {}), 0);
         QCOMPARE(m_bridge->messages().rowCount(), 1);
         QCOMPARE(m_bridge->messages().index(0, MessageLogModel::Peer).data().toString(),
                  QStringLiteral("n-0002 → n-0005"));
         lab().request(sim::SeekTime{swimscope::base::Instant{}});
-        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->messages().rowCount(), 0, kLabCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->messages().rowCount(), 0, kLabTimeoutMs);
         QCOMPARE(m_bridge->messages().unreadCount(), 0);
     }
 
-    void whoDoesNotRunKnowsNobody() {
-        standStill(4);
-        QCOMPARE(m_bridge->nodes().silentViewpoint(), QString());
-        lab().requestIntervention(sim::Kill{1});
-        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().silentViewpoint(), QString("n-0001"),
-                                  kLabCeiling);
+    void killedViewpointHasNoMembers() {
+        startPausedLab(4);
+        QCOMPARE(m_bridge->nodes().stoppedViewpoint(), QString());
+        lab().requestFault(sim::Kill{1});
+        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().stoppedViewpoint(), QString("n-0001"),
+                                  kLabTimeoutMs);
         lab().request(sim::SetViewpoint{2});
-        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().totalCount(), 4, kLabCeiling);
-        QCOMPARE(m_bridge->nodes().silentViewpoint(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().totalCount(), 4, kLabTimeoutMs);
+        QCOMPARE(m_bridge->nodes().stoppedViewpoint(), QString());
     }
 
-    void aScriptsErrorNamesItsLine() {
+    void scriptErrorIncludesLineNumber() {
         LabRequest request;
         request.script = "nodes 5\nsing\n";
         QVERIFY(startLab(request).contains(QStringLiteral("line 2")));
         QVERIFY(!m_bridge->isRunning());
     }
 
-    void theLastPictureStaysAfterTheEnd() {
+    void keepsLastFrameAfterStop() {
         LabRequest request;
         request.nodes = 3;
         QCOMPARE(startLab(request), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kLabCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kLabTimeoutMs);
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
         m_bridge->stop();
-        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kLabCeiling);
-        QVERIFY(lab().hasNodes() && lab().over() && !lab().frame().running);
+        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kLabTimeoutMs);
+        QVERIFY(lab().hasNodes() && lab().hasEnded() && !lab().frame().running);
         QCOMPARE(startLab(request), QString());
-        QVERIFY(!lab().over());
+        QVERIFY(!lab().hasEnded());
     }
 };
 

@@ -18,10 +18,10 @@ class LessonLibraryTest : public QObject {
 
     QTemporaryDir m_directory;
 
-    static std::vector<Lesson> own(const LessonLibrary& library) {
+    static std::vector<Lesson> userLessons(const LessonLibrary& library) {
         std::vector<Lesson> found;
         for (const Lesson& lesson : library.lessons()) {
-            if (lesson.own) {
+            if (lesson.isUserLesson) {
                 found.push_back(lesson);
             }
         }
@@ -34,42 +34,43 @@ class LessonLibraryTest : public QObject {
     }
 
 private Q_SLOTS:
-    void theBuiltInOnesAreThereInBothLanguages() {
+    void listsBuiltInLessonsInBothLanguages() {
         const LessonLibrary library(m_directory.filePath("absent"));
         QVERIFY(library.lessons().size() >= 6);
         for (const Lesson& lesson : library.lessons()) {
             QVERIFY(lesson.title.contains(""));
             QVERIFY2(lesson.title.contains("zh_CN"), lesson.title.at("").c_str());
             QVERIFY(lesson.script.contains("nodes"));
-            QVERIFY(!lesson.own);
+            QVERIFY(!lesson.isUserLesson);
         }
         QCOMPARE(library.lessons().front().title.at(""), std::string("Joining"));
     }
 
-    void aPersonsOwnComeGoAndAreEdited() {
+    void tracksUserLessonChanges() {
         LessonLibrary library(m_directory.filePath("mine"));
-        QVERIFY(own(library).empty());
-        QVERIFY(library.makeOwnFolder());
+        QVERIFY(userLessons(library).empty());
+        QVERIFY(library.createUserFolder());
         QSignalSpy changed(&library, &LessonLibrary::changed);
-        const QString path = library.ownFolder() + QStringLiteral("/split.demo");
+        const QString path = library.userFolder() + QStringLiteral("/split.demo");
         write(path, "title Split brain\nnodes 3\n");
-        QTRY_VERIFY_WITH_TIMEOUT(
-            own(library).size() == 1 && own(library)[0].title.at("") == "Split brain", 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(userLessons(library).size() == 1 &&
+                                     userLessons(library)[0].title.at("") == "Split brain",
+                                 30'000);
         write(path, "title Halves\nnodes 3\n");
-        QTRY_VERIFY_WITH_TIMEOUT(own(library)[0].title.at("") == "Halves", 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(userLessons(library)[0].title.at("") == "Halves", 30'000);
         QVERIFY(QFile::remove(path));
-        QTRY_VERIFY_WITH_TIMEOUT(own(library).empty(), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(userLessons(library).empty(), 30'000);
         QVERIFY(!changed.isEmpty());
     }
 
-    void oneWithMistakesIsCalledByItsFile() {
+    void invalidLessonUsesFileNameAsTitle() {
         const QString folder = m_directory.filePath("broken");
         QVERIFY(QDir().mkpath(folder));
         write(folder + QStringLiteral("/first try.demo"), "nodes many\n");
         const LessonLibrary library(folder);
-        QCOMPARE(own(library).size(), std::size_t(1));
-        QCOMPARE(own(library)[0].title.at(""), std::string("first try"));
-        QCOMPARE(own(library)[0].script, QByteArray("nodes many\n"));
+        QCOMPARE(userLessons(library).size(), std::size_t(1));
+        QCOMPARE(userLessons(library)[0].title.at(""), std::string("first try"));
+        QCOMPARE(userLessons(library)[0].script, QByteArray("nodes many\n"));
     }
 };
 

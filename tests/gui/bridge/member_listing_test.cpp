@@ -14,15 +14,15 @@ class MemberListingTest : public QObject {
 
 private Q_SLOTS:
     void alignsColumnsAndSortsByName() {
-        const QString text = memberListing({member("web-1", swim::State::Suspect, 14, "hello"),
-                                            member("a", swim::State::Alive, 1)});
+        const QString text = formatMemberList({member("web-1", swim::State::Suspect, 14, "hello"),
+                                               member("a", swim::State::Alive, 1)});
         QCOMPARE(text.split('\n'), (QStringList{"NAME   ADDRESS        STATE    INC  TAGS",
                                                 "a      10.0.0.1:7946  alive    1",
                                                 "web-1  10.0.0.1:7946  suspect  14   hello"}));
     }
 
-    void keepsItsTitleWithoutMembers() {
-        QCOMPARE(memberListing({}), QStringLiteral("NAME  ADDRESS  STATE  INC  TAGS"));
+    void printsHeaderWithoutMembers() {
+        QCOMPARE(formatMemberList({}), QStringLiteral("NAME  ADDRESS  STATE  INC  TAGS"));
     }
 };
 

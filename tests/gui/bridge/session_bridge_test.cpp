@@ -11,7 +11,7 @@ using swimscope::gui::test::rows;
 namespace swim = swimscope::swim;
 
 /// Far beyond what anything here takes; only a hang reaches it.
-constexpr int kCeiling = 60000;
+constexpr int kTimeoutMs = 60000;
 
 class SessionBridgeTest : public QObject {
     Q_OBJECT
@@ -27,10 +27,10 @@ class SessionBridgeTest : public QObject {
         return settings;
     }
     /// Once our own node is one of them: it then knows the others too.
-    int alive() {
-        const bool joined = m_bridge->status().contactState().kind ==
-                            swimscope::observe::ContactState::Kind::Joined;
-        return joined ? m_bridge->nodes().countOf(MemberState::Alive) : 0;
+    int aliveCount() {
+        const bool joined = m_bridge->status().connectionState().kind ==
+                            swimscope::observe::ConnectionState::Kind::Joined;
+        return joined ? m_bridge->nodes().countByState(MemberState::Alive) : 0;
     }
     /// Some node of the demo that is not ourselves.
     QString peer() {
@@ -41,7 +41,7 @@ class SessionBridgeTest : public QObject {
         }
         return {};
     }
-    bool consoleSays(const QString& text) {
+    bool consoleContains(const QString& text) {
         return rows(m_bridge->console(), {0}).join('\n').contains(text);
     }
     int lastConsoleKind() {
@@ -57,89 +57,90 @@ private Q_SLOTS:
     void init() { m_bridge = std::make_unique<SessionBridge>(); }
     void cleanup() { m_bridge.reset(); }
 
-    void showsADemoClusterAsItsMember() {
+    void joinsDemoCluster() {
         QSignalSpy started(m_bridge.get(), &SessionBridge::started);
         QSignalSpy updated(m_bridge.get(), &SessionBridge::updated);
         QCOMPARE(m_bridge->start(demo(3)), QString());
         QCOMPARE(started.count(), 1);
         QVERIFY(m_bridge->isRunning());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 4, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 4, kTimeoutMs);
         QVERIFY(updated.count() > 0);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Joined);
         QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("scope"));
         QVERIFY(m_bridge->status().demo());
-        QVERIFY(m_bridge->nodes().record("scope")->self);
+        QVERIFY(m_bridge->nodes().record("scope")->isLocal);
         QVERIFY(m_bridge->nodes().record(peer())->demo);
         QVERIFY(m_bridge->events().totalCount() >= 4);
     }
 
-    void followsANodeThatIsKilledAndReturns() {
+    void tracksKilledAndRestartedNode() {
         QCOMPARE(m_bridge->start(demo(3)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 4, kCeiling);
-        const QString victim = peer();
-        m_bridge->runDemoNode(victim, /*running=*/false);
-        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().countOf(MemberState::Dead), 1, kCeiling);
-        QCOMPARE(m_bridge->nodes().record(victim)->state(), MemberState::Dead);
-        QVERIFY(!m_bridge->nodes().record(victim)->running);
-        m_bridge->runDemoNode(victim, /*running=*/true);
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 4, kCeiling);
-        QVERIFY(m_bridge->nodes().record(victim)->running);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 4, kTimeoutMs);
+        const QString target = peer();
+        m_bridge->setDemoNodeRunning(target, /*running=*/false);
+        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().countByState(MemberState::Dead), 1, kTimeoutMs);
+        QCOMPARE(m_bridge->nodes().record(target)->state(), MemberState::Dead);
+        QVERIFY(!m_bridge->nodes().record(target)->running);
+        m_bridge->setDemoNodeRunning(target, /*running=*/true);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 4, kTimeoutMs);
+        QVERIFY(m_bridge->nodes().record(target)->running);
     }
 
-    void sendsMessagesAndFollowsThem() {
+    void tracksMessageResults() {
         QCOMPARE(m_bridge->start(demo(2)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 3, kCeiling);
-        const QString underWay = [&] {
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 3, kTimeoutMs);
+        const QString pendingText = [&] {
             m_bridge->send({peer(), "hello", /*reliable=*/true, /*text=*/true});
             return lastResult();
         }();
-        QTRY_VERIFY_WITH_TIMEOUT(lastResult() != underWay, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
         QVERIFY2(lastResult().contains(peer()), qPrintable(lastResult()));
         m_bridge->send({{}, "everybody", /*reliable=*/false, /*text=*/true});
-        QTRY_VERIFY_WITH_TIMEOUT(lastResult() != underWay, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
         m_bridge->send({"nobody", "hello", /*reliable=*/true, /*text=*/true});
-        QTRY_VERIFY_WITH_TIMEOUT(lastResult() != underWay, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
         const auto& log = m_bridge->messages();
         QCOMPARE(log.rowCount(), 3);
         QVERIFY(log.index(2, 0).data(MessageLogModel::FailedRole).toBool());
         QVERIFY(!log.index(0, 0).data(MessageLogModel::FailedRole).toBool());
     }
 
-    void measuresAPing() {
+    void measuresPing() {
         QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         m_bridge->ping(peer());
-        QTRY_VERIFY_WITH_TIMEOUT(m_bridge->nodes().record(peer())->lastRtt().has_value(), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(m_bridge->nodes().record(peer())->lastRtt().has_value(),
+                                 kTimeoutMs);
     }
 
-    void answersTheConsole() {
+    void runsConsoleCommands() {
         QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         m_bridge->submitLine("members");
-        QTRY_VERIFY_WITH_TIMEOUT(consoleSays(peer() + " "), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(consoleContains(peer() + " "), kTimeoutMs);
         m_bridge->submitLine("health");
-        QTRY_VERIFY_WITH_TIMEOUT(consoleSays("health score"), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(consoleContains("health score"), kTimeoutMs);
         m_bridge->submitLine("send nobody hello");
-        QTRY_COMPARE_WITH_TIMEOUT(lastConsoleKind(), int(ConsoleModel::Failure), kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(lastConsoleKind(), int(ConsoleModel::Failure), kTimeoutMs);
         QCOMPARE(m_bridge->messages().rowCount(), 1);
     }
 
-    void answersOnTheSpotWhatNeedsNoSession() {
+    void handlesLocalCommandsWithoutSession() {
         m_bridge->submitLine("   ");
         QCOMPARE(m_bridge->console().rowCount(), 0);
         m_bridge->submitLine("help");
-        QVERIFY(consoleSays("members"));
+        QVERIFY(consoleContains("members"));
         m_bridge->submitLine("no-such-command");
         QCOMPARE(lastConsoleKind(), int(ConsoleModel::Failure));
         m_bridge->submitLine("members");
-        QVERIFY(consoleSays("There is no session"));
+        QVERIFY(consoleContains("There is no session"));
         QSignalSpy quit(m_bridge.get(), &SessionBridge::quitRequested);
         m_bridge->submitLine("quit");
         QCOMPARE(quit.count(), 1);
-        QVERIFY(m_bridge->complete("mem").words.contains("members"));
+        QVERIFY(m_bridge->complete("mem").candidates.contains("members"));
     }
 
-    void keepsQuietWithoutASession() {
+    void ignoresRequestsWithoutSession() {
         m_bridge->send({"a", "x", /*reliable=*/true, /*text=*/true});
         m_bridge->ping("a");
         m_bridge->stop();
@@ -147,76 +148,76 @@ private Q_SLOTS:
         QVERIFY(!m_bridge->isRunning());
     }
 
-    void hearsItsOwnLeaveToTheEnd() {
+    void deliversAllEventsDuringLeave() {
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
         QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         const QString other = peer();
         m_bridge->send({other, "last words", /*reliable=*/true, /*text=*/true});
         m_bridge->stop();
         // What is asked while we leave is too late, and does no harm.
         m_bridge->send({other, "too late", /*reliable=*/true, /*text=*/true});
         m_bridge->stop();
-        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kCeiling);
-        const QStringList told =
+        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
+        const QStringList events =
             rows(m_bridge->events(), {EventLogModel::Kind, EventLogModel::Node});
-        QVERIFY2(told.contains("leave scope"), qPrintable(told.join('\n')));
+        QVERIFY2(events.contains("leave scope"), qPrintable(events.join('\n')));
         QCOMPARE(m_bridge->nodes().record("scope")->state(), MemberState::Left);
         QCOMPARE(m_bridge->messages().rowCount(), 1);
         QVERIFY2(!lastResult().contains("under way"), qPrintable(lastResult()));
     }
 
-    void keepsARunningSessionWhenTheNextCannotStart() {
+    void invalidSettingsKeepRunningSession() {
         QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         ConnectionSettings wrong = demo(1);
         wrong.bind = "not an address";
         QVERIFY(!m_bridge->start(wrong).isEmpty());
         QVERIFY(m_bridge->isRunning());
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Joined);
-        QCOMPARE(alive(), 2);
+        QCOMPARE(aliveCount(), 2);
     }
 
-    void showsNoKeyInASentenceAboutAWrongLine() {
+    void parseErrorDoesNotRevealKey() {
         const QString key = QString::fromLatin1(QByteArray(16, 'k').toBase64());
         m_bridge->submitLine("key add " + key);
         m_bridge->submitLine(key);
         m_bridge->submitLine("keys " + key);
-        QVERIFY(consoleSays("Not understood"));
-        QVERIFY(!consoleSays(key));
+        QVERIFY(consoleContains("Not understood"));
+        QVERIFY(!consoleContains(key));
     }
 
-    void completesNamesWithBlanks() {
+    void completesNamesWithSpaces() {
         ConnectionSettings settings = demo(1);
         settings.name = "my scope";
         QCOMPARE(m_bridge->start(settings), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         const ConsoleCompletion found = m_bridge->complete(QString::fromUtf8("ping \"my"));
         QCOMPARE(found.from, 5);
-        QCOMPARE(found.words, QStringList{"\"my scope\""});
+        QCOMPARE(found.candidates, QStringList{"\"my scope\""});
     }
 
-    void knowsWhatFitsTheSession() {
+    void reportsPayloadLimits() {
         ConnectionSettings serf = demo(1);
-        serf.dialect = "serf";
+        serf.app = "serf";
         QCOMPARE(m_bridge->start(serf), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
-        const PayloadLimits room = m_bridge->status().envelopeLimit();
-        QVERIFY(room.everyoneIsEvent);
-        QVERIFY(m_bridge->status().rawLimit().bestEffort > room.bestEffort);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
+        const MessageSizeLimits limits = m_bridge->status().envelopeLimit();
+        QVERIFY(limits.broadcastIsUserEvent);
+        QVERIFY(m_bridge->status().rawLimit().bestEffort > limits.bestEffort);
         m_bridge->send({peer(),
-                        QByteArray(room.bestEffort, 'x'),
+                        QByteArray(limits.bestEffort, 'x'),
                         /*reliable=*/false,
                         /*text=*/true,
                         {},
                         /*coalesce=*/false,
                         /*envelope=*/true});
-        QTRY_VERIFY_WITH_TIMEOUT(!lastResult().contains("under way"), kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(!lastResult().contains("under way"), kTimeoutMs);
         const auto& log = m_bridge->messages();
         QVERIFY2(!log.index(0, 0).data(MessageLogModel::FailedRole).toBool(),
                  qPrintable(lastResult()));
         m_bridge->submitLine("event deploy v42");
-        QTRY_COMPARE_WITH_TIMEOUT(log.rowCount(), 2, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(log.rowCount(), 2, kTimeoutMs);
         QCOMPARE(log.index(1, MessageLogModel::Preview).data().toString(),
                  QStringLiteral("deploy: v42"));
     }
@@ -224,12 +225,12 @@ private Q_SLOTS:
     void leavesInTheBackground() {
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
         QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         m_bridge->stop();
         QVERIFY(!m_bridge->isRunning());
         QCOMPARE(stopped.count(), 0);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Leaving);
-        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Ended);
         QVERIFY(m_bridge->status().notice().isEmpty());
     }
@@ -237,29 +238,29 @@ private Q_SLOTS:
     void endsWhenLeaveIsTyped() {
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
         QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         m_bridge->submitLine("leave");
-        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
         QVERIFY(!m_bridge->isRunning());
         QVERIFY(!m_bridge->status().noticeIsError());
     }
 
-    void startsAgainOnTheSamePortOnceTheOldSessionIsGone() {
+    void restartsOnSamePort() {
         QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         ConnectionSettings again = demo(1);
         again.name = "second";
         again.bind = m_bridge->status().address();
         QSignalSpy started(m_bridge.get(), &SessionBridge::started);
         QCOMPARE(m_bridge->start(again), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(started.count(), 1, kCeiling);
-        QTRY_COMPARE_WITH_TIMEOUT(alive(), 2, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(started.count(), 1, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("second"));
         QCOMPARE(m_bridge->status().address(), again.bind);
         QVERIFY(m_bridge->nodes().record("scope") == nullptr);
     }
 
-    void saysInOneSentenceWhyItCannotStart() {
+    void returnsSingleLineStartError() {
         ConnectionSettings settings = demo(1);
         settings.bind = "not an address";
         const QString error = m_bridge->start(settings);

@@ -8,15 +8,15 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::Story;
+using swimscope::gui::test::EventBuilder;
 namespace observe = swimscope::observe;
 namespace session = swimscope::session;
 namespace swim = swimscope::swim;
 
 /// What a session has to say, and what it was asked.
 struct Script {
-    std::vector<observe::Report> reports;
-    std::vector<observe::Report> lastWords;
+    std::vector<observe::EventRecord> records;
+    std::vector<observe::EventRecord> finalRecords;
     bool left = false;
 };
 
@@ -24,17 +24,17 @@ struct Script {
 class ScriptedSession final : public session::Session {
 public:
     explicit ScriptedSession(Script& script) : m_script(script) {}
-    swim::CommandId submit(session::Command command) override {
-        if (std::holds_alternative<session::Leave>(command)) {
+    swim::CommandId submit(session::SessionCommand command) override {
+        if (std::holds_alternative<session::LeaveCommand>(command)) {
             m_script.left = true;
-            std::move(m_script.lastWords.begin(), m_script.lastWords.end(),
-                      std::back_inserter(m_script.reports));
+            std::move(m_script.finalRecords.begin(), m_script.finalRecords.end(),
+                      std::back_inserter(m_script.records));
         }
         return ++m_lastId;
     }
-    bool take(observe::Batch& batch) override {
-        batch.reports = std::exchange(m_script.reports, {});
-        return !batch.reports.empty();
+    bool take(observe::EventBatch& batch) override {
+        batch.records = std::exchange(m_script.records, {});
+        return !batch.records.empty();
     }
 
 private:
@@ -46,25 +46,25 @@ private:
 class SessionFloodTest : public QObject {
     Q_OBJECT
 
-    static constexpr int kCeiling = 60000;
+    static constexpr int kTimeoutMs = 60000;
     static constexpr int kMessages = 10000;
     static constexpr int kMembers = 2000;
     Script m_script;
     std::unique_ptr<SessionBridge> m_bridge;
 
-    int shown() const { return m_bridge->messages().rowCount(); }
+    int messageCount() const { return m_bridge->messages().rowCount(); }
 
 private Q_SLOTS:
     void init() {
-        Story story;
-        story.started("scope");
+        EventBuilder builder;
+        builder.started("scope");
         for (int i = 0; i < kMessages; ++i) {
-            story.after(1).message("web-1", "hello");
+            builder.after(1).message("web-1", "hello");
             if (i < kMembers) {
-                story.joined("member-" + std::to_string(i));
+                builder.joined("member-" + std::to_string(i));
             }
         }
-        m_script = {story.take(), story.add(observe::Ended{}).take()};
+        m_script = {builder.take(), builder.add(observe::SessionEnded{}).take()};
         m_bridge = std::make_unique<SessionBridge>(
             [this](const ConnectionSettings&)
                 -> swimscope::base::Result<std::unique_ptr<session::Session>> {
@@ -74,16 +74,16 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.name = "scope";
         settings.bind = test::anyPort();
-        settings.contact = ContactLevel::Join;
+        settings.mode = AccessMode::Join;
         settings.seeds = QStringList{"127.0.0.1:7946"};
         QCOMPARE(m_bridge->start(settings), QString());
     }
     void cleanup() { m_bridge.reset(); }
 
-    void givesTheEventLoopATurnAfterEachSlice() {
+    void yieldsToEventLoopAfterEachSlice() {
         QSignalSpy updated(m_bridge.get(), &SessionBridge::updated);
-        QSignalSpy messagesCame(&m_bridge->messages(), &QAbstractItemModel::rowsInserted);
-        QSignalSpy membersCame(&m_bridge->nodes(), &QAbstractItemModel::rowsInserted);
+        QSignalSpy messageInserts(&m_bridge->messages(), &QAbstractItemModel::rowsInserted);
+        QSignalSpy memberInserts(&m_bridge->nodes(), &QAbstractItemModel::rowsInserted);
         int turns = 0;
         connect(m_bridge.get(), &SessionBridge::updated, this, [&] {
             // Whatever else the loop has to do comes before the next slice.
@@ -91,49 +91,49 @@ private Q_SLOTS:
                 this, [&, slices = updated.count()] { turns += updated.count() == slices ? 1 : 0; },
                 Qt::QueuedConnection);
         });
-        QTRY_COMPARE_WITH_TIMEOUT(shown(), kMessages, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(messageCount(), kMessages, kTimeoutMs);
         QCoreApplication::processEvents();
-        const int slices = (kMessages + kMembers) / static_cast<int>(ReportFeed::kSlice) + 1;
+        const int slices = (kMessages + kMembers) / static_cast<int>(EventFeed::kSliceSize) + 1;
         QCOMPARE(updated.count(), slices);
         QCOMPARE(turns, slices);
-        QVERIFY(messagesCame.count() <= slices);
-        QVERIFY(membersCame.count() <= slices);
+        QVERIFY(messageInserts.count() <= slices);
+        QVERIFY(memberInserts.count() <= slices);
         QCOMPARE(m_bridge->nodes().totalCount(), kMembers);
     }
 
-    void leavesBeforeTheRestOfTheFloodIsShown() {
-        QSignalSpy gone(m_bridge.get(), &SessionBridge::gone);
+    void leavesBeforeBacklogIsApplied() {
+        QSignalSpy destroyed(m_bridge.get(), &SessionBridge::sessionDestroyed);
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
-        int shownBefore = kMessages;
+        int countAtStop = kMessages;
         const auto stop = [&] {
             if (!m_script.left) {
-                shownBefore = shown();
+                countAtStop = messageCount();
                 m_bridge->stop();
             }
         };
         // As a click or a signal that comes meanwhile.
         connect(m_bridge.get(), &SessionBridge::updated, this, stop, Qt::QueuedConnection);
-        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
         QVERIFY(m_script.left);
-        QVERIFY2(shownBefore < kMessages, qPrintable(QString::number(shownBefore)));
-        QCOMPARE(gone.count(), 1);
+        QVERIFY2(countAtStop < kMessages, qPrintable(QString::number(countAtStop)));
+        QCOMPARE(destroyed.count(), 1);
         // Whoever stays to read it gets all of it.
-        QCOMPARE(shown(), kMessages);
+        QCOMPARE(messageCount(), kMessages);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Ended);
     }
 
-    void beginsAnotherSessionWithoutTheRestOfTheFlood() {
+    void newSessionDiscardsBacklog() {
         QSignalSpy updated(m_bridge.get(), &SessionBridge::updated);
         QSignalSpy started(m_bridge.get(), &SessionBridge::started);
-        QTRY_VERIFY_WITH_TIMEOUT(updated.count() > 0, kCeiling);
+        QTRY_VERIFY_WITH_TIMEOUT(updated.count() > 0, kTimeoutMs);
         ConnectionSettings next;
         next.name = "second";
         next.bind = test::anyPort();
         next.seeds = QStringList{"127.0.0.1:7946"};
         QCOMPARE(m_bridge->start(next), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(started.count(), 1, kCeiling);
+        QTRY_COMPARE_WITH_TIMEOUT(started.count(), 1, kTimeoutMs);
         QVERIFY(m_bridge->isRunning());
-        QCOMPARE(shown(), 0);
+        QCOMPARE(messageCount(), 0);
         QCOMPARE(m_bridge->nodes().totalCount(), 0);
     }
 };

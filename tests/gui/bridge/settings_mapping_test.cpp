@@ -12,7 +12,7 @@ class SettingsMappingTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void carriesEverythingOver() {
+    void mapsAllFields() {
         ConnectionSettings settings;
         settings.seeds = {" 10.0.0.5:7946 ", "", "node/host:1"};
         settings.name = " scope ";
@@ -21,7 +21,7 @@ private Q_SLOTS:
         settings.label = "eu";
         settings.keys = {QByteArray(16, '\0'), QByteArray(32, 'k')};
         settings.timing = "wan";
-        settings.dialect = "serf";
+        settings.app = "serf";
         settings.tags = {{"role", "scope"}, {"zone", "a"}};
         settings.meta = "héllo";
         settings.demoNodes = 5;
@@ -36,41 +36,41 @@ private Q_SLOTS:
         QCOMPARE(mapped->keys[0], base::Bytes(16, 0));
         QCOMPARE(mapped->keys[1].size(), std::size_t(32));
         QCOMPARE(mapped->timing, swim::Timing::Wan);
-        QCOMPARE(mapped->dialect, std::string("serf"));
+        QCOMPARE(mapped->app, std::string("serf"));
         QCOMPARE(mapped->tags, (swimscope::dialect::Tags{{"role", "scope"}, {"zone", "a"}}));
         QCOMPARE(mapped->meta.value(), base::toBytes(std::string_view("h\xc3\xa9llo")));
         QCOMPARE(mapped->demoNodes, std::size_t(5));
     }
 
-    void startsFromQuietDefaults() {
+    void mapsDefaults() {
         const auto mapped = toLiveSettings({});
         QVERIFY(bool(mapped));
         QCOMPARE(mapped->timing, swim::Timing::Lan);
-        QCOMPARE(mapped->dialect, std::string("auto"));
+        QCOMPARE(mapped->app, std::string("auto"));
         QCOMPARE(mapped->demoNodes, std::size_t(0));
         QVERIFY(mapped->seeds.empty() && mapped->keys.empty() && !mapped->meta);
     }
 
-    void mapsWhatAWatcherNeeds() {
+    void mapsObserveSettings() {
         ConnectionSettings settings;
-        settings.contact = ContactLevel::Tap;
+        settings.mode = AccessMode::Observe;
         settings.seeds = QStringList{" 10.0.0.1 ", "", "10.0.0.2:7000"};
         settings.label = "eu";
         settings.keys = {QByteArray(16, 'k')};
         const auto mapped = *toLiveSettings(settings);
-        QCOMPARE(mapped.contact, swimscope::session::ContactLevel::Tap);
+        QCOMPARE(mapped.mode, swimscope::session::AccessMode::Observe);
         QCOMPARE(mapped.seeds.size(), std::size_t(2));
         QCOMPARE(mapped.seeds.front(), std::string("10.0.0.1"));
         QCOMPARE(mapped.keys.size(), std::size_t(1));
         QCOMPARE(mapped.bind, swimscope::session::LiveSettings{}.bind);
-        QCOMPARE(mapped.dialect, std::string("auto"));
-        settings.dialect = "serf";
-        QCOMPARE(toLiveSettings(settings)->dialect, std::string("serf"));
-        settings.contact = ContactLevel::Peek;
-        QCOMPARE(toLiveSettings(settings)->contact, swimscope::session::ContactLevel::Peek);
+        QCOMPARE(mapped.app, std::string("auto"));
+        settings.app = "serf";
+        QCOMPARE(toLiveSettings(settings)->app, std::string("serf"));
+        settings.mode = AccessMode::ObserveTcp;
+        QCOMPARE(toLiveSettings(settings)->mode, swimscope::session::AccessMode::ObserveTcp);
     }
 
-    void asksForTheLabThatWasRequested() {
+    void mapsLabRequest() {
         LabRequest request;
         QVERIFY(!toLabSettings(request)->nodes.has_value());
         QVERIFY(!toLabSettings(request)->seed.has_value());
@@ -89,22 +89,22 @@ private Q_SLOTS:
         QVERIFY(!mapped.running);
         QVERIFY(!mapped.live);
         request.live = true;
-        request.dialect = "serf";
+        request.app = "serf";
         QVERIFY(toLabSettings(request)->live);
-        QCOMPARE(toLabSettings(request)->dialect, std::string("serf"));
+        QCOMPARE(toLabSettings(request)->app, std::string("serf"));
         QCOMPARE(mapped.link.latency.low(), std::chrono::milliseconds(40));
         QCOMPARE(mapped.link.latency.high(), std::chrono::milliseconds(80));
         request.timing = "fast";
         QVERIFY(toLabSettings(request).error().find("fast") != std::string::npos);
     }
 
-    void takesNoNegativeDemo() {
+    void clampsNegativeDemoNodeCount() {
         ConnectionSettings settings;
         settings.demoNodes = -3;
         QCOMPARE(toLiveSettings(settings)->demoNodes, std::size_t(0));
     }
 
-    void namesTheWordItDoesNotKnow() {
+    void errorNamesUnknownTiming() {
         ConnectionSettings settings;
         settings.timing = "fast";
         QVERIFY(toLiveSettings(settings).error().find("fast") != std::string::npos);

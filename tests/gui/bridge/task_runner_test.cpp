@@ -19,7 +19,7 @@ using namespace swimscope::gui;
 namespace {
 
 /// Processor time of this thread, microseconds: a busy machine does not count.
-std::clock_t ownTime() {
+std::clock_t threadCpuTime() {
     timespec time{};
     clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
     return static_cast<std::clock_t>(time.tv_sec * 1000000 + time.tv_nsec / 1000);
@@ -27,39 +27,39 @@ std::clock_t ownTime() {
 
 /// Tables of `observers` of `members`, whose records are shared as an engine shares them; every
 /// tenth observer holds every seventh member dead.
-std::vector<swimscope::observe::Report> largeCluster(int observers, int members) {
+std::vector<swimscope::observe::EventRecord> makeLargeCluster(int observers, int members) {
     auto status = std::make_shared<swimscope::diagnosis::ClusterStatus>();
     std::vector<swimscope::wire::IdentityRef> records;
     for (int i = 0; i < members; ++i) {
-        auto record = swimscope::wire::Identity::of(
+        auto record = swimscope::wire::Identity::create(
             QStringLiteral("node-%1").arg(i, 5, 10, QLatin1Char('0')).toStdString(), {}, {}, {});
         records.push_back(std::move(record));
     }
-    test::Story story;
+    test::EventBuilder builder;
     for (int i = 0; i < observers; ++i) {
-        auto view = std::make_shared<swimscope::watch::View>();
+        auto view = std::make_shared<swimscope::watch::MemberView>();
         view->observer = records[static_cast<std::size_t>(i)]->name();
         for (int row = 0; row < members; ++row) {
             const bool dead = i % 10 == 0 && row % 7 == 0;
-            view->rows.edit().push_back(
-                {records[static_cast<std::size_t>(row)], 1,
-                 dead ? swimscope::watch::Belief::Dead : swimscope::watch::Belief::Alive});
+            view->rows.edit().push_back({records[static_cast<std::size_t>(row)], 1,
+                                         dead ? swimscope::watch::ReportedState::Dead
+                                              : swimscope::watch::ReportedState::Alive});
         }
-        view->askedAt = view->answeredAt = story.instant();
-        status->opinions.put(std::move(view));
+        view->requestedAt = view->receivedAt = builder.instant();
+        status->matrix.updateView(std::move(view));
     }
-    for (const std::string_view name : status->opinions.members()) {
-        swimscope::diagnosis::Assessment member;
+    for (const std::string_view name : status->matrix.members()) {
+        swimscope::diagnosis::NodeEvaluation member;
         const auto row = static_cast<std::size_t>(status->members.size());
-        const swimscope::diagnosis::Tally tally = status->opinions.tally(row);
-        member.judgement.verdict = swimscope::diagnosis::Verdict::Alive;
-        member.of = tally.all();
-        member.agree = tally.alive;
-        status->members.append({swimscope::wire::Identity::of({name}), std::move(member)});
+        const swimscope::diagnosis::Tally tally = status->matrix.tally(row);
+        member.nodeVerdict.verdict = swimscope::diagnosis::Verdict::Alive;
+        member.voters = tally.all();
+        member.agreeing = tally.alive;
+        status->members.append({swimscope::wire::Identity::create({name}), std::move(member)});
     }
-    status->opinions.settle();
-    story.add(swimscope::observe::Concluded{std::move(status)});
-    return story.take();
+    status->matrix.computeSummaries();
+    builder.add(swimscope::observe::StatusUpdated{std::move(status)});
+    return builder.take();
 }
 
 }  // namespace
@@ -68,7 +68,7 @@ class TaskRunnerTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void doesTasksElsewhereAndInOrder() {
+    void runsTasksInOrderOnWorkerThread() {
         TaskRunner runner;
         const auto here = std::this_thread::get_id();
         auto jobs = std::make_shared<std::vector<int>>();
@@ -93,30 +93,30 @@ private Q_SLOTS:
     }
 
     /// Prints how long the window was held up; what is asserted is that it came to all answers.
-    void digestsALargeClusterBesideTheWindow() {
-        BeliefsModel model;
+    void processesLargeClusterInBackground() {
+        MemberViewsModel model;
         TaskRunner runner;
-        model.setTasks(runner.tasks());
-        const auto reports = largeCluster(100, 5000);
+        model.setTaskExecutor(runner.tasks());
+        const auto reports = makeLargeCluster(100, 5000);
         double longest = 0;
         double longestWork = 0;
         QElapsedTimer gap;
         std::clock_t work = 0;
         const auto start = [&] {
             gap.start();
-            work = ownTime();
+            work = threadCpuTime();
         };
         const auto turn = [&] {
             QCoreApplication::processEvents();
             longest = std::max(longest, static_cast<double>(gap.nsecsElapsed()) / 1e6);
-            longestWork = std::max(longestWork, static_cast<double>(ownTime() - work) / 1e3);
+            longestWork = std::max(longestWork, static_cast<double>(threadCpuTime() - work) / 1e3);
             start();
         };
         start();
         model.apply(reports);
         model.refresh();
-        QDeadlineTimer ceiling(60000);
-        while (model.columnCount() < 100 && !ceiling.hasExpired()) {
+        QDeadlineTimer deadline(60000);
+        while (model.columnCount() < 100 && !deadline.hasExpired()) {
             turn();
         }
         QCOMPARE(model.columnCount(), 100);
@@ -126,10 +126,10 @@ private Q_SLOTS:
               longest, longestWork);
     }
 
-    void nothingIsDoneAnyMoreWhenTheRunnerIsGone() {
+    void dropsCallbacksAfterDestruction() {
         auto runner = std::make_unique<TaskRunner>();
         int done = 0;
-        const Tasks tasks = runner->tasks();
+        const TaskExecutor tasks = runner->tasks();
         tasks([] {}, [&done] { ++done; });
         runner.reset();
         QCoreApplication::processEvents();

@@ -30,7 +30,7 @@ class LabPageTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void tabsChooseAView() {
+    void tabsSelectView() {
         LabModel model;
         LabPage page(model);
         page.show();
@@ -38,10 +38,10 @@ private Q_SLOTS:
         QCOMPARE(page.view(), LabPage::Compare);
     }
 
-    void theViewpointIsRequestedAndFollowed() {
+    void viewpointSelectorSyncsWithModel() {
         LabModel model;
         LabPage page(model);
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         auto* viewpoint = page.findChild<QComboBox*>("labViewpoint");
         QCOMPARE(viewpoint->count(), 4);
         QCOMPARE(viewpoint->currentText(), QStringLiteral("n-01"));
@@ -51,11 +51,11 @@ private Q_SLOTS:
         QCOMPARE(std::get<sim::SetViewpoint>(command).host, sim::HostId(3));
         auto frame = labFrame(3);
         frame->viewpoint = sim::kNoHost;
-        model.show(frame);
+        model.setFrame(frame);
         QCOMPARE(viewpoint->currentText(), QStringLiteral("everybody"));
     }
 
-    void aNarrowPageHidesItsSideBehindAButton() {
+    void narrowPageCollapsesSidePanel() {
         LabModel model;
         LabPage page(model);
         page.resize(1112, 600);
@@ -67,19 +67,19 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!side->isVisible() && button->isVisible(), 60000);
         auto frame = labFrame(3);
         frame->inspection = std::make_shared<const sim::LabInspection>();
-        model.show(frame);
+        model.setFrame(frame);
         QVERIFY(side->isVisible());
         QTest::mouseClick(button, Qt::LeftButton);
         QVERIFY(!side->isVisible());
     }
 
-    void aLowPageHasItsLessonAtTheSide() {
+    void shortPageMovesLessonToSide() {
         LabModel model;
         LabPage page(model);
         page.resize(1100, 700);
         page.show();
         const auto script = lessonScript();
-        model.show(lessonFrame(script, 3, false));
+        model.setFrame(lessonFrame(script, 3, false));
         auto* lesson = page.findChild<LessonCard*>("lessonCard");
         auto* side = page.findChild<QScrollArea*>("labLessonSide");
         auto* node = page.findChild<NodePanel*>("nodePanel");
@@ -90,37 +90,37 @@ private Q_SLOTS:
         QVERIFY(lesson->isVisible() && !node->isVisible());
         model.select({2});
         QVERIFY(node->isVisible() && !side->isVisible());
-        model.show(lessonFrame(script, 11, false));
+        model.setFrame(lessonFrame(script, 11, false));
         QVERIFY(!node->isVisible() && side->isVisible());
         page.resize(1100, 700);
         QTRY_VERIFY_WITH_TIMEOUT(!side->isVisible() && !side->isAncestorOf(lesson), 60000);
         QVERIFY(lesson->isVisible() && node->isVisible());
     }
 
-    void forAProjectorTheToolsGo() {
+    void presentationModeHidesTools() {
         LabModel model;
         LabPage page(model);
         page.resize(1100, 700);
         page.show();
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         auto* shape = page.findChild<QToolButton*>("mapShape0");
         auto* bar = page.findChild<QWidget*>("mapBar");
-        page.setBare(true);
+        page.setPresentationMode(true);
         QVERIFY(!shape->isVisible() && bar->isVisible());
         page.resize(1100, 320);
         QTRY_VERIFY_WITH_TIMEOUT(!bar->isVisible(), 60000);
-        page.setBare(false);
+        page.setPresentationMode(false);
         QVERIFY(shape->isVisible() && bar->isVisible());
     }
 
-    void saysThatTheLabIsOver() {
+    void showsNoticeWhenLabEnds() {
         LabModel model;
         LabPage page(model);
         page.show();
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         auto* over = page.findChild<QLabel*>("labOver");
         QVERIFY(!over->isVisible());
-        model.end();
+        model.markEnded();
         QVERIFY(over->isVisible());
         QVERIFY(!page.findChild<QComboBox*>("labViewpoint")->isEnabled());
         QVERIFY(!page.findChild<QPushButton*>("labRun")->isEnabled());
@@ -128,11 +128,11 @@ private Q_SLOTS:
         QVERIFY(!over->isVisible());
     }
 
-    void saysWhatCouldNotBeDone() {
+    void showsErrorForRejectedCommand() {
         LabModel model;
         LabPage page(model);
         page.show();
-        model.refuse(QStringLiteral("n-02 is dead already"));
+        model.reportError(QStringLiteral("n-02 is dead already"));
         QCOMPARE(page.findChild<QLabel*>("labProblem")->text(),
                  QStringLiteral("n-02 is dead already"));
     }

@@ -16,10 +16,10 @@ class AlertPolicyTest : public QObject {
     qint64 m_now = 0;
 
     /// What is told in so many seconds while it is so, asked once a second.
-    QStringList told(const StatusBuilder& status, int seconds, bool attentive = false) {
+    QStringList collectAlerts(const StatusBuilder& status, int seconds, bool windowActive = false) {
         QStringList lines;
         for (int second = 0; second < seconds; ++second) {
-            if (const auto alert = m_policy->look(*status.build(), m_now, attentive)) {
+            if (const auto alert = m_policy->evaluate(*status.build(), m_now, windowActive)) {
                 lines << alert->lines.join('|');
             }
             m_now += 1000;
@@ -33,91 +33,95 @@ private Q_SLOTS:
         m_now = 0;
     }
 
-    void tellsADeathOnce() {
-        QCOMPARE(told(StatusBuilder().dead("a"), 600), QStringList{"The member a is gone"});
-    }
-
-    void raisesNoAlertForAnAcknowledgedNode() {
-        QCOMPARE(told(StatusBuilder().forgotten({"a"}).acknowledged(), 60), QStringList());
-    }
-
-    void tellsNothingToWhoLooks() {
-        QCOMPARE(told(StatusBuilder().dead("a"), 5, /*attentive=*/true), QStringList());
-        QCOMPARE(told(StatusBuilder().dead("a"), 60), QStringList());
-    }
-
-    void tellsWhatComesTogetherAsOne() {
-        told(StatusBuilder().dead("a"), 2);
-        QCOMPARE(told(StatusBuilder().dead("a").dead("b"), 60),
-                 QStringList{"The member a is gone|The member b is gone"});
-    }
-
-    void keepsSilentAboutWhatIsOverAtOnce() {
-        QCOMPARE(told(StatusBuilder().dead("a"), 2) + told(StatusBuilder(), 60), QStringList());
-    }
-
-    void tellsTheNextOutageOfTheSameMember() {
-        const auto began = [](int second) { return base::Instant(std::chrono::seconds(second)); };
-        QCOMPARE(told(StatusBuilder().dead("a", began(1)), 60).size(), 1);
-        told(StatusBuilder(), 30);
-        QCOMPARE(told(StatusBuilder().dead("a", began(90)), 60),
+    void alertsOncePerFailure() {
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 600),
                  QStringList{"The member a is gone"});
     }
 
-    void tellsWhatComesBackOnlyAfterALongTime() {
-        QCOMPARE(told(StatusBuilder().dead("a"), 60).size(), 1);
-        told(StatusBuilder(), 30);
-        QCOMPARE(told(StatusBuilder().dead("a"), 60).size(), 0);
-        told(StatusBuilder(), 400);
-        QCOMPARE(told(StatusBuilder().dead("a"), 60).size(), 1);
+    void raisesNoAlertForAnAcknowledgedNode() {
+        QCOMPARE(collectAlerts(StatusBuilder().reaped({"a"}).acknowledged(), 60), QStringList());
+    }
+
+    void raisesNoAlertWhileWindowIsActive() {
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 5, /*windowActive=*/true), QStringList());
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 60), QStringList());
+    }
+
+    void batchesSimultaneousConditions() {
+        collectAlerts(StatusBuilder().dead("a"), 2);
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a").dead("b"), 60),
+                 QStringList{"The member a is gone|The member b is gone"});
+    }
+
+    void ignoresTransientConditions() {
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 2) + collectAlerts(StatusBuilder(), 60),
+                 QStringList());
+    }
+
+    void alertsOnNewOutageOfSameNode() {
+        const auto began = [](int second) { return base::Instant(std::chrono::seconds(second)); };
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a", began(1)), 60).size(), 1);
+        collectAlerts(StatusBuilder(), 30);
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a", began(90)), 60),
+                 QStringList{"The member a is gone"});
+    }
+
+    void suppressesRecurrenceWithinDedupWindow() {
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 60).size(), 1);
+        collectAlerts(StatusBuilder(), 30);
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 60).size(), 0);
+        collectAlerts(StatusBuilder(), 400);
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 60).size(), 1);
     }
 
     void pausesBetweenAlerts() {
-        QCOMPARE(told(StatusBuilder().dead("a"), 5).size(), 1);
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 5).size(), 1);
         const StatusBuilder both = StatusBuilder().dead("a").dead("b");
-        QCOMPARE(told(both, 5).size(), 0);
-        QCOMPARE(told(both, 10), QStringList{"The member b is gone"});
+        QCOMPARE(collectAlerts(both, 5).size(), 0);
+        QCOMPARE(collectAlerts(both, 10), QStringList{"The member b is gone"});
     }
 
-    void leavesLightThingsToTheWindow() {
-        QCOMPARE(told(StatusBuilder()
-                          .finding(CauseCode::SlowLink, "a", Severity::Warning)
-                          .finding(CauseCode::Dead, "b", Severity::Info),
-                      60),
+    void ignoresMinorFindings() {
+        QCOMPARE(collectAlerts(StatusBuilder()
+                                   .finding(CauseCode::SlowLink, "a", Severity::Warning)
+                                   .finding(CauseCode::Dead, "b", Severity::Info),
+                               60),
                  QStringList());
         QCOMPARE(
-            told(StatusBuilder().finding(CauseCode::SlowLink, "c", Severity::Critical), 60).size(),
+            collectAlerts(StatusBuilder().finding(CauseCode::SlowLink, "c", Severity::Critical), 60)
+                .size(),
             1);
     }
 
-    void tellsOfMuchSuspicionAndNotOfLittle() {
-        QCOMPARE(told(StatusBuilder(/*alive=*/100).suspects(3), 60).size(), 0);
-        QCOMPARE(told(StatusBuilder(/*alive=*/10).suspects(3), 60).size(), 1);
+    void alertsOnlyOnWidespreadSuspicion() {
+        QCOMPARE(collectAlerts(StatusBuilder(/*alive=*/100).suspects(3), 60).size(), 0);
+        QCOMPARE(collectAlerts(StatusBuilder(/*alive=*/10).suspects(3), 60).size(), 1);
     }
 
-    void tellsBlindnessAsOneThingAndNothingAgainAfterIt() {
-        const StatusBuilder sick = StatusBuilder().dead("a");
-        QCOMPARE(told(sick, 60).size(), 1);
-        StatusBuilder blind = sick;
-        blind.headline(Severity::Critical, base::sentence("nobody answers")).blind({});
-        QCOMPARE(told(blind, 900), QStringList{"Nobody answers"});
-        QCOMPARE(told(sick, 60), QStringList());
+    void reportsConnectionLossOnceWithoutRepeatingFindings() {
+        const StatusBuilder unhealthy = StatusBuilder().dead("a");
+        QCOMPARE(collectAlerts(unhealthy, 60).size(), 1);
+        StatusBuilder disconnected = unhealthy;
+        disconnected.headline(Severity::Critical, base::phrase("nobody answers"))
+            .connectionLost({});
+        QCOMPARE(collectAlerts(disconnected, 900), QStringList{"Nobody answers"});
+        QCOMPARE(collectAlerts(unhealthy, 60), QStringList());
     }
 
-    void obeysMutes() {
+    void skipsMutedFindings() {
         m_policy->mute("dead a", /*muted=*/true);
-        QCOMPARE(told(StatusBuilder().dead("a"), 60), QStringList());
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 60), QStringList());
         m_policy->mute("dead a", /*muted=*/false);
-        QCOMPARE(told(StatusBuilder().dead("a"), 60).size(), 1);
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 60).size(), 1);
     }
 
-    void shortensALongList() {
+    void truncatesLongList() {
         StatusBuilder status;
         for (const char* name : {"a", "b", "c", "d", "e", "f"}) {
             status.dead(name);
         }
-        const QStringList lines = told(status, 60).value(0).split('|');
-        QCOMPARE(lines.size(), AlertPolicy::kMostLines);
+        const QStringList lines = collectAlerts(status, 60).value(0).split('|');
+        QCOMPARE(lines.size(), AlertPolicy::kMaxLines);
         QVERIFY2(lines.last().contains('3'), qPrintable(lines.last()));
     }
 };

@@ -7,62 +7,64 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class BeliefDigestTest : public QObject {
+class MemberViewsSnapshotTest : public QObject {
     Q_OBJECT
 
-    static std::shared_ptr<const BeliefDigest> digestOf(const std::vector<Table>& tables) {
-        Story story;
-        answered(story, tables);
-        return arrangeBeliefs(story.concluded, {story.instant(), story.now()});
+    static std::shared_ptr<const MemberViewsSnapshot> makeSnapshot(
+        const std::vector<MemberViewBuilder>& tables) {
+        EventBuilder events;
+        addPollRound(events, tables);
+        return buildMemberViewsSnapshot(events.lastStatus, {events.instant(), events.now()});
     }
-    static QString rowAt(const BeliefDigest& digest, std::size_t row) {
+    static QString rowAt(const MemberViewsSnapshot& snapshot, std::size_t row) {
         return QString::fromStdString(
-            std::string(digest.status->opinions.members()[digest.rows[row]]));
+            std::string(snapshot.status->matrix.members()[snapshot.rows[row]]));
     }
-    static QString columnAt(const BeliefDigest& digest, std::size_t column) {
-        return QString::fromStdString(digest.status->opinions.observers()[digest.columns[column]]);
+    static QString columnAt(const MemberViewsSnapshot& snapshot, std::size_t column) {
+        return QString::fromStdString(
+            snapshot.status->matrix.observers()[snapshot.columns[column]]);
     }
 
 private Q_SLOTS:
-    void putsDisagreementsFirstByIsland() {
-        const auto digest = digestOf(splitCluster());
-        QCOMPARE(digest->islands.size(), std::size_t{2});
-        QCOMPARE(digest->disagreeing, 5);
-        QCOMPARE(rowAt(*digest, 0), QStringLiteral("a"));
-        QCOMPARE(rowAt(*digest, 5), QStringLiteral("x"));
-        QCOMPARE(digest->columnRows[0].value(), digest->rows[0]);
+    void sortsDisagreementsFirstByGroup() {
+        const auto snapshot = makeSnapshot(partitionedCluster());
+        QCOMPARE(snapshot->groups.size(), std::size_t{2});
+        QCOMPARE(snapshot->disagreeingRows, 5);
+        QCOMPARE(rowAt(*snapshot, 0), QStringLiteral("a"));
+        QCOMPARE(rowAt(*snapshot, 5), QStringLiteral("x"));
+        QCOMPARE(snapshot->columnRows[0].value(), snapshot->rows[0]);
     }
 
-    void whoDissentsComesFirstAmongManyObservers() {
-        std::vector<Table> tables;
+    void sortsDissentingObserverFirst() {
+        std::vector<MemberViewBuilder> tables;
         for (int i = 0; i < 200; ++i) {
             const std::string name = "node-" + std::to_string(1000 + i);
-            tables.push_back(Table(name).holds(
-                "node-1007", i == 150 ? watch::Belief::Dead : watch::Belief::Alive));
+            tables.push_back(MemberViewBuilder(name).add(
+                "node-1007", i == 150 ? watch::ReportedState::Dead : watch::ReportedState::Alive));
         }
-        const auto digest = digestOf(tables);
-        QCOMPARE(columnAt(*digest, 0), QStringLiteral("node-1150"));
-        QCOMPARE(columnAt(*digest, 1), QStringLiteral("node-1000"));
-        QCOMPARE(digest->disagreeing, 1);
-        QCOMPARE(digest->disagreeingCells, std::int64_t{1});
+        const auto snapshot = makeSnapshot(tables);
+        QCOMPARE(columnAt(*snapshot, 0), QStringLiteral("node-1150"));
+        QCOMPARE(columnAt(*snapshot, 1), QStringLiteral("node-1000"));
+        QCOMPARE(snapshot->disagreeingRows, 1);
+        QCOMPARE(snapshot->disagreeingCells, std::int64_t{1});
     }
 
-    void whoHasForgottenTheDeadAgreesWithWhoBuriesThem() {
-        const auto digest =
-            digestOf({Table("a").holds("a").holds("b").holds("x", watch::Belief::Dead),
-                      Table("b").holds("a").holds("b")});
-        QCOMPARE(digest->disagreeing, 0);
+    void treatsReapedAsAgreeingWithDead() {
+        const auto snapshot = makeSnapshot(
+            {MemberViewBuilder("a").add("a").add("b").add("x", watch::ReportedState::Dead),
+             MemberViewBuilder("b").add("a").add("b")});
+        QCOMPARE(snapshot->disagreeingRows, 0);
     }
 
-    void whoeverFellSilentStandsBehindThePresent() {
-        Story story;
-        answered(story, {Table("a").holds("b"), Table("b").holds("b")});
-        auto status = std::make_shared<diagnosis::ClusterStatus>(*story.concluded);
-        status->opinions.setPresent(0, false);
-        const auto digest = arrangeBeliefs(status, {});
-        QCOMPARE(columnAt(*digest, 1), QStringLiteral("a"));
+    void sortsUnresponsiveObserversLast() {
+        EventBuilder events;
+        addPollRound(events, {MemberViewBuilder("a").add("b"), MemberViewBuilder("b").add("b")});
+        auto status = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
+        status->matrix.setResponding(0, false);
+        const auto snapshot = buildMemberViewsSnapshot(status, {});
+        QCOMPARE(columnAt(*snapshot, 1), QStringLiteral("a"));
     }
 };
 
-SWIMSCOPE_GUI_TEST(BeliefDigestTest)
+SWIMSCOPE_GUI_TEST(MemberViewsSnapshotTest)
 #include "belief_digest_test.moc"

@@ -12,14 +12,14 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class BeliefsModelTest : public QObject {
+class MemberViewsModelTest : public QObject {
     Q_OBJECT
 
-    static void give(BeliefsModel& model, Story& story) {
-        model.apply(story.take());
+    static void applyAndRefresh(MemberViewsModel& model, EventBuilder& events) {
+        model.apply(events.take());
         model.refresh();
     }
-    static QStringList rowNames(const BeliefsModel& model) {
+    static QStringList rowNames(const MemberViewsModel& model) {
         QStringList names;
         for (int row = 0; row < model.rowCount(); ++row) {
             names << model.rowName(row);
@@ -28,54 +28,55 @@ class BeliefsModelTest : public QObject {
     }
 
 private Q_SLOTS:
-    void isEmptyAtFirst() {
-        BeliefsModel model;
+    void isInitiallyEmpty() {
+        MemberViewsModel model;
         QCOMPARE(model.rowCount(), 0);
         QCOMPARE(model.columnCount(), 0);
-        QVERIFY(!model.swept());
+        QVERIFY(!model.hasCompletedPoll());
     }
 
-    void holdsWhatObserversSay() {
-        BeliefsModel model;
-        Story story;
-        answered(story, {Table("a").holds("a").holds("b", watch::Belief::Suspect, 4),
-                         Table("b").holds("a").holds("b", watch::Belief::Alive, 5)});
-        give(model, story);
+    void storesReportedStates() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events,
+                     {MemberViewBuilder("a").add("a").add("b", watch::ReportedState::Suspect, 4),
+                      MemberViewBuilder("b").add("a").add("b", watch::ReportedState::Alive, 5)});
+        applyAndRefresh(model, events);
         QCOMPARE(rowNames(model), QStringList({"b", "a"}));
         QCOMPARE(model.columnName(0), QStringLiteral("a"));
         const auto cell = model.cell(0, 0);
-        QCOMPARE(cell.belief, watch::Belief::Suspect);
+        QCOMPARE(cell.state, watch::ReportedState::Suspect);
         QCOMPARE(cell.incarnation, 4u);
         QVERIFY(model.isSelf(0, 1));
         QVERIFY(!model.isSelf(0, 0));
         QCOMPARE(model.disagreeingRows(), 1);
-        QCOMPARE(model.answeredAt(0), story.now());
+        QCOMPARE(model.answeredAt(0), events.now());
     }
 
-    void groupsIslandsAndPutsDisagreementsFirst() {
-        BeliefsModel model;
-        Story story;
-        story.after(1000);
-        answered(story, splitCluster());
-        give(model, story);
+    void groupsPartitionsAndSortsDisagreementsFirst() {
+        MemberViewsModel model;
+        EventBuilder events;
+        events.after(1000);
+        addPollRound(events, partitionedCluster());
+        applyAndRefresh(model, events);
         QCOMPARE(rowNames(model), QStringList({"a", "b", "c", "d", "e", "x"}));
         QCOMPARE(model.disagreeingRows(), 5);
-        QCOMPARE(model.islands().size(), std::size_t{2});
-        const BeliefIsland& second = model.islands()[1];
+        QCOMPARE(model.groups().size(), std::size_t{2});
+        const PartitionBlock& second = model.groups()[1];
         QCOMPARE(second.firstColumn, 3);
         QCOMPARE(second.columns, 2);
         QCOMPARE(second.firstRow, 3);
         QCOMPARE(second.rows, 2);
-        QCOMPARE(model.member(5).agree(), 5u);
+        QCOMPARE(model.member(5).agreeing(), 5u);
         QVERIFY(model.disagreeingCells() > 0);
     }
 
-    void showsDisagreementsAloneOnDemand() {
-        BeliefsModel model;
-        Story story;
-        answered(story, splitCluster());
-        give(model, story);
-        QSignalSpy changed(&model, &BeliefsModel::changed);
+    void filtersToDisagreements() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events, partitionedCluster());
+        applyAndRefresh(model, events);
+        QSignalSpy changed(&model, &MemberViewsModel::changed);
         model.setDisagreementsOnly(true);
         QCOMPARE(changed.count(), 1);
         QCOMPARE(model.rowCount(), 5);
@@ -84,33 +85,36 @@ private Q_SLOTS:
         QCOMPARE(model.columnOf("e"), 4);
     }
 
-    void knowsWhoNoticedFirst() {
-        BeliefsModel model;
-        Story story;
-        answered(story, {Table("a").holds("a").holds("b"), Table("b").holds("a").holds("b")});
-        story.after(1000);
-        answered(story, {Table("a").holds("a").holds("b", watch::Belief::Suspect)});
-        const qint64 noticed = story.now();
-        story.after(1000);
-        answered(story, {Table("b").holds("a").holds("b")});
-        give(model, story);
-        const BeliefFacts facts = model.facts(model.rowOf("b"), model.columnOf("a"));
-        QCOMPARE(facts.firstNotice, QStringLiteral("a"));
-        QCOMPARE(facts.firstNoticeAt, noticed);
-        QCOMPARE(facts.since, noticed);
-        QVERIFY(facts.own && facts.own->belief == watch::Belief::Alive);
+    void findsFirstReporter() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events, {MemberViewBuilder("a").add("a").add("b"),
+                              MemberViewBuilder("b").add("a").add("b")});
+        events.after(1000);
+        addPollRound(events,
+                     {MemberViewBuilder("a").add("a").add("b", watch::ReportedState::Suspect)});
+        const qint64 noticed = events.now();
+        events.after(1000);
+        addPollRound(events, {MemberViewBuilder("b").add("a").add("b")});
+        applyAndRefresh(model, events);
+        const ViewCellDetails details = model.cellDetails(model.rowOf("b"), model.columnOf("a"));
+        QCOMPARE(details.firstReporter, QStringLiteral("a"));
+        QCOMPARE(details.firstReportAt, noticed);
+        QCOMPARE(details.since, noticed);
+        QVERIFY(details.selfReported && details.selfReported->state == watch::ReportedState::Alive);
     }
 
-    void givesARowCellByCell() {
-        BeliefsModel model;
-        Story story;
-        answered(story,
-                 {Table("a").holds("a").holds("b", watch::Belief::Dead, 7), Table("c").holds("a")});
-        give(model, story);
-        const PlainTable cells = model.plainRows({model.rowOf("b")});
+    void exportsOneRecordPerCell() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events,
+                     {MemberViewBuilder("a").add("a").add("b", watch::ReportedState::Dead, 7),
+                      MemberViewBuilder("c").add("a")});
+        applyAndRefresh(model, events);
+        const ExportTable cells = model.exportRows({model.rowOf("b")});
         // Another thread may still write it when the model shows another cluster.
         model.clear();
-        const QJsonArray json = QJsonDocument::fromJson(asJson(cells).toUtf8()).array();
+        const QJsonArray json = QJsonDocument::fromJson(toJson(cells).toUtf8()).array();
         QCOMPARE(json.size(), 2);
         const QJsonObject first = json[0].toObject();
         QCOMPARE(first["node"].toString(), QStringLiteral("b"));
@@ -122,15 +126,15 @@ private Q_SLOTS:
         QVERIFY(!json[1].toObject()["listed"].toBool() && !json[1].toObject().contains("state"));
     }
 
-    void whatWasAskedForBeforeAClearIsNotShownAfterIt() {
-        BeliefsModel model;
+    void discardsPendingSnapshotAfterClear() {
+        MemberViewsModel model;
         std::vector<std::pair<std::function<void()>, std::function<void()>>> tasks;
-        model.setTasks([&tasks](std::function<void()> job, std::function<void()> done) {
+        model.setTaskExecutor([&tasks](std::function<void()> job, std::function<void()> done) {
             tasks.emplace_back(std::move(job), std::move(done));
         });
-        Story story;
-        answered(story, splitCluster());
-        give(model, story);
+        EventBuilder events;
+        addPollRound(events, partitionedCluster());
+        applyAndRefresh(model, events);
         QCOMPARE(model.columnCount(), 0);
         QCOMPARE(tasks.size(), std::size_t{1});
         model.clear();
@@ -140,56 +144,56 @@ private Q_SLOTS:
         }
         QCOMPARE(model.columnCount(), 0);
         tasks.clear();
-        answered(story, splitCluster());
-        give(model, story);
-        answered(story, {Table("f").holds("f")});
-        give(model, story);
+        addPollRound(events, partitionedCluster());
+        applyAndRefresh(model, events);
+        addPollRound(events, {MemberViewBuilder("f").add("f")});
+        applyAndRefresh(model, events);
         QCOMPARE(tasks.size(), std::size_t{1});
         tasks[0].first();
         tasks[0].second();
         QCOMPARE(model.columnCount(), 5);
     }
 
-    void marksPartialAnswers() {
-        BeliefsModel model;
-        Story story;
-        answered(story, {Table("a").breaksOff("the stream ended early"),
-                         Table("b").holds("a").holds("b")});
-        give(model, story);
+    void marksPartialResponses() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events, {MemberViewBuilder("a").truncate("the stream ended early"),
+                              MemberViewBuilder("b").add("a").add("b")});
+        applyAndRefresh(model, events);
         QVERIFY(model.isPartial(model.columnOf("a")));
         QVERIFY(!model.isPartial(model.columnOf("b")));
-        QCOMPARE(model.facts(0, model.columnOf("a")).partial,
+        QCOMPARE(model.cellDetails(0, model.columnOf("a")).partialReason,
                  QStringLiteral("the stream ended early"));
-        QVERIFY(asTsv(model.plainRows({0})).contains("the stream ended early"));
+        QVERIFY(toTsv(model.exportRows({0})).contains("the stream ended early"));
     }
 
-    void tellsHowFarASweepIs() {
-        BeliefsModel model;
-        QSignalSpy moved(&model, &BeliefsModel::sweepChanged);
-        watch::SweepProgress progress;
+    void tracksPollProgress() {
+        MemberViewsModel model;
+        QSignalSpy moved(&model, &MemberViewsModel::pollProgressChanged);
+        watch::PollProgress progress;
         progress.known = 3;
         progress.answered = 2;
-        Story story;
-        model.apply(story.add(watch::Event{progress}).take());
-        QVERIFY(!model.swept());
+        EventBuilder events;
+        model.apply(events.add(watch::PollerEvent{progress}).take());
+        QVERIFY(!model.hasCompletedPoll());
         progress.done = true;
-        model.apply(story.add(watch::Event{progress}).take());
-        QVERIFY(model.swept());
+        model.apply(events.add(watch::PollerEvent{progress}).take());
+        QVERIFY(model.hasCompletedPoll());
         QCOMPARE(moved.count(), 2);
-        QCOMPARE(model.sweep().answered, std::size_t{2});
+        QCOMPARE(model.pollProgress().answered, std::size_t{2});
     }
 
-    void takesAnswersByItself() {
-        BeliefsModel model;
-        Story story;
-        answered(story, splitCluster());
-        model.apply(story.take());
+    void refreshesOnTimer() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events, partitionedCluster());
+        model.apply(events.take());
         QTRY_COMPARE_WITH_TIMEOUT(model.columnCount(), 5, 30000);
         model.clear();
         QCOMPARE(model.columnCount(), 0);
-        QVERIFY(model.islands().empty());
+        QVERIFY(model.groups().empty());
     }
 };
 
-SWIMSCOPE_GUI_TEST(BeliefsModelTest)
+SWIMSCOPE_GUI_TEST(MemberViewsModelTest)
 #include "beliefs_model_test.moc"

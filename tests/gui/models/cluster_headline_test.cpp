@@ -18,48 +18,53 @@ class ClusterHeadlineTest : public QObject {
     static WallClock noon() {
         return {base::Instant{}, QDateTime(QDate::currentDate(), QTime(12, 0)).toMSecsSinceEpoch()};
     }
-    static ClusterHeadline of(const StatusBuilder& status) { return {status.build(), noon()}; }
-    static StatusBuilder sick() {
+    static ClusterHeadline makeHeadline(const StatusBuilder& status) {
+        return {status.build(), noon()};
+    }
+    static StatusBuilder criticalStatus() {
         return std::move(
-            StatusBuilder().headline(Severity::Critical, base::sentence("something is wrong")));
+            StatusBuilder().headline(Severity::Critical, base::phrase("something is wrong")));
     }
 
 private Q_SLOTS:
-    void saysNothingBeforeAnythingIsKnown() {
+    void isEmptyBeforeFirstStatus() {
         const ClusterHeadline headline;
         QVERIFY(!headline.isKnown());
-        QCOMPARE(headline.text() + headline.when() + headline.brief(), QString());
+        QCOMPARE(headline.text() + headline.timeText() + headline.shortText(), QString());
     }
 
-    void saysSinceWhenItIsSo() {
-        const auto headline =
-            of(StatusBuilder().headline(Severity::Warning, base::sentence("one member is gone"),
-                                        base::Instant(std::chrono::minutes(5))));
+    void showsStartTime() {
+        const auto headline = makeHeadline(
+            StatusBuilder().headline(Severity::Warning, base::phrase("one member is gone"),
+                                     base::Instant(std::chrono::minutes(5))));
         QCOMPARE(headline.text(), QStringLiteral("One member is gone"));
-        QCOMPARE(headline.when(), QStringLiteral("since 12:05"));
+        QCOMPARE(headline.timeText(), QStringLiteral("since 12:05"));
         QVERIFY(headline.level() == Level::Warning);
     }
 
-    void speaksOfThePastAfterTheEnd() {
-        auto headline = of(StatusBuilder().healthy());
-        QCOMPARE(headline.when(), QString());
-        headline.end();
-        QCOMPARE(headline.when(), QStringLiteral("as of 12:00"));
+    void showsAsOfTimeAfterSessionEnds() {
+        auto headline = makeHeadline(StatusBuilder().healthy());
+        QCOMPARE(headline.timeText(), QString());
+        headline.markEnded();
+        QCOMPARE(headline.timeText(), QStringLiteral("as of 12:00"));
     }
 
-    void isNeverHealthyWhileBlind() {
-        const auto headline =
-            of(StatusBuilder().healthy().blind(base::Instant(-std::chrono::minutes(78))));
+    void isNotHealthyWhileConnectionIsLost() {
+        const auto headline = makeHeadline(
+            StatusBuilder().healthy().connectionLost(base::Instant(-std::chrono::minutes(78))));
         QVERIFY(headline.level() != Level::Healthy);
-        QCOMPARE(headline.when(), QStringLiteral("as of 10:42"));
-        QCOMPARE(headline.brief(), QStringLiteral("no answer"));
+        QCOMPARE(headline.timeText(), QStringLiteral("as of 10:42"));
+        QCOMPARE(headline.shortText(), QStringLiteral("no answer"));
     }
 
-    void isBriefInATitle() {
-        QCOMPARE(of(StatusBuilder().healthy()).brief(), QString());
-        QCOMPARE(of(sick().dead("a").dead("b")).brief(), QStringLiteral("2 dead"));
-        QCOMPARE(of(sick().suspects(3)).brief(), QStringLiteral("3 suspect"));
-        QCOMPARE(of(sick().dead("a").islands({{"a", "b"}, {"c"}})).brief(),
+    void providesShortTextForTitle() {
+        QCOMPARE(makeHeadline(StatusBuilder().healthy()).shortText(), QString());
+        QCOMPARE(makeHeadline(criticalStatus().dead("a").dead("b")).shortText(),
+                 QStringLiteral("2 dead"));
+        QCOMPARE(makeHeadline(criticalStatus().suspects(3)).shortText(),
+                 QStringLiteral("3 suspect"));
+        QCOMPARE(makeHeadline(criticalStatus().dead("a").partitionGroups({{"a", "b"}, {"c"}}))
+                     .shortText(),
                  QStringLiteral("split in 2"));
     }
 };

@@ -9,9 +9,9 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
+using swimscope::gui::test::EventBuilder;
 using swimscope::gui::test::kStart;
 using swimscope::gui::test::rows;
-using swimscope::gui::test::Story;
 namespace diagnosis = swimscope::diagnosis;
 namespace observe = swimscope::observe;
 namespace swim = swimscope::swim;
@@ -19,7 +19,7 @@ namespace swim = swimscope::swim;
 namespace {
 
 /// A language that is easily told from English.
-class Shouting final : public QTranslator {
+class UppercaseTranslator final : public QTranslator {
 public:
     QString translate(const char*, const char* text, const char*, int) const override {
         return QString::fromUtf8(text).toUpper();
@@ -36,7 +36,7 @@ class EventLogModelTest : public QObject {
     std::unique_ptr<QAbstractItemModelTester> m_tester;
 
     QStringList log() { return rows(*m_model, {EventLogModel::Kind, EventLogModel::Node}); }
-    void tell(Story& story) { m_model->apply(story.take()); }
+    void applyEvents(EventBuilder& events) { m_model->apply(events.take()); }
 
 private Q_SLOTS:
     void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
@@ -49,17 +49,17 @@ private Q_SLOTS:
 
     void appendsABatchAtOnce() {
         QSignalSpy inserted(m_model.get(), &QAbstractItemModel::rowsInserted);
-        Story story;
-        tell(story.joined("a").joined("b").answered("a", 1).left("b"));
+        EventBuilder events;
+        applyEvents(events.joined("a").joined("b").probeAcked("a", 1).left("b"));
         QCOMPARE(log(), (QStringList{"join a", "join b", "leave b"}));
         QCOMPARE(inserted.count(), 1);
-        tell(story.answered("a", 1));
+        applyEvents(events.probeAcked("a", 1));
         QCOMPARE(inserted.count(), 1);
     }
 
-    void givesWhatTheDelegateNeeds() {
-        Story story;
-        tell(story.after(250).died("a"));
+    void providesDelegateRoles() {
+        EventBuilder events;
+        applyEvents(events.after(250).died("a"));
         const QModelIndex cell = m_model->index(0, EventLogModel::Detail);
         QCOMPARE(cell.data(EventLogModel::SeverityRole).toInt(), int(EventLogModel::Warning));
         QCOMPARE(cell.data(EventLogModel::NodeNameRole).toString(), QStringLiteral("a"));
@@ -72,29 +72,29 @@ private Q_SLOTS:
         }
     }
 
-    void givesWholeValuesToFiles() {
-        Story story;
-        tell(story.after(250).died("a").left("b"));
-        const PlainTable table = m_model->plainRows({1, 0});
+    void exportsRawValues() {
+        EventBuilder events;
+        applyEvents(events.after(250).died("a").left("b"));
+        const ExportTable table = m_model->exportRows({1, 0});
         m_model->clear();
         QCOMPARE(table.count, 2);
         const QVariantList cells = table.row(1);
         const auto cell = [&](const char* field) {
             return cells[table.fields.indexOf(QLatin1String(field))];
         };
-        QCOMPARE(cell("at"), plainTime(kStart + 250));
+        QCOMPARE(cell("at"), exportTime(kStart + 250));
         QCOMPARE(cell("severity").toString(), QStringLiteral("warning"));
         QCOMPARE(cell("node").toString(), QStringLiteral("a"));
         QCOMPARE(cell("state").toString(), QStringLiteral("dead"));
         QVERIFY(!cell("times").isValid());
     }
 
-    void whatACellFiltersByFindsItsLine() {
-        Story story;
+    void cellFilterTextMatchesItsLine() {
+        EventBuilder events;
         for (int i = 0; i < 3; ++i) {
-            story.told(swim::Rejected{{}, swimscope::base::sentence("no key of ours fits")});
+            events.addSwimEvent(swim::Rejected{{}, swimscope::base::phrase("no key of ours fits")});
         }
-        tell(story.joined("a"));
+        applyEvents(events.joined("a"));
         QCOMPARE(m_model->rowCount(), 2);
         for (int column = 0; column < EventLogModel::ColumnCount; ++column) {
             const QString text =
@@ -105,9 +105,9 @@ private Q_SLOTS:
         }
     }
 
-    void neverTakesPeersWordsForMarkup() {
-        Story story;
-        tell(story.suspected("<b>a</b>", "<img src=x>").joined("\xff"));
+    void escapesMarkupInToolTips() {
+        EventBuilder events;
+        applyEvents(events.suspected("<b>a</b>", "<img src=x>").joined("\xff"));
         for (int column = 0; column < EventLogModel::ColumnCount; ++column) {
             const QString tip = m_model->index(0, column).data(Qt::ToolTipRole).toString();
             QVERIFY2(!tip.contains("<img") && !tip.contains("<b>"), qPrintable(tip));
@@ -116,33 +116,33 @@ private Q_SLOTS:
                  QStringLiteral("\\xff"));
     }
 
-    void knowsOurOwnProbes() {
-        Story story;
-        tell(story.started("me").suspected("a", "me"));
+    void attributesLocalProbes() {
+        EventBuilder events;
+        applyEvents(events.started("me").suspected("a", "me"));
         QCOMPARE(rows(*m_model, {EventLogModel::Source}), (QStringList{"session", "own probe"}));
     }
 
-    void filtersInEveryColumnWithoutCase() {
-        Story story;
-        tell(story.joined("web-1").joined("db-1").suspected("web-1", "db-1"));
+    void filtersAllColumnsIgnoringCase() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").joined("db-1").suspected("web-1", "db-1"));
         m_model->setFilter("SUSPECT");
         QCOMPARE(log(), QStringList{"suspect web-1"});
         m_model->setFilter("heard from db");
         QCOMPARE(log(), QStringList{"suspect web-1"});
-        tell(story.died("web-1").left("other"));
+        applyEvents(events.died("web-1").left("other"));
         QCOMPARE(log(), (QStringList{"suspect web-1", "dead web-1"}));
         QCOMPARE(m_model->totalCount(), 5);
         m_model->setFilter("");
         QCOMPARE(m_model->rowCount(), 5);
     }
 
-    void datesWhatHappenedAndNotWhenWeLearntIt() {
-        Story story;
-        const auto happened = story.instant();
-        story.after(60000);
-        tell(story.add(diagnosis::Change{diagnosis::Change::Kind::Died, happened, "a",
-                                         diagnosis::Severity::Warning,
-                                         swimscope::base::sentence("nobody reaches it")}));
+    void usesOccurrenceTimeForChanges() {
+        EventBuilder events;
+        const auto happened = events.instant();
+        events.after(60000);
+        applyEvents(events.add(diagnosis::Change{diagnosis::Change::Kind::Died, happened, "a",
+                                                 diagnosis::Severity::Warning,
+                                                 swimscope::base::phrase("nobody reaches it")}));
         QCOMPARE(log(), QStringList{"dead a"});
         const QModelIndex cell = m_model->index(0, EventLogModel::Detail);
         QCOMPARE(cell.data(EventLogModel::TimeRole).toLongLong(), kStart);
@@ -150,47 +150,47 @@ private Q_SLOTS:
         QCOMPARE(cell.data(EventLogModel::StateRole).toInt(), int(swim::State::Dead));
     }
 
-    void tellsWhatIsLearntTogetherInTheOrderInWhichItHappened() {
-        Story story;
-        const auto first = story.instant();
-        story.after(5000);
-        const auto second = story.instant();
-        story.after(5000);
+    void sortsBatchByOccurrenceTime() {
+        EventBuilder events;
+        const auto first = events.instant();
+        events.after(5000);
+        const auto second = events.instant();
+        events.after(5000);
         const auto died = [](const char* node, swimscope::base::Instant at) {
             return diagnosis::Change{diagnosis::Change::Kind::Died, at, node,
                                      diagnosis::Severity::Warning,
-                                     swimscope::base::sentence("nobody reaches it")};
+                                     swimscope::base::phrase("nobody reaches it")};
         };
-        tell(story.add(died("later", second)).add(died("sooner", first)));
+        applyEvents(events.add(died("later", second)).add(died("sooner", first)));
         QCOMPARE(log(), (QStringList{"dead sooner", "dead later"}));
     }
 
-    void putsWhatIsLearntLateWhereItHappened() {
-        Story story;
-        tell(story.joined("a"));
-        const auto happened = story.after(1000).instant();
-        const auto refused = swim::Rejected{{}, swimscope::base::sentence("no key of ours fits")};
-        tell(story.after(1000).joined("b").told(refused));
+    void insertsLateChangesInOrder() {
+        EventBuilder events;
+        applyEvents(events.joined("a"));
+        const auto happened = events.after(1000).instant();
+        const auto refused = swim::Rejected{{}, swimscope::base::phrase("no key of ours fits")};
+        applyEvents(events.after(1000).joined("b").addSwimEvent(refused));
         const auto number = m_model->index(1, 0).data(EventLogModel::NumberRole).toULongLong();
         diagnosis::Change died{diagnosis::Change::Kind::Died, happened, "c",
                                diagnosis::Severity::Warning,
-                               swimscope::base::sentence("nobody reaches it")};
-        tell(story.after(1000).told(refused).add(died).joined("d"));
+                               swimscope::base::phrase("nobody reaches it")};
+        applyEvents(events.after(1000).addSwimEvent(refused).add(died).joined("d"));
         QCOMPARE(log(), (QStringList{"join a", "dead c", "join b", "rejected ", "join d"}));
         QCOMPARE(m_model->rowOf(number), 2);
         const QString detail = m_model->index(3, EventLogModel::Detail).data().toString();
         QVERIFY2(detail.contains("(2 times"), qPrintable(detail));
     }
 
-    void aFindingNamesItsCulprits() {
-        Story story;
+    void listsNodesOfFinding() {
+        EventBuilder events;
         diagnosis::Change split{diagnosis::Change::Kind::FindingBegan,
-                                story.instant(),
+                                events.instant(),
                                 {},
                                 diagnosis::Severity::Critical,
-                                swimscope::base::sentence("split in two"),
+                                swimscope::base::phrase("split in two"),
                                 {"db-1", "db-2"}};
-        tell(story.joined("c").add(split));
+        applyEvents(events.joined("c").add(split));
         const QModelIndex cell = m_model->index(1, EventLogModel::Node);
         QCOMPARE(cell.data().toString(), QStringLiteral("db-1, db-2"));
         QCOMPARE(cell.data(EventLogModel::MembersRole).toStringList(),
@@ -199,29 +199,29 @@ private Q_SLOTS:
         QCOMPARE(log(), QStringList{"finding db-1, db-2"});
     }
 
-    void tellsADeathOnceThoughOurMemberAndAllSayIt() {
-        Story story;
+    void deduplicatesLocalAndClusterStateChanges() {
+        EventBuilder events;
         const auto change = [&](const char* node) {
-            return diagnosis::Change{diagnosis::Change::Kind::Died, story.instant(), node,
+            return diagnosis::Change{diagnosis::Change::Kind::Died, events.instant(), node,
                                      diagnosis::Severity::Warning,
-                                     swimscope::base::sentence("nobody reaches it")};
+                                     swimscope::base::phrase("nobody reaches it")};
         };
-        tell(story.died("a").after(2000).add(change("a")).add(change("b")));
+        applyEvents(events.died("a").after(2000).add(change("a")).add(change("b")));
         QCOMPARE(log(), (QStringList{"dead a", "dead b"}));
-        tell(story.after(60000).add(change("a")));
+        applyEvents(events.after(60000).add(change("a")));
         QCOMPARE(m_model->rowCount(), 3);
     }
 
-    void showsOneGroupAtARequest() {
-        Story story;
-        tell(story.joined("a")
-                 .userEvent("deploy", "1")
-                 .unanswered("a")
-                 .add(diagnosis::Change{diagnosis::Change::Kind::FindingBegan,
-                                        story.instant(),
-                                        {},
-                                        diagnosis::Severity::Critical,
-                                        swimscope::base::sentence("split in two")}));
+    void filtersByGroup() {
+        EventBuilder events;
+        applyEvents(events.joined("a")
+                        .userEvent("deploy", "1")
+                        .probeFailed("a")
+                        .add(diagnosis::Change{diagnosis::Change::Kind::FindingBegan,
+                                               events.instant(),
+                                               {},
+                                               diagnosis::Severity::Critical,
+                                               swimscope::base::phrase("split in two")}));
         m_model->setGroup(EventLogModel::Members);
         QCOMPARE(log(), QStringList{"join a"});
         m_model->setGroup(EventLogModel::Findings);
@@ -232,17 +232,17 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 4);
     }
 
-    void forgetsTheOldestBeyondItsBound() {
+    void dropsOldestLinesAtLimit() {
         m_tester.reset();
-        Story story;
+        EventBuilder events;
         for (int i = 0; i < EventLogModel::kMaxRows; ++i) {
-            story.left(i % 2 == 0 ? "even" : "odd");
+            events.left(i % 2 == 0 ? "even" : "odd");
         }
-        tell(story);
+        applyEvents(events);
         m_model->setFilter("odd");
         QCOMPARE(m_model->rowCount(), EventLogModel::kMaxRows / 2);
         QSignalSpy removed(m_model.get(), &QAbstractItemModel::rowsRemoved);
-        tell(story.joined("odd-1").joined("new"));
+        applyEvents(events.joined("odd-1").joined("new"));
         QCOMPARE(removed.count(), 1);
         QCOMPARE(m_model->totalCount(), EventLogModel::kMaxRows);
         QCOMPARE(m_model->rowCount(), EventLogModel::kMaxRows / 2);
@@ -253,92 +253,93 @@ private Q_SLOTS:
                  QStringLiteral("new"));
     }
 
-    void countsRefusalsInsteadOfListingThem() {
-        Story story;
+    void mergesRepeatedRejections() {
+        EventBuilder events;
         const auto refuse = [&](std::uint8_t host, const char* reason) {
             swimscope::swim::Rejected event;
             event.from = {swimscope::base::IpAddress::v4(10, 0, 0, host), 7946};
             event.reason = swimscope::base::verbatim(reason);
-            story.told(event);
+            events.addSwimEvent(event);
         };
         for (int i = 0; i < 1000; ++i) {
             refuse(1, "bad checksum");
         }
         refuse(2, "bad checksum");
-        tell(story);
+        applyEvents(events);
         QCOMPARE(m_model->rowCount(), 2);
         QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
         refuse(1, "bad checksum");
         refuse(1, "bad checksum");
-        tell(story);
+        applyEvents(events);
         QCOMPARE(m_model->rowCount(), 2);
         QCOMPARE(changed.count(), 1);
         const QString detail = m_model->index(0, EventLogModel::Detail).data().toString();
         QVERIFY2(detail.contains("bad checksum (1,002 times"), qPrintable(detail));
-        story.after(61000);
+        events.after(61000);
         refuse(1, "bad checksum");
-        tell(story);
+        applyEvents(events);
         QCOMPARE(m_model->rowCount(), 3);
         QCOMPARE(m_model->index(2, EventLogModel::Detail).data().toString(),
                  QStringLiteral("bad checksum"));
     }
 
-    void givesRefusalsOfCountlessAddressesOneLine() {
-        Story story;
+    void mergesExcessSourcesIntoOneLine() {
+        EventBuilder events;
         for (std::uint8_t host = 1; host <= 200; ++host) {
             swimscope::swim::Rejected event;
             event.from = {swimscope::base::IpAddress::v4(10, 0, 0, host), 7946};
             event.reason = swimscope::base::verbatim("bad checksum");
-            story.told(event);
+            events.addSwimEvent(event);
         }
-        tell(story);
-        QCOMPARE(m_model->rowCount(), int(EventLogModel::kMaxRefusals) + 1);
+        applyEvents(events);
+        QCOMPARE(m_model->rowCount(), int(EventLogModel::kMaxRepeatGroups) + 1);
         const QModelIndex last = m_model->index(m_model->rowCount() - 1, EventLogModel::Detail);
         QVERIFY2(last.data().toString().contains("(150 times"), qPrintable(last.data().toString()));
     }
 
-    void hearsOthersInALabOnlyAndNamesThem() {
+    void logsOtherNodesOnlyInLab() {
         m_model->setObserverNames([](observe::ObserverId id) { return QString("n-%1").arg(id); });
-        Story story;
-        tell(story.seenBy(2).joined("a"));
+        EventBuilder events;
+        applyEvents(events.seenBy(2).joined("a"));
         QCOMPARE(m_model->rowCount(), 0);
-        tell(story.seenBy(0).add(observe::ViewpointChanged{}).seenBy(2).suspected("a", "n-2"));
+        applyEvents(
+            events.seenBy(0).add(observe::ViewpointChanged{}).seenBy(2).suspected("a", "n-2"));
         QCOMPARE(log(), (QStringList{"lab ", "suspect a"}));
         QCOMPARE(m_model->index(1, EventLogModel::Source).data().toString(),
                  QStringLiteral("n-2, own probe"));
         m_model->clear();
-        tell(story.joined("b"));
+        applyEvents(events.joined("b"));
         QCOMPARE(m_model->rowCount(), 0);
     }
 
-    void forgetsWhatIsTakenBackAlsoBehindAFilter() {
-        Story story;
-        tell(story.joined("a").after(1000).joined("b").after(1000).joined("c"));
+    void rewindDropsLinesWhileFiltered() {
+        EventBuilder events;
+        applyEvents(events.joined("a").after(1000).joined("b").after(1000).joined("c"));
         m_model->setFilter("join");
         observe::ViewpointChanged back;
-        back.why = observe::ViewpointChanged::Why::Jump;
+        back.reason = observe::ViewpointChanged::Reason::Jump;
         back.undoneFrom = swimscope::base::Instant(std::chrono::milliseconds(1000));
-        tell(story.add(back));
+        applyEvents(events.add(back));
         QCOMPARE(log(), QStringList{"join a"});
         m_model->setFilter({});
         QCOMPARE(log(), (QStringList{"join a", "lab "}));
-        tell(story.joined("d"));
+        applyEvents(events.joined("d"));
         QCOMPARE(log().last(), QStringLiteral("join d"));
     }
 
-    void isToldAnewInAnotherLanguage() {
-        Story story;
+    void retranslatesLines() {
+        EventBuilder events;
         swimscope::swim::Rejected event;
-        event.reason = swimscope::base::sentence("the datagram is empty");
-        tell(story.joined("a").told(event).told(event));
+        event.reason = swimscope::base::phrase("the datagram is empty");
+        applyEvents(events.joined("a").addSwimEvent(event).addSwimEvent(event));
         const auto detail = [&] {
             return m_model->index(1, EventLogModel::Detail).data().toString();
         };
         QVERIFY2(detail().startsWith("the datagram is empty (2 times"), qPrintable(detail()));
-        Shouting shouting;
-        QCoreApplication::installTranslator(&shouting);
+        UppercaseTranslator translator;
+        QCoreApplication::installTranslator(&translator);
         m_model->retranslate();
-        QCoreApplication::removeTranslator(&shouting);
+        QCoreApplication::removeTranslator(&translator);
         QCOMPARE(m_model->index(0, EventLogModel::Kind).data().toString(), QString("JOIN"));
         QCOMPARE(m_model->index(0, EventLogModel::Node).data().toString(), QString("a"));
         QVERIFY2(detail().startsWith("THE DATAGRAM IS EMPTY"), qPrintable(detail()));
@@ -346,9 +347,9 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 1);
     }
 
-    void keepsTheNumberOfALineThroughFilters() {
-        Story story;
-        tell(story.joined("a").joined("b").left("b"));
+    void keepsLineNumbersAcrossFilters() {
+        EventBuilder events;
+        applyEvents(events.joined("a").joined("b").left("b"));
         const auto number = m_model->index(2, 0).data(EventLogModel::NumberRole).toULongLong();
         m_model->setFilter("leave");
         QCOMPARE(m_model->rowOf(number), 0);
@@ -357,8 +358,8 @@ private Q_SLOTS:
     }
 
     void clears() {
-        Story story;
-        tell(story.joined("a"));
+        EventBuilder events;
+        applyEvents(events.joined("a"));
         m_model->clear();
         QCOMPARE(m_model->rowCount(), 0);
         QCOMPARE(m_model->totalCount(), 0);

@@ -16,36 +16,36 @@ class FilterCompletionTest : public QObject {
     }
 
 private Q_SLOTS:
-    void offersFieldsAndTags() {
-        QCOMPARE(complete("st").words, (QStringList{"state:", "status:"}));
+    void completesFieldsAndTags() {
+        QCOMPARE(complete("st").candidates, (QStringList{"state:", "status:"}));
         QCOMPARE(complete("st").from, 0);
-        QCOMPARE(complete("state:dead tag").words,
+        QCOMPARE(complete("state:dead tag").candidates,
                  (QStringList{"tags:", "tag.role:", "tag.zone:"}));
         QCOMPARE(complete("state:dead tag").from, 11);
-        QCOMPARE(complete("rt").words, QStringList{"rtt>"});
-        QVERIFY(complete("").words.isEmpty());
-        QVERIFY(complete("state:dead ").words.isEmpty());
+        QCOMPARE(complete("rt").candidates, QStringList{"rtt>"});
+        QVERIFY(complete("").candidates.isEmpty());
+        QVERIFY(complete("state:dead ").candidates.isEmpty());
     }
 
-    void offersTheValuesOfAField() {
-        QCOMPARE(complete("state:").words, NodeFilter::states());
-        QCOMPARE(complete("(!state:s").words, QStringList{"suspect"});
+    void completesFieldValues() {
+        QCOMPARE(complete("state:").candidates, NodeFilter::states());
+        QCOMPARE(complete("(!state:s").candidates, QStringList{"suspect"});
         QCOMPARE(complete("(!state:s").from, 8);
-        QVERIFY(complete("state:suspect").words.isEmpty());
-        QCOMPARE(complete("tag.role:").words, (QStringList{"db", "web"}));
-        QCOMPARE(complete("zone:").words, (QStringList{"a", "b"}));
-        QCOMPARE(complete("name~w").words, (QStringList{"web-1", "\"web 2\""}));
-        QCOMPARE(complete("name:\"web ").words, QStringList{"\"web 2\""});
-        QVERIFY(complete("rtt>").words.isEmpty());
-        QCOMPARE(complete("ag").words, QStringList{"agree<"});
-        QCOMPARE(complete("he").words, QStringList{"heard>"});
-        QCOMPARE(complete("ac").words, QStringList{"accuser:"});
-        QCOMPARE(complete("agree:").words, (QStringList{"all", "split"}));
-        QCOMPARE(complete("accuser:w").words, (QStringList{"web-1", "\"web 2\""}));
+        QVERIFY(complete("state:suspect").candidates.isEmpty());
+        QCOMPARE(complete("tag.role:").candidates, (QStringList{"db", "web"}));
+        QCOMPARE(complete("zone:").candidates, (QStringList{"a", "b"}));
+        QCOMPARE(complete("name~w").candidates, (QStringList{"web-1", "\"web 2\""}));
+        QCOMPARE(complete("name:\"web ").candidates, QStringList{"\"web 2\""});
+        QVERIFY(complete("rtt>").candidates.isEmpty());
+        QCOMPARE(complete("ag").candidates, QStringList{"agree<"});
+        QCOMPARE(complete("he").candidates, QStringList{"heard>"});
+        QCOMPARE(complete("ac").candidates, QStringList{"accuser:"});
+        QCOMPARE(complete("agree:").candidates, (QStringList{"all", "split"}));
+        QCOMPARE(complete("accuser:w").candidates, (QStringList{"web-1", "\"web 2\""}));
     }
 
-    void offersOnlyWhatTheLanguageReads() {
-        for (const QString& word : complete("t").words + complete("s").words) {
+    void completionsAreValidSyntax() {
+        for (const QString& word : complete("t").candidates + complete("s").candidates) {
             const bool number = word.endsWith('>');
             const QString value = word == "state:" ? "dead" : number ? "1" : "x";
             QCOMPARE(NodeFilter::parse(word + value).error, QString());

@@ -10,9 +10,9 @@ class FilterTokensTest : public QObject {
     Q_OBJECT
 
     /// Tokens in a readable form: field, comparison and value between angle brackets.
-    static QString cut(const QString& text) {
+    static QString formatTokens(const QString& text) {
         QString line;
-        for (const FilterToken& token : cutFilter(text).tokens) {
+        for (const FilterToken& token : tokenizeFilter(text).tokens) {
             switch (token.kind) {
                 case FilterToken::Kind::Open:
                     line += "(";
@@ -35,7 +35,7 @@ class FilterTokensTest : public QObject {
     }
 
 private Q_SLOTS:
-    void cutsLines_data() {
+    void tokenizes_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("tokens");
         QTest::newRow("empty") << "   "
@@ -61,34 +61,34 @@ private Q_SLOTS:
         QTest::newRow("value with colon") << "address:10.0.0.1:1"
                                           << "<address:'10.0.0.1:1'>";
     }
-    void cutsLines() {
+    void tokenizes() {
         QFETCH(QString, text);
-        QTEST(cut(text), "tokens");
-        QVERIFY(cutFilter(text).error.isEmpty());
+        QTEST(formatTokens(text), "tokens");
+        QVERIFY(tokenizeFilter(text).error.isEmpty());
     }
 
-    void saysWhatIsMissing() {
-        QVERIFY(cutFilter("\"open").error.contains("not closed"));
-        QVERIFY(cutFilter("name:").error.contains("name:"));
-        QVERIFY(cutFilter("rtt>= ").error.contains("rtt>="));
-        QVERIFY(cutFilter("name:\"").error.contains("not closed"));
+    void reportsIncompleteInput() {
+        QVERIFY(tokenizeFilter("\"open").error.contains("not closed"));
+        QVERIFY(tokenizeFilter("name:").error.contains("name:"));
+        QVERIFY(tokenizeFilter("rtt>= ").error.contains("rtt>="));
+        QVERIFY(tokenizeFilter("name:\"").error.contains("not closed"));
     }
 
-    void writesTermsThatReadTheSame() {
+    void termsRoundTrip() {
         for (const char* value : {"web-1", "a b", "a|b", "(x)", "=x", "!x", "10.0.0.1:1", "a:b"}) {
-            const QString term = filterTerm("name", ":", value);
-            QCOMPARE(cut(term), QStringLiteral("<name:'%1'>").arg(QLatin1String(value)));
+            const QString term = makeFilterTerm("name", ":", value);
+            QCOMPARE(formatTokens(term), QStringLiteral("<name:'%1'>").arg(QLatin1String(value)));
         }
-        QCOMPARE(filterTerm("name", ":", "a \"b\""), QString());
-        QCOMPARE(filterTerm("name", ":", ""), QString());
+        QCOMPARE(makeFilterTerm("name", ":", "a \"b\""), QString());
+        QCOMPARE(makeFilterTerm("name", ":", ""), QString());
     }
 
-    void narrowsWhatIsThere() {
-        QCOMPARE(narrowedFilter("", "b"), QStringLiteral("b"));
-        QCOMPARE(narrowedFilter(" b ", "b"), QStringLiteral("b"));
-        QCOMPARE(narrowedFilter("a", "b"), QStringLiteral("a b"));
-        QCOMPARE(narrowedFilter("a | c", "b"), QStringLiteral("(a | c) b"));
-        QCOMPARE(narrowedFilter("name:", "b"), QStringLiteral("b"));
+    void appendsTermToFilter() {
+        QCOMPARE(appendFilterTerm("", "b"), QStringLiteral("b"));
+        QCOMPARE(appendFilterTerm(" b ", "b"), QStringLiteral("b"));
+        QCOMPARE(appendFilterTerm("a", "b"), QStringLiteral("a b"));
+        QCOMPARE(appendFilterTerm("a | c", "b"), QStringLiteral("(a | c) b"));
+        QCOMPARE(appendFilterTerm("name:", "b"), QStringLiteral("b"));
     }
 };
 

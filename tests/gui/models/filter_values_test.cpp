@@ -10,11 +10,11 @@ class FilterValuesTest : public QObject {
     Q_OBJECT
 
     static std::optional<double> value(const char* field, const char* text) {
-        return filterValue({FilterToken::Kind::Term, field, ">", text});
+        return parseFilterNumber({FilterToken::Kind::Term, field, ">", text});
     }
 
 private Q_SLOTS:
-    void readsTimes() {
+    void parsesDurations() {
         QCOMPARE(value("heard", "10").value(), 10000.0);
         QCOMPARE(value("heard", "1.5s").value(), 1500.0);
         QCOMPARE(value("heard", "200MS").value(), 200.0);
@@ -25,18 +25,19 @@ private Q_SLOTS:
         QVERIFY(!value("heard", "soon"));
     }
 
-    void readsSharesAndPlainNumbers() {
+    void parsesPercentagesAndNumbers() {
         QCOMPARE(value("agree", "66.6%").value(), 66.6);
         QCOMPARE(value("rtt", "50").value(), 50.0);
         QVERIFY(!value("rtt", "50%"));
         QVERIFY(!value("rtt", "10s"));
     }
 
-    void takesASignFromBehindAColon() {
-        const FilterToken token = withoutColon({FilterToken::Kind::Term, "heard", ":", ">=10s"});
+    void acceptsOperatorAfterColon() {
+        const FilterToken token =
+            normalizeComparison({FilterToken::Kind::Term, "heard", ":", ">=10s"});
         QCOMPARE(token.comparison, QStringLiteral(">="));
         QCOMPARE(token.value, QStringLiteral("10s"));
-        const FilterToken plain = withoutColon({FilterToken::Kind::Term, "rtt", ":", "10"});
+        const FilterToken plain = normalizeComparison({FilterToken::Kind::Term, "rtt", ":", "10"});
         QCOMPARE(plain.comparison, QStringLiteral(":"));
         QCOMPARE(plain.value, QStringLiteral("10"));
     }

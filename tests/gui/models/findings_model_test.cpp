@@ -17,21 +17,21 @@ class FindingsModelTest : public QObject {
     Q_OBJECT
 
     static QJsonObject exported(const FindingsModel& model, int row) {
-        return QJsonDocument::fromJson(asJson(model.plainRows({row})).toUtf8())
+        return QJsonDocument::fromJson(toJson(model.exportRows({row})).toUtf8())
             .array()
             .at(0)
             .toObject();
     }
 
 private Q_SLOTS:
-    void listsFindingsWithEverythingTheySay() {
+    void exposesAllFindingFields() {
         FindingsModel model;
-        QSignalSpy concluded(&model, &FindingsModel::concluded);
-        Story story;
-        const base::Instant since = story.instant();
-        story.after(5000);
-        model.apply(story.add(observe::Concluded{StatusBuilder().dead("g", since)}).take());
-        QCOMPARE(concluded.count(), 1);
+        QSignalSpy updated(&model, &FindingsModel::statusUpdated);
+        EventBuilder events;
+        const base::Instant since = events.instant();
+        events.after(5000);
+        model.apply(events.add(observe::StatusUpdated{StatusBuilder().dead("g", since)}).take());
+        QCOMPARE(updated.count(), 1);
         const QModelIndex text = model.index(0, FindingsModel::Text);
         QCOMPARE(text.data().toString(), QStringLiteral("The member g is gone"));
         QCOMPARE(model.index(0, FindingsModel::Severity).data().toString(),
@@ -41,41 +41,41 @@ private Q_SLOTS:
         QCOMPARE(text.data(FindingsModel::NodesRole).toStringList(), QStringList({"g", "a"}));
         QCOMPARE(text.data(FindingsModel::EvidenceRole).toStringList().size(), 2);
         QVERIFY(text.data(Qt::AccessibleTextRole).toString().startsWith("Warning: "));
-        QCOMPARE(model.countOf(diagnosis::Severity::Warning), 1);
-        QCOMPARE(model.countOf(diagnosis::Severity::Critical), 0);
-        QCOMPARE(model.checkedAt(), story.now());
+        QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
+        QCOMPARE(model.countBySeverity(diagnosis::Severity::Critical), 0);
+        QCOMPARE(model.updatedAt(), events.now());
     }
 
-    void keepsWhatIsOverBelowWhatLasts() {
+    void listsResolvedAfterActive() {
         FindingsModel model;
-        Story story;
-        const base::Instant began = story.instant();
-        story.after(60000);
-        const base::Instant ended = story.instant();
-        model.apply(story
-                        .add(observe::Concluded{
-                            StatusBuilder().dead("g", ended).over("h", began, ended).healthy()})
+        EventBuilder events;
+        const base::Instant began = events.instant();
+        events.after(60000);
+        const base::Instant ended = events.instant();
+        model.apply(events
+                        .add(observe::StatusUpdated{
+                            StatusBuilder().dead("g", ended).resolved("h", began, ended).healthy()})
                         .take());
         QCOMPARE(model.rowCount(), 2);
-        QCOMPARE(model.lasting(), 1);
-        QCOMPARE(model.countOf(diagnosis::Severity::Warning), 1);
-        const QModelIndex over = model.index(1, FindingsModel::Text);
-        QCOMPARE(over.data(FindingsModel::SinceRole).toLongLong(), kStart);
-        QCOMPARE(over.data(FindingsModel::UntilRole).toLongLong(), kStart + 60000);
+        QCOMPARE(model.activeCount(), 1);
+        QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
+        const QModelIndex resolved = model.index(1, FindingsModel::Text);
+        QCOMPARE(resolved.data(FindingsModel::SinceRole).toLongLong(), kStart);
+        QCOMPARE(resolved.data(FindingsModel::UntilRole).toLongLong(), kStart + 60000);
         QCOMPARE(exported(model, 1)["until"].toString(),
                  QStringLiteral("2026-01-02T03:05:05.000Z"));
-        QVERIFY(model.asText(1).contains("until 2026-01-02"));
+        QVERIFY(model.toPlainText(1).contains("until 2026-01-02"));
     }
 
-    void keepsRowsThatOnlyChange() {
+    void resetsOnlyWhenRowsChange() {
         FindingsModel model;
-        Story story;
-        model.apply(story.add(observe::Concluded{StatusBuilder().dead("g")}).take());
+        EventBuilder events;
+        model.apply(events.add(observe::StatusUpdated{StatusBuilder().dead("g")}).take());
         QSignalSpy resets(&model, &QAbstractItemModel::modelReset);
-        model.apply(story.add(observe::Concluded{StatusBuilder().dead("g")}).take());
+        model.apply(events.add(observe::StatusUpdated{StatusBuilder().dead("g")}).take());
         QCOMPARE(resets.count(), 0);
-        const QString key = model.keyOf(0);
-        model.apply(story.add(observe::Concluded{StatusBuilder().dead("f").dead("g")}).take());
+        const QString key = model.keyAt(0);
+        model.apply(events.add(observe::StatusUpdated{StatusBuilder().dead("f").dead("g")}).take());
         QCOMPARE(resets.count(), 1);
         QCOMPARE(model.rowOf(key), 1);
         model.clear();
@@ -84,12 +84,12 @@ private Q_SLOTS:
         QVERIFY(!model.headline().isKnown());
     }
 
-    void isCopiedForATicketAndForAProgram() {
+    void exportsAsTextAndJson() {
         FindingsModel model;
-        Story story;
+        EventBuilder events;
         model.apply(
-            story.add(observe::Concluded{StatusBuilder().dead("g", story.instant())}).take());
-        QVERIFY(model.asText(0).contains("- nobody holds g alive"));
+            events.add(observe::StatusUpdated{StatusBuilder().dead("g", events.instant())}).take());
+        QVERIFY(model.toPlainText(0).contains("- nobody holds g alive"));
         const QJsonObject json = exported(model, 0);
         QCOMPARE(json["cause"].toString(), QStringLiteral("dead"));
         QCOMPARE(json["severity"].toString(), QStringLiteral("warning"));

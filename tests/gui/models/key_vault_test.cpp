@@ -8,16 +8,16 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class KeyVaultTest : public QObject {
+class KeyStoreTest : public QObject {
     Q_OBJECT
 
     using Keys = QVector<QByteArray>;
-    static std::unique_ptr<KeyVault> vaultOver(Shelf& shelf) {
-        return std::make_unique<KeyVault>(std::make_unique<FakeKeyring>(shelf));
+    static std::unique_ptr<KeyStore> makeKeyStore(FakeKeyringStore& keyring) {
+        return std::make_unique<KeyStore>(std::make_unique<FakeKeyring>(keyring));
     }
-    static Keys fetch(KeyVault& vault, const QString& profile) {
-        QSignalSpy fetched(&vault, &KeyVault::fetched);
-        vault.fetch(profile);
+    static Keys fetch(KeyStore& store, const QString& profile) {
+        QSignalSpy fetched(&store, &KeyStore::fetched);
+        store.fetch(profile);
         if (fetched.isEmpty() && !fetched.wait(30000)) {
             return {"no answer"};
         }
@@ -25,81 +25,81 @@ class KeyVaultTest : public QObject {
     }
 
 private Q_SLOTS:
-    void keepsKeysForTheNextStart() {
-        Shelf shelf;
-        auto vault = vaultOver(shelf);
-        vault->keep("a", {"first", "second"});
-        QCOMPARE(fetch(*vault, "a"), (Keys{"first", "second"}));
-        QTRY_COMPARE(shelf.entries.size(), 2);
-        vault = vaultOver(shelf);
-        QCOMPARE(fetch(*vault, "a"), (Keys{"first", "second"}));
-        QCOMPARE(fetch(*vault, "b"), Keys());
-        QCOMPARE(vault->warning(), QString());
+    void persistsKeys() {
+        FakeKeyringStore keyring;
+        auto store = makeKeyStore(keyring);
+        store->keep("a", {"first", "second"});
+        QCOMPARE(fetch(*store, "a"), (Keys{"first", "second"}));
+        QTRY_COMPARE(keyring.entries.size(), 2);
+        store = makeKeyStore(keyring);
+        QCOMPARE(fetch(*store, "a"), (Keys{"first", "second"}));
+        QCOMPARE(fetch(*store, "b"), Keys());
+        QCOMPARE(store->warning(), QString());
     }
 
-    void leavesNoKeyBehind() {
-        Shelf shelf;
-        auto vault = vaultOver(shelf);
-        vault->keep("a", {"1", "2", "3"});
-        QTRY_COMPARE(shelf.entries.size(), 3);
-        vault->keep("a", {"4"});
-        QTRY_COMPARE(shelf.entries.size(), 1);
-        QCOMPARE(shelf.entries.first(), QByteArray("4"));
-        vault->forget("a");
-        QTRY_VERIFY(shelf.entries.isEmpty());
-        QCOMPARE(fetch(*vault, "a"), Keys());
+    void removesObsoleteKeys() {
+        FakeKeyringStore keyring;
+        auto store = makeKeyStore(keyring);
+        store->keep("a", {"1", "2", "3"});
+        QTRY_COMPARE(keyring.entries.size(), 3);
+        store->keep("a", {"4"});
+        QTRY_COMPARE(keyring.entries.size(), 1);
+        QCOMPARE(keyring.entries.first(), QByteArray("4"));
+        store->remove("a");
+        QTRY_VERIFY(keyring.entries.isEmpty());
+        QCOMPARE(fetch(*store, "a"), Keys());
     }
 
-    void theNewestRequestWins() {
-        Shelf shelf;
-        auto vault = vaultOver(shelf);
-        vault->keep("a", {"1", "2", "3"});
-        vault->keep("a", {"4", "5"});
-        QTRY_COMPARE(shelf.entries.value("a/1"), QByteArray("5"));
-        QTRY_COMPARE(shelf.entries.size(), 2);
-        QCOMPARE(shelf.entries.value("a/0"), QByteArray("4"));
+    void latestRequestWins() {
+        FakeKeyringStore keyring;
+        auto store = makeKeyStore(keyring);
+        store->keep("a", {"1", "2", "3"});
+        store->keep("a", {"4", "5"});
+        QTRY_COMPARE(keyring.entries.value("a/1"), QByteArray("5"));
+        QTRY_COMPARE(keyring.entries.size(), 2);
+        QCOMPARE(keyring.entries.value("a/0"), QByteArray("4"));
     }
 
-    void saysWhenNothingOutlivesTheProgram_data() {
+    void warnsWhenKeysCannotBePersisted_data() {
         QTest::addColumn<int>("trouble");
-        QTest::newRow("no service") << int(SecretService::Fate::NoService);
-        QTest::newRow("refused") << int(SecretService::Fate::Refused);
+        QTest::newRow("no service") << int(SecretService::Status::NoService);
+        QTest::newRow("refused") << int(SecretService::Status::Denied);
     }
-    void saysWhenNothingOutlivesTheProgram() {
+    void warnsWhenKeysCannotBePersisted() {
         QFETCH(int, trouble);
-        Shelf shelf;
-        shelf.trouble = SecretService::Fate(trouble);
-        auto vault = vaultOver(shelf);
-        QSignalSpy warned(vault.get(), &KeyVault::warningChanged);
-        vault->keep("a", {"first"});
+        FakeKeyringStore keyring;
+        keyring.forcedResult = SecretService::Status(trouble);
+        auto store = makeKeyStore(keyring);
+        QSignalSpy warned(store.get(), &KeyStore::warningChanged);
+        store->keep("a", {"first"});
         QTRY_COMPARE(warned.count(), 1);
-        QVERIFY(vault->warning().endsWith("key kept until you quit"));
-        QCOMPARE(fetch(*vault, "a"), Keys{"first"});
-        QVERIFY(shelf.entries.isEmpty());
-        QCOMPARE(fetch(*vault, "b"), Keys());
+        QVERIFY(store->warning().endsWith("key kept until you quit"));
+        QCOMPARE(fetch(*store, "a"), Keys{"first"});
+        QVERIFY(keyring.entries.isEmpty());
+        QCOMPARE(fetch(*store, "b"), Keys());
     }
 
-    void forgetsCallersThatAreGone() {
-        Shelf shelf;
-        auto vault = vaultOver(shelf);
-        vault->keep("a", {"first"});
-        vault.reset();
+    void skipsCallbacksAfterDestruction() {
+        FakeKeyringStore keyring;
+        auto store = makeKeyStore(keyring);
+        store->keep("a", {"first"});
+        store.reset();
         QCoreApplication::processEvents();
-        QCOMPARE(shelf.calls, 1);
+        QCOMPARE(keyring.calls, 1);
     }
 
-    void worksWithoutAKeyringOnThisMachine() {
+    void worksWithoutSystemKeyring() {
         // An address on which no bus listens: what a machine without a desktop has.
         qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent/bus");
-        KeyVault vault(makeKeyring());
-        QSignalSpy warned(&vault, &KeyVault::warningChanged);
-        vault.keep("swimscope-test", {QByteArray(16, 'k')});
+        KeyStore store(makeKeyring());
+        QSignalSpy warned(&store, &KeyStore::warningChanged);
+        store.keep("swimscope-test", {QByteArray(16, 'k')});
         QTRY_VERIFY_WITH_TIMEOUT(!warned.isEmpty(), 30000);
-        QCOMPARE(vault.warning(), KeyVault::tr("No system keyring - key kept until you quit"));
-        QCOMPARE(fetch(vault, "swimscope-test"), Keys{QByteArray(16, 'k')});
-        QCOMPARE(fetch(vault, "swimscope-other"), Keys());
+        QCOMPARE(store.warning(), KeyStore::tr("No system keyring - key kept until you quit"));
+        QCOMPARE(fetch(store, "swimscope-test"), Keys{QByteArray(16, 'k')});
+        QCOMPARE(fetch(store, "swimscope-other"), Keys());
     }
 };
 
-SWIMSCOPE_GUI_TEST(KeyVaultTest)
+SWIMSCOPE_GUI_TEST(KeyStoreTest)
 #include "key_vault_test.moc"

@@ -8,131 +8,133 @@
 
 namespace {
 
-using swimscope::gui::BeliefDigest;
-using swimscope::gui::LabBeliefs;
+using swimscope::gui::LabMemberViews;
+using swimscope::gui::MemberViewsSnapshot;
 using swimscope::gui::test::labFrame;
 namespace sim = swimscope::sim;
 namespace swim = swimscope::swim;
 namespace watch = swimscope::watch;
 
-using Beliefs = std::vector<sim::LabBelief>;
+using ReportedStates = std::vector<sim::LabReportedState>;
 
-std::shared_ptr<const BeliefDigest> digestOf(LabBeliefs& lab, const sim::LabFrame& frame) {
-    return lab.digest(frame, std::chrono::system_clock::now());
+std::shared_ptr<const MemberViewsSnapshot> makeSnapshot(LabMemberViews& lab,
+                                                        const sim::LabFrame& frame) {
+    return lab.buildSnapshot(frame, std::chrono::system_clock::now());
 }
 
 /// The first `split` nodes hold the others dead, and the other way round.
-std::shared_ptr<sim::LabFrame> splitLab(int nodes, int split) {
+std::shared_ptr<sim::LabFrame> makePartitionedFrame(int nodes, int split) {
     auto frame = labFrame(nodes);
-    Beliefs beliefs;
+    ReportedStates states;
     for (int observer = 1; observer <= nodes; ++observer) {
         for (int subject = 1; subject <= nodes; ++subject) {
             if ((observer <= split) != (subject <= split)) {
-                beliefs.push_back({static_cast<sim::HostId>(observer),
-                                   static_cast<sim::HostId>(subject), swim::State::Dead});
+                states.push_back({static_cast<sim::HostId>(observer),
+                                  static_cast<sim::HostId>(subject), swim::State::Dead});
             }
         }
     }
     for (auto& node : frame->nodes) {
-        node.against[static_cast<std::size_t>(swim::State::Dead)] = 1;
+        node.stateCounts[static_cast<std::size_t>(swim::State::Dead)] = 1;
     }
-    frame->beliefs = std::make_shared<const Beliefs>(std::move(beliefs));
+    frame->reportedStates = std::make_shared<const ReportedStates>(std::move(states));
     return frame;
 }
 
-class LabBeliefsTest : public QObject {
+class LabMemberViewsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyNodeThatRunsObservesAll() {
+    void runningNodesAreObservers() {
         auto frame = labFrame(5);
-        frame->nodes[4].truth = sim::LabTruth::Killed;
-        frame->nodes[3].truth = sim::LabTruth::NotStarted;
-        frame->beliefs = std::make_shared<const Beliefs>(
-            Beliefs{{2, 5, swim::State::Suspect}, {1, 5, swim::State::Dead}});
-        LabBeliefs lab;
-        const auto digest = digestOf(lab, *frame);
-        QCOMPARE(digest->status->opinions.observers().size(), std::size_t{3});
-        QCOMPARE(digest->status->opinions.members().size(), std::size_t{4});
-        const auto dead = *digest->status->opinions.findMember("n-05");
+        frame->nodes[4].truth = sim::HostStatus::Killed;
+        frame->nodes[3].truth = sim::HostStatus::NotStarted;
+        frame->reportedStates = std::make_shared<const ReportedStates>(
+            ReportedStates{{2, 5, swim::State::Suspect}, {1, 5, swim::State::Dead}});
+        LabMemberViews lab;
+        const auto snapshot = makeSnapshot(lab, *frame);
+        QCOMPARE(snapshot->status->matrix.observers().size(), std::size_t{3});
+        QCOMPARE(snapshot->status->matrix.members().size(), std::size_t{4});
+        const auto dead = *snapshot->status->matrix.findMember("n-05");
         const auto by = [&](const char* name) {
-            const auto& opinions = digest->status->opinions;
-            return opinions.opinion(dead, *opinions.findObserver(name)).belief;
+            const auto& matrix = snapshot->status->matrix;
+            return matrix.cell(dead, *matrix.findObserver(name)).state;
         };
-        QVERIFY(by("n-01") == watch::Belief::Dead);
-        QVERIFY(by("n-02") == watch::Belief::Suspect);
-        QVERIFY(by("n-03") == watch::Belief::Alive);
-        QCOMPARE(digest->nodes, std::size_t{5});
-        QVERIFY(!digest->part);
+        QVERIFY(by("n-01") == watch::ReportedState::Dead);
+        QVERIFY(by("n-02") == watch::ReportedState::Suspect);
+        QVERIFY(by("n-03") == watch::ReportedState::Alive);
+        QCOMPARE(snapshot->nodes, std::size_t{5});
+        QVERIFY(!snapshot->isTruncated);
     }
 
-    void aGuestObservesOnceItsTableWasRead() {
+    void externalNodeIsObserverOncePolled() {
         auto frame = labFrame(3);
         frame->now = base::Instant(std::chrono::seconds(10));
-        frame->nodes[2].outside = true;
-        frame->guests = std::make_shared<const sim::LabGuests>();
-        LabBeliefs lab;
-        QCOMPARE(digestOf(lab, *frame)->status->opinions.observers().size(), std::size_t{2});
-        sim::LabGuests guests;
-        guests.read = {{3, base::Instant(std::chrono::seconds(8))}};
-        guests.beliefs = {{3, 1, swim::State::Dead}};
-        frame->guests = std::make_shared<const sim::LabGuests>(guests);
-        const auto digest = digestOf(lab, *frame);
-        const auto& opinions = digest->status->opinions;
-        QCOMPARE(opinions.observers().size(), std::size_t{3});
-        const auto guest = *opinions.findObserver("n-03");
-        QVERIFY(opinions.view(guest)->answeredAt == base::Instant(std::chrono::seconds(8)));
-        QVERIFY(opinions.view(*opinions.findObserver("n-01"))->answeredAt == frame->now);
-        QVERIFY(opinions.opinion(*opinions.findMember("n-01"), guest).belief ==
-                watch::Belief::Dead);
-        QVERIFY(opinions.opinion(*opinions.findMember("n-02"), guest).belief ==
-                watch::Belief::Alive);
+        frame->nodes[2].external = true;
+        frame->externalNodes = std::make_shared<const sim::LabExternalNodes>();
+        LabMemberViews lab;
+        QCOMPARE(makeSnapshot(lab, *frame)->status->matrix.observers().size(), std::size_t{2});
+        sim::LabExternalNodes externalNodes;
+        externalNodes.lastPolled = {{3, base::Instant(std::chrono::seconds(8))}};
+        externalNodes.reportedStates = {{3, 1, swim::State::Dead}};
+        frame->externalNodes = std::make_shared<const sim::LabExternalNodes>(externalNodes);
+        const auto snapshot = makeSnapshot(lab, *frame);
+        const auto& matrix = snapshot->status->matrix;
+        QCOMPARE(matrix.observers().size(), std::size_t{3});
+        const auto external = *matrix.findObserver("n-03");
+        QVERIFY(matrix.view(external)->receivedAt == base::Instant(std::chrono::seconds(8)));
+        QVERIFY(matrix.view(*matrix.findObserver("n-01"))->receivedAt == frame->now);
+        QVERIFY(matrix.cell(*matrix.findMember("n-01"), external).state ==
+                watch::ReportedState::Dead);
+        QVERIFY(matrix.cell(*matrix.findMember("n-02"), external).state ==
+                watch::ReportedState::Alive);
     }
 
-    void aSplitClusterHasTwoIslands() {
-        LabBeliefs lab;
-        const auto digest = digestOf(lab, *splitLab(12, 5));
-        QCOMPARE(digest->islands.size(), std::size_t{2});
-        QCOMPARE(digest->islands[0].columns + digest->islands[1].columns, 12);
-        QCOMPARE(std::min(digest->islands[0].columns, digest->islands[1].columns), 5);
+    void partitionYieldsTwoGroups() {
+        LabMemberViews lab;
+        const auto snapshot = makeSnapshot(lab, *makePartitionedFrame(12, 5));
+        QCOMPARE(snapshot->groups.size(), std::size_t{2});
+        QCOMPARE(snapshot->groups[0].columns + snapshot->groups[1].columns, 12);
+        QCOMPARE(std::min(snapshot->groups[0].columns, snapshot->groups[1].columns), 5);
     }
 
-    void anObserverThatIsGoneHasNoColumn() {
-        LabBeliefs lab;
+    void killedObserverHasNoColumn() {
+        LabMemberViews lab;
         auto frame = labFrame(4);
-        QCOMPARE(digestOf(lab, *frame)->status->opinions.observers().size(), std::size_t{4});
+        QCOMPARE(makeSnapshot(lab, *frame)->status->matrix.observers().size(), std::size_t{4});
         auto later = labFrame(4);
-        later->nodes[1].truth = sim::LabTruth::Killed;
-        QCOMPARE(digestOf(lab, *later)->status->opinions.observers().size(), std::size_t{3});
+        later->nodes[1].truth = sim::HostStatus::Killed;
+        QCOMPARE(makeSnapshot(lab, *later)->status->matrix.observers().size(), std::size_t{3});
     }
 
-    void whoeverHasForgottenANodeDoesNotListIt() {
+    void reapedNodeIsUnlisted() {
         auto frame = labFrame(4);
-        frame->beliefs = std::make_shared<const Beliefs>(Beliefs{{1, 2, std::nullopt}});
-        frame->nodes[1].common = {swimscope::diagnosis::Verdict::Alive, /*disputed=*/true};
-        LabBeliefs lab;
-        const auto digest = digestOf(lab, *frame);
-        const auto& opinions = digest->status->opinions;
-        const auto row = *opinions.findMember("n-02");
-        QVERIFY(!opinions.opinion(row, *opinions.findObserver("n-01")).listed);
-        QVERIFY(opinions.opinion(row, *opinions.findObserver("n-03")).listed);
-        QVERIFY(digest->status->members[row].judgement().disputed);
+        frame->reportedStates =
+            std::make_shared<const ReportedStates>(ReportedStates{{1, 2, std::nullopt}});
+        frame->nodes[1].verdict = {swimscope::diagnosis::Verdict::Alive, /*disputed=*/true};
+        LabMemberViews lab;
+        const auto snapshot = makeSnapshot(lab, *frame);
+        const auto& matrix = snapshot->status->matrix;
+        const auto row = *matrix.findMember("n-02");
+        QVERIFY(!matrix.cell(row, *matrix.findObserver("n-01")).listed);
+        QVERIFY(matrix.cell(row, *matrix.findObserver("n-03")).listed);
+        QVERIFY(snapshot->status->members[row].nodeVerdict().disputed);
     }
 
-    void ofVeryManyOnlyTheDoubtIsShown() {
+    void largeLabShowsOnlyDisputedNodes() {
         auto frame = labFrame(3000);
-        frame->beliefs = std::make_shared<const Beliefs>(
-            Beliefs{{2900, 17, swim::State::Suspect}, {2, 18, swim::State::Dead}});
-        LabBeliefs lab;
-        const auto digest = digestOf(lab, *frame);
-        QVERIFY(digest->part);
-        QCOMPARE(digest->status->opinions.members().size(), std::size_t{2});
-        QCOMPARE(digest->status->opinions.observers().size(), LabBeliefs::kMost);
-        QVERIFY(digest->status->opinions.findObserver("n-2900").has_value());
+        frame->reportedStates = std::make_shared<const ReportedStates>(
+            ReportedStates{{2900, 17, swim::State::Suspect}, {2, 18, swim::State::Dead}});
+        LabMemberViews lab;
+        const auto snapshot = makeSnapshot(lab, *frame);
+        QVERIFY(snapshot->isTruncated);
+        QCOMPARE(snapshot->status->matrix.members().size(), std::size_t{2});
+        QCOMPARE(snapshot->status->matrix.observers().size(), LabMemberViews::kMaxNodes);
+        QVERIFY(snapshot->status->matrix.findObserver("n-2900").has_value());
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(LabBeliefsTest)
+SWIMSCOPE_GUI_TEST(LabMemberViewsTest)
 #include "lab_beliefs_test.moc"

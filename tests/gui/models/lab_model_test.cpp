@@ -16,72 +16,72 @@ class LabModelTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void showsTheNewestPictureOnly() {
+    void ignoresOlderFrames() {
         LabModel model;
         QVERIFY(!model.hasNodes());
         const auto older = labFrame(3);
         const auto newer = labFrame(4);
         QSignalSpy changed(&model, &LabModel::frameChanged);
-        model.show(newer);
-        model.show(older);
-        model.show(nullptr);
+        model.setFrame(newer);
+        model.setFrame(older);
+        model.setFrame(nullptr);
         QCOMPARE(changed.count(), 1);
         QCOMPARE(model.frame().nodes.size(), std::size_t(4));
     }
 
-    void findsNodesByNameAndNumber() {
+    void findsNodesByNameAndId() {
         LabModel model;
-        model.show(labFrame(12));
+        model.setFrame(labFrame(12));
         QCOMPARE(model.nodeName(12), QStringLiteral("n-12"));
         QCOMPARE(model.nodeName(13), QString());
         QCOMPARE(model.nodeName(sim::kNoHost), QString());
-        QCOMPARE(model.hostNamed(QStringLiteral("n-07")), sim::HostId(7));
-        QCOMPARE(model.hostNamed(QStringLiteral("nobody")), sim::kNoHost);
+        QCOMPARE(model.findHost(QStringLiteral("n-07")), sim::HostId(7));
+        QCOMPARE(model.findHost(QStringLiteral("nobody")), sim::kNoHost);
         QVERIFY(model.node(13) == nullptr);
     }
 
-    void selectsWhoIsThereAndEachOnce() {
+    void selectionDropsUnknownAndDuplicateNodes() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         QSignalSpy changed(&model, &LabModel::selectionChanged);
         model.select({2, 3, 2, 9});
         QCOMPARE(model.selection(), (QList<sim::HostId>{2, 3}));
         QCOMPARE(model.current(), sim::HostId(3));
         model.select({2, 3});
         QCOMPARE(changed.count(), 1);
-        model.show(labFrame(2));
+        model.setFrame(labFrame(2));
         QCOMPARE(model.selection(), QList<sim::HostId>{2});
         model.clear();
         QCOMPARE(model.current(), sim::kNoHost);
     }
 
-    void aLabThatIsOverKeepsItsLastPictureAndHearsNoRequests() {
+    void endedLabKeepsLastFrameAndIgnoresRequests() {
         LabModel model;
-        model.end();
-        QVERIFY(!model.over());
+        model.markEnded();
+        QVERIFY(!model.hasEnded());
         auto frame = labFrame(3);
         frame->running = true;
         frame->canUndo = true;
-        model.show(frame);
+        model.setFrame(frame);
         model.select({2});
         QSignalSpy changed(&model, &LabModel::frameChanged);
-        model.end();
+        model.markEnded();
         QCOMPARE(changed.count(), 1);
-        QVERIFY(model.over() && model.hasNodes());
+        QVERIFY(model.hasEnded() && model.hasNodes());
         QVERIFY(!model.frame().running && !model.frame().canUndo);
         QCOMPARE(model.current(), sim::HostId(2));
         QSignalSpy requested(&model, &LabModel::requested);
-        model.requestIntervention(sim::Kill{2});
+        model.requestFault(sim::Kill{2});
         QCOMPARE(requested.count(), 0);
         model.clear();
-        QVERIFY(!model.over() && !model.hasNodes());
-        model.request(sim::GoOn{});
+        QVERIFY(!model.hasEnded() && !model.hasNodes());
+        model.request(sim::ResumePlayback{});
         QCOMPARE(requested.count(), 1);
     }
 
-    void newNodesAreToldBeforeTheSelectionAmongThem() {
+    void emitsNodesChangedBeforeSelectionChanged() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         model.select({3});
         QStringList order;
         connect(&model, &LabModel::nodesChanged, this, [&] { order << "nodes"; });
@@ -93,14 +93,14 @@ private Q_SLOTS:
         QCOMPARE(order, (QStringList{"nodes", "selection"}));
     }
 
-    void passesRequestsOn() {
+    void forwardsRequests() {
         LabModel model;
         QSignalSpy requested(&model, &LabModel::requested);
-        model.requestIntervention(sim::Kill{2});
+        model.requestFault(sim::Kill{2});
         const auto command = requested.at(0).at(0).value<sim::LabCommand>();
-        const auto* intervention = std::get_if<sim::InterventionRun>(&command);
-        QVERIFY(intervention != nullptr);
-        QCOMPARE(sim::interventionText(intervention->intervention), std::string("kill n-0002"));
+        const auto* action = std::get_if<sim::ApplyAction>(&command);
+        QVERIFY(action != nullptr);
+        QCOMPARE(sim::formatAction(action->action), std::string("kill n-0002"));
     }
 };
 

@@ -13,33 +13,33 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class LinksModelTest : public QObject {
+class ConnectivityModelTest : public QObject {
     Q_OBJECT
 
     using Verdict = watch::LinkProbed::Verdict;
 
-    static Story& measured(Story& story, const std::string& from, const std::string& to,
-                           Verdict verdict, int rttMs = -1,
-                           std::optional<bool> delivers = std::nullopt) {
+    static EventBuilder& addProbeResult(EventBuilder& events, const std::string& from,
+                                        const std::string& to, Verdict verdict, int rttMs = -1,
+                                        std::optional<bool> delivers = std::nullopt) {
         watch::LinkProbed probed;
         probed.from = from;
         probed.to = to;
         probed.verdict = verdict;
-        probed.delivers = delivers;
+        probed.oneWayDelivered = delivers;
         if (rttMs >= 0) {
             probed.rtt = std::chrono::milliseconds(rttMs);
         }
-        return story.add(watch::Event{probed});
+        return events.add(watch::PollerEvent{probed});
     }
 
 private Q_SLOTS:
-    void keepsTheNewestWordOfEveryPair() {
-        LinksModel model;
-        QSignalSpy changed(&model, &LinksModel::changed);
-        Story story;
-        measured(story, "b", "a", Verdict::Reaches, 9);
-        measured(story, "b", "a", Verdict::Reaches, 4);
-        model.apply(story.take());
+    void keepsLatestResultPerPair() {
+        ConnectivityModel model;
+        QSignalSpy changed(&model, &ConnectivityModel::changed);
+        EventBuilder events;
+        addProbeResult(events, "b", "a", Verdict::Reachable, 9);
+        addProbeResult(events, "b", "a", Verdict::Reachable, 4);
+        model.apply(events.take());
         QCOMPARE(changed.count(), 1);
         QCOMPARE(model.count(), 2);
         QCOMPARE(model.name(0), QStringLiteral("a"));
@@ -52,110 +52,110 @@ private Q_SLOTS:
         QCOMPARE(model.count(), 0);
     }
 
-    void namesOneWayLinksFirst() {
-        LinksModel model;
-        Story story;
-        measured(story, "a", "c", Verdict::Reaches, 45);
-        measured(story, "a", "b", Verdict::DoesNot);
-        measured(story, "b", "a", Verdict::DoesNot);
-        measured(story, "c", "d", Verdict::DoesNot, -1, false);
-        measured(story, "d", "c", Verdict::DoesNot, -1, true);
-        measured(story, "a", "c", Verdict::Reaches, 40);
-        measured(story, "c", "a", Verdict::Reaches, 2);
-        model.apply(story.take());
-        QCOMPARE(model.odd().size(), std::size_t{3});
-        QCOMPARE(model.odd()[0].kind, OddLink::OneWay);
-        QCOMPARE(model.odd()[0].from, QStringLiteral("c"));
-        QCOMPARE(model.odd()[0].to, QStringLiteral("d"));
-        QCOMPARE(model.odd()[1].kind, OddLink::Unreached);
-        QCOMPARE(model.odd()[2].kind, OddLink::Uneven);
-        QCOMPARE(model.odd()[2].from, QStringLiteral("a"));
+    void listsOneWayLinksFirst() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "c", Verdict::Reachable, 45);
+        addProbeResult(events, "a", "b", Verdict::Unreachable);
+        addProbeResult(events, "b", "a", Verdict::Unreachable);
+        addProbeResult(events, "c", "d", Verdict::Unreachable, -1, false);
+        addProbeResult(events, "d", "c", Verdict::Unreachable, -1, true);
+        addProbeResult(events, "a", "c", Verdict::Reachable, 40);
+        addProbeResult(events, "c", "a", Verdict::Reachable, 2);
+        model.apply(events.take());
+        QCOMPARE(model.anomalies().size(), std::size_t{3});
+        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::OneWay);
+        QCOMPARE(model.anomalies()[0].from, QStringLiteral("c"));
+        QCOMPARE(model.anomalies()[0].to, QStringLiteral("d"));
+        QCOMPARE(model.anomalies()[1].kind, LinkAnomaly::Unreachable);
+        QCOMPARE(model.anomalies()[2].kind, LinkAnomaly::AsymmetricRtt);
+        QCOMPARE(model.anomalies()[2].from, QStringLiteral("a"));
     }
 
-    void sharesRoundTripsOutInSixSteps() {
-        LinksModel model;
-        Story story;
+    void dividesRttsIntoSixLevels() {
+        ConnectivityModel model;
+        EventBuilder events;
         for (int i = 0; i < 60; ++i) {
-            measured(story, "n" + std::to_string(i), "m", Verdict::Reaches, i);
+            addProbeResult(events, "n" + std::to_string(i), "m", Verdict::Reachable, i);
         }
-        model.apply(story.take());
-        QCOMPARE(model.steps().size(), std::size_t{5});
-        QCOMPARE(model.heat(0), 0);
-        QCOMPARE(model.heat(59), 5);
-        QVERIFY(model.heat(20) < model.heat(40));
+        model.apply(events.take());
+        QCOMPARE(model.heatThresholds().size(), std::size_t{5});
+        QCOMPARE(model.heatLevel(0), 0);
+        QCOMPARE(model.heatLevel(59), 5);
+        QVERIFY(model.heatLevel(20) < model.heatLevel(40));
     }
 
-    void whatDiffersByChanceLooksAlike() {
-        LinksModel model;
-        Story story;
+    void similarRttsShareALevel() {
+        ConnectivityModel model;
+        EventBuilder events;
         for (int i = 0; i < 20; ++i) {
-            measured(story, "n" + std::to_string(i), "m", Verdict::Reaches, 20 + i % 4);
+            addProbeResult(events, "n" + std::to_string(i), "m", Verdict::Reachable, 20 + i % 4);
         }
-        measured(story, "far", "m", Verdict::Reaches, 90);
-        model.apply(story.take());
-        QCOMPARE(model.heat(20), 0);
-        QCOMPARE(model.heat(23), 0);
-        QCOMPARE(model.heat(90), 5);
+        addProbeResult(events, "far", "m", Verdict::Reachable, 90);
+        model.apply(events.take());
+        QCOMPARE(model.heatLevel(20), 0);
+        QCOMPARE(model.heatLevel(23), 0);
+        QCOMPARE(model.heatLevel(90), 5);
         model.clear();
-        measured(story, "a", "m", Verdict::Reaches, 0);
-        measured(story, "b", "m", Verdict::Reaches, 1);
-        model.apply(story.take());
-        QCOMPARE(model.heat(0.26), model.heat(0.9));
+        addProbeResult(events, "a", "m", Verdict::Reachable, 0);
+        addProbeResult(events, "b", "m", Verdict::Reachable, 1);
+        model.apply(events.take());
+        QCOMPARE(model.heatLevel(0.26), model.heatLevel(0.9));
     }
 
-    void countsWhoCameSince() {
-        LinksModel model;
-        Story story;
-        measured(story, "a", "b", Verdict::Reaches, 4);
-        model.apply(story.take());
+    void countsUnmeasuredNewNodes() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Reachable, 4);
+        model.apply(events.take());
         auto status = std::make_shared<diagnosis::ClusterStatus>();
         for (const char* name : {"a", "b", "c", "us"}) {
-            diagnosis::Assessment member;
-            member.judgement.verdict = diagnosis::Verdict::Alive;
-            member.came = story.instant();
-            member.swimscope = std::string_view(name) == "us";
-            status->members.append({wire::Identity::of({name}), std::move(member)});
+            diagnosis::NodeEvaluation member;
+            member.nodeVerdict.verdict = diagnosis::Verdict::Alive;
+            member.joinedAt = events.instant();
+            member.isSwimscope = std::string_view(name) == "us";
+            status->members.append({wire::Identity::create({name}), std::move(member)});
         }
-        model.apply(story.add(observe::Concluded{status}).take());
-        QCOMPARE(model.newcomers(), 1);
-        measured(story, "c", "a", Verdict::Reaches, 4);
-        model.apply(story.add(observe::Concluded{status}).take());
-        QCOMPARE(model.newcomers(), 0);
+        model.apply(events.add(observe::StatusUpdated{status}).take());
+        QCOMPARE(model.unmeasuredNodeCount(), 1);
+        addProbeResult(events, "c", "a", Verdict::Reachable, 4);
+        model.apply(events.add(observe::StatusUpdated{status}).take());
+        QCOMPARE(model.unmeasuredNodeCount(), 0);
     }
 
-    void aPairMeasuredAnewIsJudgedAnew() {
-        LinksModel model;
-        Story story;
-        measured(story, "a", "b", Verdict::DoesNot, -1);
-        measured(story, "b", "a", Verdict::Reaches, 2);
-        model.apply(story.take());
-        QCOMPARE(model.odd().size(), std::size_t{1});
-        QCOMPARE(model.odd()[0].kind, OddLink::OneWay);
-        measured(story, "a", "b", Verdict::Reaches, 400);
-        model.apply(story.take());
-        QVERIFY2(model.odd().empty(), "one slow ping is no slow way");
-        measured(story, "a", "b", Verdict::Reaches, 300);
-        model.apply(story.take());
-        QCOMPARE(model.odd().size(), std::size_t{1});
-        QCOMPARE(model.odd()[0].kind, OddLink::Uneven);
-        measured(story, "a", "b", Verdict::Reaches, 2);
-        model.apply(story.take());
-        QVERIFY(model.odd().empty());
+    void reclassifiesRemeasuredPair() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Unreachable, -1);
+        addProbeResult(events, "b", "a", Verdict::Reachable, 2);
+        model.apply(events.take());
+        QCOMPARE(model.anomalies().size(), std::size_t{1});
+        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::OneWay);
+        addProbeResult(events, "a", "b", Verdict::Reachable, 400);
+        model.apply(events.take());
+        QVERIFY2(model.anomalies().empty(), "one slow ping is no slow way");
+        addProbeResult(events, "a", "b", Verdict::Reachable, 300);
+        model.apply(events.take());
+        QCOMPARE(model.anomalies().size(), std::size_t{1});
+        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::AsymmetricRtt);
+        addProbeResult(events, "a", "b", Verdict::Reachable, 2);
+        model.apply(events.take());
+        QVERIFY(model.anomalies().empty());
         QCOMPARE(model.measuredPairs(), qint64{2});
-        QVERIFY(model.steps().back() < 10);
+        QVERIFY(model.heatThresholds().back() < 10);
         model.clear();
-        QVERIFY(model.steps().empty());
+        QVERIFY(model.heatThresholds().empty());
     }
 
-    void aSlowWayIsOneThatIsSlowInTwoMeasurements() {
-        LinksModel model;
-        Story story;
-        const auto measure = [&](int there) {
-            model.asked(1);
-            measured(story, "a", "b", Verdict::Reaches, there);
-            measured(story, "b", "a", Verdict::Reaches, 2);
-            model.apply(story.outcome(1, /*ok=*/true, "done").take());
-            return model.odd().size();
+    void asymmetryRequiresTwoSlowMeasurements() {
+        ConnectivityModel model;
+        EventBuilder events;
+        const auto measure = [&](int forwardRttMs) {
+            model.beginMeasurement(1);
+            addProbeResult(events, "a", "b", Verdict::Reachable, forwardRttMs);
+            addProbeResult(events, "b", "a", Verdict::Reachable, 2);
+            model.apply(events.commandResult(1, /*ok=*/true, "done").take());
+            return model.anomalies().size();
         };
         QCOMPARE(measure(400), std::size_t{0});
         QCOMPARE(measure(2), std::size_t{0});
@@ -163,83 +163,84 @@ private Q_SLOTS:
         QCOMPARE(measure(500), std::size_t{1});
     }
 
-    void aMeasurementIsAboutWhomItAsked() {
-        LinksModel model;
-        Story story;
-        measured(story, "a", "b", Verdict::Reaches, 3);
-        measured(story, "gone", "a", Verdict::HelperUnresponsive);
-        model.apply(story.take());
+    void newMeasurementReplacesPrevious() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Reachable, 3);
+        addProbeResult(events, "gone", "a", Verdict::HelperUnresponsive);
+        model.apply(events.take());
         QCOMPARE(model.count(), 3);
         QCOMPARE(model.measuredPairs(), qint64{1});
         QCOMPARE(model.unansweredPairs(), qint64{1});
-        model.asked(7);
+        model.beginMeasurement(7);
         QVERIFY(model.isMeasuring());
         QCOMPARE(model.count(), 0);
-        measured(story, "b", "a", Verdict::Reaches, 3);
-        model.apply(story.outcome(6, /*ok=*/true, "stopped").take());
+        addProbeResult(events, "b", "a", Verdict::Reachable, 3);
+        model.apply(events.commandResult(6, /*ok=*/true, "stopped").take());
         QVERIFY(model.isMeasuring());
         QCOMPARE(model.count(), 2);
         QCOMPARE(model.unansweredPairs(), qint64{0});
-        model.apply(story.outcome(7, /*ok=*/false, "nobody answers").take());
+        model.apply(events.commandResult(7, /*ok=*/false, "nobody answers").take());
         QVERIFY(!model.isMeasuring());
         QVERIFY(!model.failure().empty());
     }
 
     /// What was measured before somebody fell silent is no present link, and nothing odd.
-    void aLinkOfWhoIsGoneIsPast() {
-        LinksModel model;
-        Story story;
-        measured(story, "a", "g", Verdict::Reaches, 4);
-        measured(story, "g", "a", Verdict::DoesNot);
-        measured(story, "a", "b", Verdict::Reaches, 4);
-        model.apply(story.take());
-        QCOMPARE(model.odd().size(), std::size_t{1});
-        story.after(1000);
-        const auto dead = StatusBuilder().lost("g", story.instant());
-        model.apply(story.add(observe::Concluded{dead}).take());
-        QCOMPARE(model.age(0, 2), LinkAge::BeforeGone);
-        QCOMPARE(model.age(0, 1), LinkAge::Present);
-        QVERIFY(model.odd().empty());
-        story.after(1000);
-        measured(story, "a", "g", Verdict::DoesNot);
-        model.apply(story.take());
-        QCOMPARE(model.age(0, 2), LinkAge::Present);
-        QCOMPARE(model.odd().size(), std::size_t{1});
+    void linksOfDownNodeAreStale() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "g", Verdict::Reachable, 4);
+        addProbeResult(events, "g", "a", Verdict::Unreachable);
+        addProbeResult(events, "a", "b", Verdict::Reachable, 4);
+        model.apply(events.take());
+        QCOMPARE(model.anomalies().size(), std::size_t{1});
+        events.after(1000);
+        const auto dead = StatusBuilder().deadWithoutAddress("g", events.instant());
+        model.apply(events.add(observe::StatusUpdated{dead}).take());
+        QCOMPARE(model.freshness(0, 2), LinkFreshness::BeforeNodeDown);
+        QCOMPARE(model.freshness(0, 1), LinkFreshness::Current);
+        QVERIFY(model.anomalies().empty());
+        events.after(1000);
+        addProbeResult(events, "a", "g", Verdict::Unreachable);
+        model.apply(events.take());
+        QCOMPARE(model.freshness(0, 2), LinkFreshness::Current);
+        QCOMPARE(model.anomalies().size(), std::size_t{1});
     }
 
-    void whatFailedWhileWeWereAwayIsNotKnown() {
-        LinksModel model;
-        Story story;
-        measured(story, "a", "b", Verdict::Reaches, 4);
-        measured(story, "b", "a", Verdict::DoesNot);
-        model.apply(story.take());
-        story.after(1000);
-        StatusBuilder blind;
-        blind.back("a", {}).back("b", {}).blind(story.instant());
-        model.apply(story.add(observe::Concluded{blind}).take());
-        QCOMPARE(model.age(1, 0), LinkAge::WhileAway);
-        story.after(1000);
-        const auto again = StatusBuilder().back("a", story.instant()).back("b", story.instant());
-        model.apply(story.add(observe::Concluded{again}).take());
-        QCOMPARE(model.age(1, 0), LinkAge::WhileAway);
-        QCOMPARE(model.age(0, 1), LinkAge::Present);
-        QVERIFY(model.odd().empty());
-        story.after(1000);
-        measured(story, "b", "a", Verdict::DoesNot);
-        model.apply(story.take());
-        QCOMPARE(model.age(1, 0), LinkAge::Present);
-        QCOMPARE(model.odd().size(), std::size_t{1});
+    void ignoresFailuresDuringConnectionLoss() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Reachable, 4);
+        addProbeResult(events, "b", "a", Verdict::Unreachable);
+        model.apply(events.take());
+        events.after(1000);
+        StatusBuilder disconnected;
+        disconnected.recovered("a", {}).recovered("b", {}).connectionLost(events.instant());
+        model.apply(events.add(observe::StatusUpdated{disconnected}).take());
+        QCOMPARE(model.freshness(1, 0), LinkFreshness::DuringOutage);
+        events.after(1000);
+        const auto again =
+            StatusBuilder().recovered("a", events.instant()).recovered("b", events.instant());
+        model.apply(events.add(observe::StatusUpdated{again}).take());
+        QCOMPARE(model.freshness(1, 0), LinkFreshness::DuringOutage);
+        QCOMPARE(model.freshness(0, 1), LinkFreshness::Current);
+        QVERIFY(model.anomalies().empty());
+        events.after(1000);
+        addProbeResult(events, "b", "a", Verdict::Unreachable);
+        model.apply(events.take());
+        QCOMPARE(model.freshness(1, 0), LinkFreshness::Current);
+        QCOMPARE(model.anomalies().size(), std::size_t{1});
     }
 
-    void isExportedPairByPair() {
-        LinksModel model;
-        Story story;
-        measured(story, "a", "b", Verdict::Reaches, 3);
-        model.apply(story.take());
-        measured(story, "b", "a", Verdict::HelperUnresponsive, -1);
-        model.apply(story.take());
+    void exportsOneRecordPerPair() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Reachable, 3);
+        model.apply(events.take());
+        addProbeResult(events, "b", "a", Verdict::HelperUnresponsive, -1);
+        model.apply(events.take());
         const QJsonArray pairs =
-            QJsonDocument::fromJson(asJson(model.plainRows({0, 1})).toUtf8()).array();
+            QJsonDocument::fromJson(toJson(model.exportRows({0, 1})).toUtf8()).array();
         QCOMPARE(pairs.size(), 2);
         QCOMPARE(pairs[0].toObject()["to"].toString(), QStringLiteral("b"));
         QVERIFY(pairs[0].toObject()["reachable"].toBool());
@@ -248,5 +249,5 @@ private Q_SLOTS:
     }
 };
 
-SWIMSCOPE_GUI_TEST(LinksModelTest)
+SWIMSCOPE_GUI_TEST(ConnectivityModelTest)
 #include "links_model_test.moc"

@@ -6,15 +6,15 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::Story;
+using swimscope::gui::test::EventBuilder;
 
-class NodeDigestTest : public QObject {
+class NodeSummaryTest : public QObject {
     Q_OBJECT
 
     NodeStore m_store;
 
-    void tell(Story& story) {
-        for (const auto& report : story.take()) {
+    void applyEvents(EventBuilder& events) {
+        for (const auto& report : events.take()) {
             m_store.apply(report);
         }
     }
@@ -22,44 +22,44 @@ class NodeDigestTest : public QObject {
 private Q_SLOTS:
     void init() { m_store.clear(); }
 
-    void offersWordsInNaturalOrder() {
-        Story story;
-        tell(story.joined("web-10", 1, "role=db zone=a").joined("web-9", 1, "role=web"));
-        const FilterVocabulary seen = vocabularyOf(m_store);
-        QCOMPARE(seen.names, (QStringList{"web-9", "web-10"}));
-        QCOMPARE(seen.tags.value("role"), (QStringList{"db", "web"}));
-        QCOMPARE(seen.tags.value("zone"), QStringList{"a"});
+    void sortsVocabularyNaturally() {
+        EventBuilder events;
+        applyEvents(events.joined("web-10", 1, "role=db zone=a").joined("web-9", 1, "role=web"));
+        const FilterVocabulary vocabulary = collectVocabulary(m_store);
+        QCOMPARE(vocabulary.names, (QStringList{"web-9", "web-10"}));
+        QCOMPARE(vocabulary.tags.value("role"), (QStringList{"db", "web"}));
+        QCOMPARE(vocabulary.tags.value("zone"), QStringList{"a"});
     }
 
-    void hintsAtFieldsWhereNobodyMatches() {
+    void suggestsFieldsWhenNoNodeMatches() {
         const auto hint = [this](const char* text) {
             const QString filter = QString::fromLatin1(text);
             return fieldHint(m_store, filter, NodeFilter::parse(filter).filter);
         };
         QCOMPARE(hint("stat"), QString());
-        Story story;
-        tell(story.joined("status-1").joined("web-1"));
+        EventBuilder events;
+        applyEvents(events.joined("status-1").joined("web-1"));
         QCOMPARE(hint("stat"), QString());
         QCOMPARE(hint("xyz"), QString());
         QVERIFY(hint("name:web-1 rt").contains("rtt>"));
     }
 
-    void scalesByWhatWasMeasured() {
-        Story story;
-        tell(story.joined("a").joined("b"));
-        QVERIFY(!sparklineScaleOf(m_store));
+    void computesSparklineScaleFromSamples() {
+        EventBuilder events;
+        applyEvents(events.joined("a").joined("b"));
+        QVERIFY(!computeSparklineScale(m_store));
         for (int i = 0; i < 100; ++i) {
-            story.answered("a", 2).unanswered("b");
+            events.probeAcked("a", 2).probeFailed("b");
         }
-        tell(story);
-        QCOMPARE(*sparklineScaleOf(m_store), 4.0);
+        applyEvents(events);
+        QCOMPARE(*computeSparklineScale(m_store), 4.0);
         for (int i = 0; i < 60; ++i) {
-            story.answered("b", 50);
+            events.probeAcked("b", 50);
         }
-        tell(story);
-        QCOMPARE(*sparklineScaleOf(m_store), 50.0);
+        applyEvents(events);
+        QCOMPARE(*computeSparklineScale(m_store), 50.0);
     }
 };
 
-SWIMSCOPE_GUI_TEST(NodeDigestTest)
+SWIMSCOPE_GUI_TEST(NodeSummaryTest)
 #include "node_digest_test.moc"

@@ -14,28 +14,28 @@ class NodeFilterTest : public QObject {
     static constexpr qint64 kNow = 1000000;
 
     /// A suspect database in zone b, 60 ms away, last heard 12 s ago, on whom 2 of 3 agree.
-    static NodeRecord database() {
+    static NodeRecord makeDatabaseNode() {
         NodeRecord record;
         record.name = QStringLiteral("db-3");
         record.address = QStringLiteral("10.0.3.7:7946");
-        record.judgement = {swimscope::diagnosis::Verdict::Suspect};
+        record.verdict = {swimscope::diagnosis::Verdict::Suspect};
         record.incarnation = 14;
         record.tags = {{"role", "db"}, {"zone", "b"}};
         record.addSample({1, 60});
         record.addSample({2, -1});
-        record.status = QStringLiteral("alive");
-        record.lastHeard = kNow - 12000;
-        swimscope::diagnosis::Assessment told;
-        told.agree = 2;
-        told.of = 3;
-        told.loss = 0.5;
-        record.told.emplace(swimscope::wire::Identity::of({}), told);
-        record.addAccuser({QStringLiteral("web-1"), Accuser::Hand::Table, false});
+        record.serfStatus = QStringLiteral("alive");
+        record.lastSeen = kNow - 12000;
+        swimscope::diagnosis::NodeEvaluation status;
+        status.agreeing = 2;
+        status.voters = 3;
+        status.loss = 0.5;
+        record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
+        record.addSuspecter({QStringLiteral("web-1"), Suspecter::Source::MemberList, false});
         return record;
     }
 
 private Q_SLOTS:
-    void tellsUnfinishedFromWrong() {
+    void distinguishesIncompleteFromInvalid() {
         for (const char* text :
              {"state:", "state:sus", "rtt>", "(state:dead", "state:dead |", "!", "\"half",
               "name:\"half", "state:dead tag.role=", "agree:sp", "heard:>"}) {
@@ -51,7 +51,7 @@ private Q_SLOTS:
         QVERIFY(!NodeFilter::parse("state:dead").incomplete);
     }
 
-    void judges_data() {
+    void evaluatesExpressions_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<bool>("passes");
         QTest::newRow("empty") << "" << true;
@@ -97,14 +97,14 @@ private Q_SLOTS:
         QTest::newRow("the sentence of the header")
             << "state:suspect name~db tag.role:db rtt>50 !state:left" << true;
     }
-    void judges() {
+    void evaluatesExpressions() {
         QFETCH(QString, text);
         const auto parsed = NodeFilter::parse(text);
         QCOMPARE(parsed.error, QString());
-        QTEST(parsed.filter.matches(database(), kNow), "passes");
+        QTEST(parsed.filter.matches(makeDatabaseNode(), kNow), "passes");
     }
 
-    void explainsMistakes_data() {
+    void reportsSyntaxErrors_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("saying");
         QTest::newRow("field") << "colour:red"
@@ -142,19 +142,19 @@ private Q_SLOTS:
         QTest::newRow("depth") << QString(10000, '(') << "Too many brackets";
         QTest::newRow("signs") << QString(10000, '!') << "Too many brackets or signs";
     }
-    void explainsMistakes() {
+    void reportsSyntaxErrors() {
         QFETCH(QString, text);
         QFETCH(QString, saying);
         const QString error = NodeFilter::parse(text).error;
         QVERIFY2(error.startsWith(saying), qPrintable(error));
     }
 
-    void onlyTimesAge() {
-        QVERIFY(NodeFilter::parse("state:dead | heard>10s").filter.ages());
-        QVERIFY(!NodeFilter::parse("agree<100").filter.ages());
+    void onlyLastSeenIsTimeDependent() {
+        QVERIFY(NodeFilter::parse("state:dead | heard>10s").filter.isTimeDependent());
+        QVERIFY(!NodeFilter::parse("agree<100").filter.isTimeDependent());
     }
 
-    void neverMatchesANumberThatIsMissing() {
+    void missingValueNeverMatches() {
         const NodeRecord unmeasured;
         for (const char* text : {"heard>0", "heard<100", "agree<100", "agree:all", "agree:split"}) {
             QVERIFY2(!NodeFilter::parse(text).filter.matches(unmeasured, kNow), text);
@@ -163,25 +163,25 @@ private Q_SLOTS:
         QVERIFY(!NodeFilter::parse("rtt>50").filter.matches(unmeasured, kNow));
     }
 
-    void namesItsFields() {
+    void listsFields() {
         const QStringList fields = NodeFilter::fields();
         for (const char* field : {"state", "name", "rtt", "zone", "tag.NAME"}) {
             QVERIFY2(fields.contains(QLatin1String(field)), field);
         }
     }
 
-    void filtersByACell() {
+    void buildsTermFromCell() {
         using Model = NodeTableModel;
-        const NodeRecord node = database();
+        const NodeRecord node = makeDatabaseNode();
         QCOMPARE(nodeFilterTerm(node, Model::StateColumn, kNow), QStringLiteral("state:suspect"));
         QCOMPARE(nodeFilterTerm(node, Model::Name, kNow), QStringLiteral("name:db-3"));
         QCOMPARE(nodeFilterTerm(node, Model::Rtt, kNow), QStringLiteral("rtt>=60"));
-        QCOMPARE(nodeFilterTerm(node, Model::LastHeard, kNow), QStringLiteral("heard>=12"));
-        QCOMPARE(nodeFilterTerm(node, Model::Agree, kNow), QStringLiteral("agree:split"));
-        QCOMPARE(nodeFilterTerm(node, Model::Accusers, kNow), QStringLiteral("accuser:web-1"));
+        QCOMPARE(nodeFilterTerm(node, Model::LastSeen, kNow), QStringLiteral("heard>=12"));
+        QCOMPARE(nodeFilterTerm(node, Model::Agreement, kNow), QStringLiteral("agree:split"));
+        QCOMPARE(nodeFilterTerm(node, Model::SuspectedBy, kNow), QStringLiteral("accuser:web-1"));
         QCOMPARE(nodeFilterTerm(node, Model::Tags, kNow),
                  QStringLiteral("tags:\"role=db zone=b\""));
-        QCOMPARE(nodeFilterTerm(node, Model::StateFor, kNow), QString());
+        QCOMPARE(nodeFilterTerm(node, Model::TimeInState, kNow), QString());
         QCOMPARE(nodeFilterTerm(node, Model::Segment, kNow), QString());
         for (int column = 0; column < Model::ColumnCount; ++column) {
             const QString term = nodeFilterTerm(node, column, kNow);

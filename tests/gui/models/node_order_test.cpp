@@ -7,22 +7,22 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::Story;
+using swimscope::gui::test::EventBuilder;
 
 class NodeOrderTest : public QObject {
     Q_OBJECT
 
-    static QStringList order(Story& story, int column, Qt::SortOrder direction) {
+    static QStringList order(EventBuilder& events, int column, Qt::SortOrder direction) {
         NodeStore store;
         std::vector<int> all;
-        for (const auto& report : story.take()) {
+        for (const auto& report : events.take()) {
             store.apply(report);
         }
         for (int i = 0; i < store.size(); ++i) {
             all.push_back(i);
         }
         QStringList names;
-        for (const int index : sortedNodes(store, all, column, direction)) {
+        for (const int index : sortNodes(store, all, column, direction)) {
             names.append(store.at(index).name);
         }
         return names;
@@ -55,41 +55,42 @@ private Q_SLOTS:
         QCOMPARE(compareNatural(first, first), 0);
     }
 
-    void putsDoubtOnTopAndWhoLeftLast() {
-        Story story;
-        story.joined("b").joined("a").joined("dead").joined("left").joined("suspect");
-        story.died("dead").left("left").suspected("suspect", "a");
-        QCOMPARE(order(story, NodeTableModel::StateColumn, Qt::AscendingOrder),
+    void sortsSuspectFirstAndLeftLast() {
+        EventBuilder events;
+        events.joined("b").joined("a").joined("dead").joined("left").joined("suspect");
+        events.died("dead").left("left").suspected("suspect", "a");
+        QCOMPARE(order(events, NodeTableModel::StateColumn, Qt::AscendingOrder),
                  (QStringList{"suspect", "dead", "a", "b", "left"}));
     }
 
-    void keepsNamesAscendingAmongEqualsInBothDirections() {
+    void breaksTiesByAscendingName() {
         for (const auto direction : {Qt::AscendingOrder, Qt::DescendingOrder}) {
-            Story story;
-            story.joined("c", 7).joined("a", 7).joined("b", 7);
-            QCOMPARE(order(story, NodeTableModel::Incarnation, direction),
+            EventBuilder events;
+            events.joined("c", 7).joined("a", 7).joined("b", 7);
+            QCOMPARE(order(events, NodeTableModel::Incarnation, direction),
                      (QStringList{"a", "b", "c"}));
         }
     }
 
-    void turnsNamesRound() {
-        Story story;
-        story.joined("n2").joined("n10").joined("n1");
-        QCOMPARE(order(story, NodeTableModel::Name, Qt::DescendingOrder),
+    void sortsNamesDescending() {
+        EventBuilder events;
+        events.joined("n2").joined("n10").joined("n1");
+        QCOMPARE(order(events, NodeTableModel::Name, Qt::DescendingOrder),
                  (QStringList{"n10", "n2", "n1"}));
     }
 
-    void sortsUnmeasuredNodesBehindTheSlowest() {
-        Story story;
-        story.joined("none").joined("slow").joined("fast").answered("slow", 9).answered("fast", 1);
-        QCOMPARE(order(story, NodeTableModel::Rtt, Qt::AscendingOrder),
+    void sortsUnmeasuredNodesLast() {
+        EventBuilder events;
+        events.joined("none").joined("slow").joined("fast").probeAcked("slow", 9).probeAcked("fast",
+                                                                                             1);
+        QCOMPARE(order(events, NodeTableModel::Rtt, Qt::AscendingOrder),
                  (QStringList{"fast", "slow", "none"}));
     }
 
-    void sortsByTheAgeOfTheState() {
-        Story story;
-        story.joined("old").after(1000).joined("young");
-        QCOMPARE(order(story, NodeTableModel::StateFor, Qt::AscendingOrder),
+    void sortsByTimeInState() {
+        EventBuilder events;
+        events.joined("old").after(1000).joined("young");
+        QCOMPARE(order(events, NodeTableModel::TimeInState, Qt::AscendingOrder),
                  (QStringList{"young", "old"}));
     }
 };

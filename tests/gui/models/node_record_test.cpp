@@ -11,14 +11,14 @@ class NodeRecordTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void knowsNothingBeforeTheFirstPing() {
+    void hasNoStatisticsBeforeFirstPing() {
         const NodeRecord record;
         QVERIFY(!record.lastRtt());
         QVERIFY(!record.lossPercent());
         QCOMPARE(record.rttSummary().samples, std::size_t(0));
     }
 
-    void sumsUpAnsweredPingsAndCountsTheLostOnes() {
+    void summarizesRttAndLoss() {
         NodeRecord record;
         for (int i = 100; i >= 1; --i) {
             record.addSample({i, static_cast<double>(i)});
@@ -34,28 +34,28 @@ private Q_SLOTS:
         QCOMPARE(summary.lossPercent.value(), 20.0);
     }
 
-    void showsTheNewestAnswerAlsoAfterALostPing() {
+    void keepsLastRttAfterLostPing() {
         NodeRecord record;
         record.addSample({1, 0.5});
         record.addSample({2, 0.7});
         record.addSample({3, -1});
         QCOMPARE(record.lastRtt().value(), 0.7);
-        QCOMPARE(record.presentRtt().value(), 0.7);
+        QCOMPARE(record.currentRtt().value(), 0.7);
         for (int lost = 0; lost < 3; ++lost) {
             record.addSample({100 + lost, -1});
         }
-        QCOMPARE(record.presentRtt(), std::nullopt);
+        QCOMPARE(record.currentRtt(), std::nullopt);
         QCOMPARE(record.lastRtt().value(), 0.7);
     }
 
-    void summarisesLossesAlone() {
+    void summarizesTotalLoss() {
         NodeRecord record;
         record.addSample({1, -1});
         QCOMPARE(record.rttSummary().lossPercent.value(), 100.0);
         QVERIFY(!record.rttSummary().median);
     }
 
-    void forgetsTheOldestBeyondItsBounds() {
+    void dropsOldestSamplesAtLimit() {
         NodeRecord record;
         for (std::size_t i = 0; i < NodeRecord::kMaxRttSamples + 1; ++i) {
             record.addSample({static_cast<qint64>(i), 1});

@@ -5,16 +5,16 @@
 #include "tests/gui/support/tables.h"
 #include "tests/gui/support/test_program.h"
 
-using swimscope::gui::Accuser;
 using swimscope::gui::MemberState;
 using swimscope::gui::NodeRecord;
 using swimscope::gui::NodeStore;
-using swimscope::gui::WhoSays;
-using swimscope::gui::test::answered;
+using swimscope::gui::ReportedStateRow;
+using swimscope::gui::Suspecter;
+using swimscope::gui::test::addPollRound;
+using swimscope::gui::test::EventBuilder;
 using swimscope::gui::test::kStart;
 using swimscope::gui::test::member;
-using swimscope::gui::test::Story;
-using swimscope::gui::test::Table;
+using swimscope::gui::test::MemberViewBuilder;
 namespace diagnosis = swimscope::diagnosis;
 namespace observe = swimscope::observe;
 namespace swim = swimscope::swim;
@@ -25,8 +25,8 @@ class NodeStoreTest : public QObject {
 
     NodeStore m_store;
 
-    void tell(Story& story) {
-        for (const auto& report : story.take()) {
+    void applyEvents(EventBuilder& events) {
+        for (const auto& report : events.take()) {
             m_store.apply(report);
         }
     }
@@ -37,11 +37,11 @@ class NodeStoreTest : public QObject {
 private Q_SLOTS:
     void init() { m_store.clear(); }
 
-    void makesARecordOfWhoeverJoins() {
-        Story story;
-        tell(story.started("me").joined("me").after(250).joined("web-1", 3, "hello"));
+    void createsRecordOnJoin() {
+        EventBuilder events;
+        applyEvents(events.started("me").joined("me").after(250).joined("web-1", 3, "hello"));
         QCOMPARE(m_store.size(), 2);
-        QVERIFY(node("me").self);
+        QVERIFY(node("me").isLocal);
         QCOMPARE(node("web-1").address, QStringLiteral("10.0.0.1:7946"));
         QCOMPARE(node("web-1").incarnation, 3u);
         QCOMPARE(node("web-1").since, kStart + 250);
@@ -50,344 +50,361 @@ private Q_SLOTS:
         QCOMPARE(m_store.now(), kStart + 250);
     }
 
-    void keepsNamesApartThatNoScreenCanShow() {
-        Story story;
-        tell(story.joined("\xff").joined("\xfe").suspected("\xfe", "\xff"));
+    void distinguishesUnprintableNames() {
+        EventBuilder events;
+        applyEvents(events.joined("\xff").joined("\xfe").suspected("\xfe", "\xff"));
         QCOMPARE(m_store.size(), 2);
         QCOMPARE(node("\\xff").state(), MemberState::Alive);
         QCOMPARE(node("\\xfe").state(), MemberState::Suspect);
-        QCOMPARE(node("\\xfe").accuserNames(), QStringList{"\\xff"});
+        QCOMPARE(node("\\xfe").suspecterNames(), QStringList{"\\xff"});
     }
 
-    void learnsWhoWeAreAlsoAfterOurOwnJoin() {
-        Story story;
-        tell(story.joined("me").started("me"));
-        QVERIFY(node("me").self);
+    void identifiesLocalNodeAfterItsJoinEvent() {
+        EventBuilder events;
+        applyEvents(events.joined("me").started("me"));
+        QVERIFY(node("me").isLocal);
     }
 
     void ownerOfARefusedNameIsNotTheLocalNode() {
-        Story story;
-        tell(answered(story.started("db"), {Table("a").holds("a").holds("db")}));
-        observe::ContactState state;
-        state.kind = observe::ContactState::Kind::Refused;
-        tell(story.add(state));
-        QVERIFY(!node("db").self);
-        state.kind = observe::ContactState::Kind::Joined;
-        tell(story.add(state));
-        QVERIFY(node("db").self);
+        EventBuilder events;
+        applyEvents(
+            addPollRound(events.started("db"), {MemberViewBuilder("a").add("a").add("db")}));
+        observe::ConnectionState state;
+        state.kind = observe::ConnectionState::Kind::Refused;
+        applyEvents(events.add(state));
+        QVERIFY(!node("db").isLocal);
+        state.kind = observe::ConnectionState::Kind::Joined;
+        applyEvents(events.add(state));
+        QVERIFY(node("db").isLocal);
     }
 
-    void aNodeOfOursThatRunsAgainHasNotLeft() {
-        Story story;
-        tell(story.started("me").joined("me").left("me").started("me"));
-        QVERIFY(node("me").self);
+    void restartedLocalNodeIsAlive() {
+        EventBuilder events;
+        applyEvents(events.started("me").joined("me").left("me").started("me"));
+        QVERIFY(node("me").isLocal);
         QCOMPARE(node("me").state(), MemberState::Alive);
     }
 
     /// Whoever lowers the contact level and joins again is held as left by others for a moment.
-    void aNodeOfOursThatRunsAgainIsWhatIsConcludedOfIt() {
-        Story story;
-        const auto others = [&story](watch::Belief belief) -> Story& {
-            return answered(story.after(1000), {Table("a").holds("a").holds("me", belief)});
+    void rejoinedLocalNodeIgnoresStaleLeftVerdict() {
+        EventBuilder events;
+        const auto reportByPeer = [&events](watch::ReportedState state) -> EventBuilder& {
+            return addPollRound(events.after(1000),
+                                {MemberViewBuilder("a").add("a").add("me", state)});
         };
-        story.started("me");
-        tell(others(watch::Belief::Alive).left("me"));
+        events.started("me");
+        applyEvents(reportByPeer(watch::ReportedState::Alive).left("me"));
         QCOMPARE(node("me").state(), MemberState::Left);
-        QCOMPARE(node("me").observers(), 0);
-        tell(others(watch::Belief::Suspect));
+        QCOMPARE(node("me").observerCount(), 0);
+        applyEvents(reportByPeer(watch::ReportedState::Suspect));
         QCOMPARE(node("me").state(), MemberState::Left);
-        story.started("me");
-        tell(others(watch::Belief::Left));
+        events.started("me");
+        applyEvents(reportByPeer(watch::ReportedState::Left));
         QCOMPARE(node("me").state(), MemberState::Alive);
-        tell(others(watch::Belief::Alive));
+        applyEvents(reportByPeer(watch::ReportedState::Alive));
         QCOMPARE(node("me").state(), MemberState::Alive);
-        QCOMPARE(node("me").told->verdict(), diagnosis::Verdict::Alive);
+        QCOMPARE(node("me").memberStatus->verdict(), diagnosis::Verdict::Alive);
     }
 
-    void followsASuspicionToItsEnd() {
-        Story story;
-        tell(story.joined("web-1").after(1000).suspected("web-1", "db-1", 5000));
+    void tracksSuspicionUntilDeath() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").after(1000).suspected("web-1", "db-1", 5000));
         QCOMPARE(node("web-1").state(), MemberState::Suspect);
-        QCOMPARE(node("web-1").accuserNames(), QStringList{"db-1"});
-        QCOMPARE(node("web-1").deathAt.value(), kStart + 6000);
+        QCOMPARE(node("web-1").suspecterNames(), QStringList{"db-1"});
+        QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 6000);
 
-        tell(story.after(1000).confirmed("web-1", "db-2", 2000).confirmed("web-1", "db-2", 1500));
-        QCOMPARE(node("web-1").accuserNames(), (QStringList{"db-1", "db-2"}));
-        QCOMPARE(node("web-1").deathAt.value(), kStart + 3500);
+        applyEvents(
+            events.after(1000).confirmed("web-1", "db-2", 2000).confirmed("web-1", "db-2", 1500));
+        QCOMPARE(node("web-1").suspecterNames(), (QStringList{"db-1", "db-2"}));
+        QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 3500);
         QCOMPARE(node("web-1").since, kStart + 1000);
 
-        tell(story.after(1500).died("web-1"));
+        applyEvents(events.after(1500).died("web-1"));
         QCOMPARE(node("web-1").state(), MemberState::Dead);
-        QCOMPARE(node("web-1").accuserNames(), (QStringList{"db-1", "db-2"}));
-        QVERIFY(node("web-1").accusers.front().dead);
-        QVERIFY(!node("web-1").deathAt);
+        QCOMPARE(node("web-1").suspecterNames(), (QStringList{"db-1", "db-2"}));
+        QVERIFY(node("web-1").suspectedBy.front().declaredDead);
+        QVERIFY(!node("web-1").suspicionDeadline);
         QCOMPARE(node("web-1").history.size(), std::size_t(3));
     }
 
-    void anAckIsTheLastThatWasHeard() {
-        Story story;
-        tell(story.joined("web-1"));
-        QVERIFY(!node("web-1").lastHeard);
-        tell(story.after(100).answered("web-1", 1).after(50).unanswered("web-1"));
-        QCOMPARE(*node("web-1").lastHeard, kStart + 100);
-        tell(story.told(swim::ProbeAnswered{"web-1", swim::ProbeKind::Indirect, {}, {}}));
-        QCOMPARE(*node("web-1").lastHeard, kStart + 150);
+    void ackUpdatesLastSeen() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1"));
+        QVERIFY(!node("web-1").lastSeen);
+        applyEvents(events.after(100).probeAcked("web-1", 1).after(50).probeFailed("web-1"));
+        QCOMPARE(*node("web-1").lastSeen, kStart + 100);
+        applyEvents(
+            events.addSwimEvent(swim::ProbeAnswered{"web-1", swim::ProbeKind::Indirect, {}, {}}));
+        QCOMPARE(*node("web-1").lastSeen, kStart + 150);
     }
 
-    void ourOwnWordIsFirstHand() {
-        Story story;
-        tell(story.started("me").joined("me").joined("web-1").suspected("web-1", "db-1"));
-        tell(story.confirmed("web-1", "me"));
-        QCOMPARE(node("web-1").accuserNames(), (QStringList{"me", "db-1"}));
-        QCOMPARE(node("web-1").accusers[0].hand, Accuser::Hand::First);
-        QCOMPARE(node("web-1").accusers[1].hand, Accuser::Hand::Retold);
+    void localSuspicionIsDirect() {
+        EventBuilder events;
+        applyEvents(events.started("me").joined("me").joined("web-1").suspected("web-1", "db-1"));
+        applyEvents(events.confirmed("web-1", "me"));
+        QCOMPARE(node("web-1").suspecterNames(), (QStringList{"me", "db-1"}));
+        QCOMPARE(node("web-1").suspectedBy[0].source, Suspecter::Source::Direct);
+        QCOMPARE(node("web-1").suspectedBy[1].source, Suspecter::Source::Gossip);
     }
 
-    void clearsTheAccusersOfWhoeverRefutes() {
-        Story story;
-        tell(story.joined("web-1").suspected("web-1", "db-1").after(10).refuted("web-1", 2));
+    void refutationClearsSuspecters() {
+        EventBuilder events;
+        applyEvents(
+            events.joined("web-1").suspected("web-1", "db-1").after(10).refuted("web-1", 2));
         QCOMPARE(node("web-1").state(), MemberState::Alive);
         QCOMPARE(node("web-1").incarnation, 2u);
         QCOMPARE(node("web-1").since, kStart + 10);
-        QVERIFY(node("web-1").accusers.empty());
+        QVERIFY(node("web-1").suspectedBy.empty());
     }
 
-    void keepsTheForgottenUntilTheyReturn() {
-        Story story;
-        tell(story.joined("web-1").left("web-1").reaped("web-1"));
-        QVERIFY(node("web-1").forgottenSince);
+    void keepsReapedNodeUntilRejoin() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").left("web-1").reaped("web-1"));
+        QVERIFY(node("web-1").reapedAt);
         QCOMPARE(node("web-1").state(), MemberState::Left);
-        tell(story.joined("web-1"));
-        QVERIFY(!node("web-1").forgottenSince);
+        applyEvents(events.joined("web-1"));
+        QVERIFY(!node("web-1").reapedAt);
         QCOMPARE(node("web-1").state(), MemberState::Alive);
     }
 
-    void keepsTheStateClockOnAnUpdate() {
-        Story story;
-        tell(story.joined("web-1").after(500).updated("web-1", "new"));
+    void metadataUpdateKeepsStateTime() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").after(500).updated("web-1", "new"));
         QCOMPARE(node("web-1").since, kStart);
         QCOMPARE(QByteArray(reinterpret_cast<const char*>(node("web-1").meta.data()), 3), "new");
     }
 
     void collectsRoundTripsAndLosses() {
-        Story story;
-        tell(
-            story.joined("web-1").answered("web-1", 0.5).unanswered("web-1").answered("nobody", 1));
+        EventBuilder events;
+        applyEvents(events.joined("web-1")
+                        .probeAcked("web-1", 0.5)
+                        .probeFailed("web-1")
+                        .probeAcked("nobody", 1));
         QCOMPARE(m_store.size(), 1);
         QCOMPARE(node("web-1").rtt.size(), std::size_t(2));
         QCOMPARE(node("web-1").rtt[0].rttMs, 0.5);
         QVERIFY(node("web-1").rtt[1].rttMs < 0);
     }
 
-    void takesNoSampleFromAPingThatMeasuredNothing() {
-        Story story;
-        tell(story.joined("web-1").told(
+    void skipsProbeWithoutRtt() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").addSwimEvent(
             swim::ProbeAnswered{"web-1", swim::ProbeKind::Indirect, std::nullopt, {}}));
         QVERIFY(node("web-1").rtt.empty());
     }
 
-    void readsTheWholeTableAfterALoss() {
-        Story story;
-        tell(story.joined("gone").joined("web-1").after(10000));
+    void resyncsAfterDroppedEvents() {
+        EventBuilder events;
+        applyEvents(events.joined("gone").joined("web-1").after(10000));
         auto suspect = member("web-1", swim::State::Suspect, 4);
-        suspect.since = story.instant() - std::chrono::seconds(2);
-        tell(story.roster({suspect, member("new")}));
-        QVERIFY(node("gone").forgottenSince);
+        suspect.since = events.instant() - std::chrono::seconds(2);
+        applyEvents(events.memberListing({suspect, member("new")}));
+        QVERIFY(node("gone").reapedAt);
         QCOMPARE(node("web-1").state(), MemberState::Suspect);
         QCOMPARE(node("web-1").since, kStart + 8000);
         QCOMPARE(node("web-1").incarnation, 4u);
         QCOMPARE(node("new").state(), MemberState::Alive);
     }
 
-    void leavesTheTableAloneWhenARosterOnlyAnswers() {
-        Story story;
-        tell(story.joined("web-1").roster({}, /*resync=*/false));
-        QVERIFY(!node("web-1").forgottenSince);
+    void ignoresListingWithoutResync() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").memberListing({}, /*resync=*/false));
+        QVERIFY(!node("web-1").reapedAt);
     }
 
-    void remembersDemoNodesBeforeAndAfterTheyJoin() {
-        Story story;
-        tell(story.demoNode("demo-1", true)
-                 .joined("demo-1")
-                 .joined("demo-2")
-                 .demoNode("demo-2", false));
+    void tracksDemoNodesBeforeAndAfterJoin() {
+        EventBuilder events;
+        applyEvents(events.demoNode("demo-1", true)
+                        .joined("demo-1")
+                        .joined("demo-2")
+                        .demoNode("demo-2", false));
         QVERIFY(node("demo-1").demo && node("demo-1").running);
         QVERIFY(node("demo-2").demo && !node("demo-2").running);
     }
 
-    void hearsOnlyOurOwnMember() {
-        Story story;
-        tell(story.joined("web-1").seenBy(1).suspected("web-1", "db-1").joined("other"));
+    void ignoresEventsOfOtherNodes() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").seenBy(1).suspected("web-1", "db-1").joined("other"));
         QCOMPARE(m_store.size(), 1);
         QCOMPARE(node("web-1").state(), MemberState::Alive);
     }
 
-    void takesSerfsWordForAMember() {
-        Story story;
-        tell(story.joined("web-1").status("web-1", "leaving"));
-        QCOMPARE(node("web-1").status, QStringLiteral("leaving"));
+    void storesSerfStatus() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").status("web-1", "leaving"));
+        QCOMPARE(node("web-1").serfStatus, QStringLiteral("leaving"));
     }
 
-    void namesEachChangedRecordOnce() {
-        Story story;
-        tell(story.joined("b").joined("a").answered("b", 1).answered("b", 2));
+    void reportsEachChangedRecordOnce() {
+        EventBuilder events;
+        applyEvents(events.joined("b").joined("a").probeAcked("b", 1).probeAcked("b", 2));
         const auto changes = m_store.takeChanges();
         QCOMPARE(changes.touched, (std::vector<int>{0, 1}));
-        QVERIFY(changes.states && changes.rtts);
+        QVERIFY(changes.statesChanged && changes.rttsChanged);
         QVERIFY(m_store.takeChanges().touched.empty());
     }
 
-    void removesRecordsAndSaysWhereTheOthersWent() {
-        Story story;
-        tell(story.joined("a").joined("b").joined("c").reaped("b").reaped("a"));
+    void removeReturnsNewIndexes() {
+        EventBuilder events;
+        applyEvents(events.joined("a").joined("b").joined("c").reaped("b").reaped("a"));
         QCOMPARE(m_store.remove({false, true, false}), (std::vector<int>{0, -1, 1}));
         QCOMPARE(m_store.remove({true, false}), (std::vector<int>{-1, 0}));
         QCOMPARE(m_store.find(QStringLiteral("c")), 0);
         QCOMPARE(m_store.find(QStringLiteral("a")), -1);
     }
 
-    void showsWhatIsConcludedAndHowManyAgree() {
-        Story story;
-        tell(answered(story, {Table("a").holds("a").holds("b").holds("x"),
-                              Table("b").holds("a").holds("b").holds("x", watch::Belief::Dead),
-                              Table("c").holds("a").holds("b").holds("x", watch::Belief::Dead)}));
+    void appliesVerdictAndAgreement() {
+        EventBuilder events;
+        applyEvents(addPollRound(
+            events,
+            {MemberViewBuilder("a").add("a").add("b").add("x"),
+             MemberViewBuilder("b").add("a").add("b").add("x", watch::ReportedState::Dead),
+             MemberViewBuilder("c").add("a").add("b").add("x", watch::ReportedState::Dead)}));
         QCOMPARE(node("b").state(), MemberState::Alive);
-        QCOMPARE(node("b").agreeing(), 3);
+        QCOMPARE(node("b").agreeingCount(), 3);
         QCOMPARE(node("x").state(), MemberState::Disputed);
-        QCOMPARE(node("x").agreeing(), 2);
-        QCOMPARE(node("x").observers(), 3);
-        QCOMPARE(node("x").accuserNames(), (QStringList{"b", "c"}));
-        QVERIFY(node("x").accusers[0].dead && node("x").read);
-        tell(answered(story.after(500), {Table("a").holds("a").holds("b")}));
+        QCOMPARE(node("x").agreeingCount(), 2);
+        QCOMPARE(node("x").observerCount(), 3);
+        QCOMPARE(node("x").suspecterNames(), (QStringList{"b", "c"}));
+        QVERIFY(node("x").suspectedBy[0].declaredDead && node("x").isPolled);
+        applyEvents(addPollRound(events.after(500), {MemberViewBuilder("a").add("a").add("b")}));
         QCOMPARE(node("x").state(), MemberState::Dead);
         QCOMPARE(node("x").since, kStart + 500);
     }
 
     void keepsAReapedNodeUntilTheEngineDropsIt() {
-        Story story;
-        tell(answered(story, {Table("a").holds("a").holds("x", watch::Belief::Dead)}));
-        tell(answered(story.after(1000), {Table("a").holds("a")}));
+        EventBuilder events;
+        applyEvents(addPollRound(
+            events, {MemberViewBuilder("a").add("a").add("x", watch::ReportedState::Dead)}));
+        applyEvents(addPollRound(events.after(1000), {MemberViewBuilder("a").add("a")}));
         QCOMPARE(node("x").state(), MemberState::Dead);
-        QCOMPARE(node("x").forgottenSince.value(), kStart + 1000);
-        QVERIFY(!m_store.takeChanges().gone);
-        auto without = std::make_shared<diagnosis::ClusterStatus>(*story.concluded);
+        QCOMPARE(node("x").reapedAt.value(), kStart + 1000);
+        QVERIFY(!m_store.takeChanges().pendingRemovals);
+        auto without = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
         const diagnosis::MemberStatuses all = std::exchange(without->members, {});
         for (std::size_t row = 0; row + 1 < all.size(); ++row) {
             without->members.append(all[row]);
         }
-        tell(story.add(observe::Concluded{without}));
-        QVERIFY(m_store.takeChanges().gone);
-        QVERIFY(node("x").gone);
+        applyEvents(events.add(observe::StatusUpdated{without}));
+        QVERIFY(m_store.takeChanges().pendingRemovals);
+        QVERIFY(node("x").pendingRemoval);
     }
 
-    void aPlaceInTheRingsIsAmongTheTags() {
+    void mergesRingDataIntoTags() {
         using swimscope::dialect::Tags;
-        Story story;
-        tell(answered(story, {Table("a").holds("a").holds("b")}));
+        EventBuilder events;
+        applyEvents(addPollRound(events, {MemberViewBuilder("a").add("a").add("b")}));
         QVERIFY(node("a").tags.empty());
-        const auto stands = [&](const Tags& places) {
-            auto status = std::make_shared<diagnosis::ClusterStatus>(*story.concluded);
-            diagnosis::Assessment member = *status->members[0].assessment();
-            member.ring = places;
+        const auto applyRing = [&](const Tags& ring) {
+            auto status = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
+            diagnosis::NodeEvaluation member = *status->members[0].evaluation();
+            member.ring = ring;
             status->members.edit(0) = {status->members[0].identity(), member};
-            tell(story.add(observe::Concluded{status}));
-            QCOMPARE(node("a").tags, places);
+            applyEvents(events.add(observe::StatusUpdated{status}));
+            QCOMPARE(node("a").tags, ring);
             QVERIFY(node("b").tags.empty());
         };
-        stands({{"collectors/ring", "ACTIVE"}, {"zone", "z1"}});
+        applyRing({{"collectors/ring", "ACTIVE"}, {"zone", "z1"}});
         m_store.takeChanges();
-        stands({{"collectors/ring", "LEAVING"}, {"zone", "z1"}});
-        QCOMPARE(m_store.takeChanges().values.value(m_store.find("a")),
+        applyRing({{"collectors/ring", "LEAVING"}, {"zone", "z1"}});
+        QCOMPARE(m_store.takeChanges().changedFields.value(m_store.find("a")),
                  unsigned(NodeStore::Metadata));
-        stands({});
+        applyRing({});
     }
 
-    void onlyWhatChangedIsLookedAt() {
-        Story story;
-        const Table table = Table("a").holds("a").holds("b").holds("c").holds("d");
-        tell(answered(story, {table}));
+    void touchesOnlyChangedRecords() {
+        EventBuilder events;
+        const MemberViewBuilder table = MemberViewBuilder("a").add("a").add("b").add("c").add("d");
+        applyEvents(addPollRound(events, {table}));
         m_store.takeChanges();
-        tell(answered(story, {table}));
+        applyEvents(addPollRound(events, {table}));
         QVERIFY(m_store.takeChanges().touched.empty());
-        tell(answered(
-            story,
-            {Table("a").holds("a").holds("c", watch::Belief::Suspect).holds("d").holds("b")}));
+        applyEvents(addPollRound(events, {MemberViewBuilder("a")
+                                              .add("a")
+                                              .add("c", watch::ReportedState::Suspect)
+                                              .add("d")
+                                              .add("b")}));
         QCOMPARE(m_store.takeChanges().touched, std::vector<int>{m_store.find("c")});
     }
 
-    void whoAnswersOverStreamsAloneHasNoRoundTrip() {
-        Story story;
-        tell(story.started("me").joined("me").joined("x").answered("x", 2));
-        QCOMPARE(node("x").presentRtt().value(), 2.0);
+    void tcpOnlyNodeHasNoRtt() {
+        EventBuilder events;
+        applyEvents(events.started("me").joined("me").joined("x").probeAcked("x", 2));
+        QCOMPARE(node("x").currentRtt().value(), 2.0);
         for (int i = 0; i < 3; ++i) {
-            tell(story.add(swim::Event(swim::UdpBlocked{"x"})));
+            applyEvents(events.add(swim::Event(swim::UdpBlocked{"x"})));
         }
-        QCOMPARE(node("x").presentRtt(), std::nullopt);
+        QCOMPARE(node("x").currentRtt(), std::nullopt);
     }
 
-    void aMembersOwnEventsAddToWhatIsConcluded() {
-        Story story;
-        tell(story.started("me").joined("me").joined("x").joined("stranger"));
-        tell(answered(story, {Table("me").holds("me").holds("x")}));
-        QVERIFY(node("stranger").gone);
-        QVERIFY(node("me").self && !node("x").read);
+    void localEventsSupplementClusterStatus() {
+        EventBuilder events;
+        applyEvents(events.started("me").joined("me").joined("x").joined("stranger"));
+        applyEvents(addPollRound(events, {MemberViewBuilder("me").add("me").add("x")}));
+        QVERIFY(node("stranger").pendingRemoval);
+        QVERIFY(node("me").isLocal && !node("x").isPolled);
         // Its word alone is no verdict, but when it would end in death only it knows.
-        tell(story.suspected("x", "me", 4000).answered("x", 2));
+        applyEvents(events.suspected("x", "me", 4000).probeAcked("x", 2));
         QCOMPARE(node("x").state(), MemberState::Alive);
-        QCOMPARE(node("x").deathAt.value(), kStart + 4000);
+        QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000);
         QCOMPARE(node("x").lastRtt().value(), 2.0);
-        tell(answered(story, {Table("me").holds("me").holds("x", watch::Belief::Suspect)}));
+        applyEvents(addPollRound(
+            events, {MemberViewBuilder("me").add("me").add("x", watch::ReportedState::Suspect)}));
         QCOMPARE(node("x").state(), MemberState::Suspect);
-        QCOMPARE(node("x").deathAt.value(), kStart + 4000);
-        tell(story.refuted("x"));
-        QVERIFY(!node("x").deathAt);
+        QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000);
+        applyEvents(events.refuted("x"));
+        QVERIFY(!node("x").suspicionDeadline);
     }
 
-    void saysSinceWhenNobodyAnswers() {
-        Story story;
-        tell(answered(story, {Table("a").holds("a")}));
-        QVERIFY(!m_store.blindSince());
+    void tracksConnectionLoss() {
+        EventBuilder events;
+        applyEvents(addPollRound(events, {MemberViewBuilder("a").add("a")}));
+        QVERIFY(!m_store.connectionLostSince());
         m_store.takeChanges();
-        auto blind = std::make_shared<diagnosis::ClusterStatus>(*story.concluded);
-        blind->blindSince = story.instant();
-        tell(story.after(3000).add(observe::Concluded{blind}));
-        QCOMPARE(m_store.blindSince().value(), kStart);
-        QVERIFY(m_store.takeChanges().blind);
+        auto disconnected = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
+        disconnected->connectionLostSince = events.instant();
+        applyEvents(events.after(3000).add(observe::StatusUpdated{disconnected}));
+        QCOMPARE(m_store.connectionLostSince().value(), kStart);
+        QVERIFY(m_store.takeChanges().connectionChanged);
     }
 
-    void gossipTellsHowAnAccuserKnows() {
-        Story story;
-        tell(answered(story,
-                      {Table("a").holds("x"), Table("b").holds("x", watch::Belief::Suspect)}));
-        QCOMPARE(node("x").accusers.at(0).hand, Accuser::Hand::Table);
-        tell(story.add(diagnosis::Accused{"x",
-                                          {{"d", 1, diagnosis::Hand::First, true, "d", {}},
-                                           {"b", 1, diagnosis::Hand::Retold, false, "a", {}}}}));
-        QCOMPARE(node("x").accuserNames(), (QStringList{"d", "b"}));
-        QVERIFY(node("x").accusers[0].dead);
-        QCOMPARE(node("x").accusers[1].hand, Accuser::Hand::Retold);
-        tell(story.add(diagnosis::Accused{"x", {}}));
-        QCOMPARE(node("x").accuserNames(), QStringList{"b"});
+    void gossipSetsSuspecterSource() {
+        EventBuilder events;
+        applyEvents(
+            addPollRound(events, {MemberViewBuilder("a").add("x"),
+                                  MemberViewBuilder("b").add("x", watch::ReportedState::Suspect)}));
+        QCOMPARE(node("x").suspectedBy.at(0).source, Suspecter::Source::MemberList);
+        applyEvents(events.add(diagnosis::SuspectedNode{
+            "x",
+            {{"d", 1, diagnosis::SuspicionSource::Direct, true, "d", {}},
+             {"b", 1, diagnosis::SuspicionSource::Relayed, false, "a", {}}}}));
+        QCOMPARE(node("x").suspecterNames(), (QStringList{"d", "b"}));
+        QVERIFY(node("x").suspectedBy[0].declaredDead);
+        QCOMPARE(node("x").suspectedBy[1].source, Suspecter::Source::Gossip);
+        applyEvents(events.add(diagnosis::SuspectedNode{"x", {}}));
+        QCOMPARE(node("x").suspecterNames(), QStringList{"b"});
     }
 
-    void tellsWhoSaysWhat() {
-        Story story;
-        tell(answered(story, {Table("a").holds("x"), Table("b").holds("x")}));
-        tell(answered(story.after(500), {Table("c").holds("x", watch::Belief::Suspect)}));
-        const std::vector<WhoSays> words = m_store.whoSays("x");
-        QCOMPARE(words.size(), std::size_t{3});
-        QCOMPARE(words[0].observer, QStringLiteral("c"));
-        QVERIFY(words[0].dissents && !words[1].dissents);
-        QCOMPARE(words[0].since, kStart + 500);
-        QVERIFY(m_store.whoSays("nobody").empty());
+    void listsReportedStates() {
+        EventBuilder events;
+        applyEvents(addPollRound(
+            events, {MemberViewBuilder("a").add("x"), MemberViewBuilder("b").add("x")}));
+        applyEvents(addPollRound(events.after(500),
+                                 {MemberViewBuilder("c").add("x", watch::ReportedState::Suspect)}));
+        const std::vector<ReportedStateRow> entries = m_store.reportedStates("x");
+        QCOMPARE(entries.size(), std::size_t{3});
+        QCOMPARE(entries[0].observer, QStringLiteral("c"));
+        QVERIFY(entries[0].dissents && !entries[1].dissents);
+        QCOMPARE(entries[0].since, kStart + 500);
+        QVERIFY(m_store.reportedStates("nobody").empty());
     }
 
-    void recordsThatMovedKeepTheirPlace() {
-        Story story;
-        tell(answered(story, {Table("a").holds("x").holds("y").holds("z")}));
+    void updatesRecordsAfterRemoval() {
+        EventBuilder events;
+        applyEvents(addPollRound(events, {MemberViewBuilder("a").add("x").add("y").add("z")}));
         m_store.remove({true, false, false});
-        tell(
-            answered(story, {Table("a").holds("x").holds("y").holds("z", watch::Belief::Suspect)}));
+        applyEvents(addPollRound(events, {MemberViewBuilder("a").add("x").add("y").add(
+                                             "z", watch::ReportedState::Suspect)}));
         QCOMPARE(m_store.find("x"), -1);
         QCOMPARE(node("y").state(), MemberState::Alive);
         QCOMPARE(node("z").state(), MemberState::Suspect);

@@ -9,36 +9,37 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class NodeTableArrangeTest : public QObject {
+class NodeTableReorderTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void rowsThatMoveTakeTheirIndexesAlong() {
+    void persistentIndexesFollowMovedRows() {
         NodeTableModel model;
         QAbstractItemModelTester tester(&model,
                                         QAbstractItemModelTester::FailureReportingMode::QtTest);
-        Story story;
-        model.apply(story.joined("a").joined("b").joined("c").take());
-        const QPersistentModelIndex kept = model.index(model.rowOf("b"), NodeTableModel::Name);
+        EventBuilder events;
+        model.apply(events.joined("a").joined("b").joined("c").take());
+        const QPersistentModelIndex persistent =
+            model.index(model.rowOf("b"), NodeTableModel::Name);
         model.sort(NodeTableModel::Name, Qt::DescendingOrder);
         model.setFilter("!name:a");
         QCOMPARE(rows(model, {NodeTableModel::Name}), (QStringList{"c", "b"}));
-        QCOMPARE(kept.data().toString(), QStringLiteral("b"));
-        QCOMPARE(kept.row(), 1);
+        QCOMPARE(persistent.data().toString(), QStringLiteral("b"));
+        QCOMPARE(persistent.row(), 1);
     }
 
-    void manyNewRowsAreOneInsertion() {
+    void insertsManyRowsWithOneSignal() {
         NodeTableModel model;
-        Story story;
+        EventBuilder events;
         for (int i = 0; i < 100; ++i) {
-            story.joined("n" + std::to_string(i));
+            events.joined("n" + std::to_string(i));
         }
         QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
-        model.apply(story.take());
+        model.apply(events.take());
         QCOMPARE(inserted.count(), 1);
         QCOMPARE(model.rowCount(), 100);
     }
 };
 
-SWIMSCOPE_GUI_TEST(NodeTableArrangeTest)
+SWIMSCOPE_GUI_TEST(NodeTableReorderTest)
 #include "node_table_arrange_test.moc"

@@ -14,22 +14,24 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class PlainNodesTest : public QObject {
+class NodeExportTest : public QObject {
     Q_OBJECT
 
     static QJsonObject exported(const NodeTableModel& model, const QString& name) {
-        const PlainTable table = plainNodes(model, {model.rowOf(name)});
-        return QJsonDocument::fromJson(asJson(table).toUtf8()).array().at(0).toObject();
+        const ExportTable table = exportNodes(model, {model.rowOf(name)});
+        return QJsonDocument::fromJson(toJson(table).toUtf8()).array().at(0).toObject();
     }
 
 private Q_SLOTS:
-    void saysWhatTheProgramWithoutAScreenSays() {
+    void matchesCliJsonFields() {
         NodeTableModel model;
-        Story story;
-        story.after(1500);
-        model.apply(answered(story, {Table("o1").holds("x", watch::Belief::Suspect, 7, "k=v"),
-                                     Table("o2").holds("x", watch::Belief::Alive, 7, "k=v")})
-                        .take());
+        EventBuilder events;
+        events.after(1500);
+        model.apply(
+            addPollRound(events,
+                         {MemberViewBuilder("o1").add("x", watch::ReportedState::Suspect, 7, "k=v"),
+                          MemberViewBuilder("o2").add("x", watch::ReportedState::Alive, 7, "k=v")})
+                .take());
         const QJsonObject node = exported(model, "x");
         QCOMPARE(node["node"].toString(), QStringLiteral("x"));
         QCOMPARE(node["address"].toString(), QStringLiteral("10.0.0.1:7946"));
@@ -42,19 +44,19 @@ private Q_SLOTS:
         QVERIFY(!node.contains("rttMs") && !node.contains("lastHeard"));
     }
 
-    void measuresAreNumbers() {
+    void exportsMeasurementsAsNumbers() {
         NodeTableModel model;
-        Story story;
-        model.apply(story.joined("a").answered("a", 12.5).take());
+        EventBuilder events;
+        model.apply(events.joined("a").probeAcked("a", 12.5).take());
         QCOMPARE(exported(model, "a")["rttMs"].toDouble(), 12.5);
         QCOMPARE(exported(model, "a")["state"].toString(), QStringLiteral("alive"));
     }
 
-    void staysAsItWasReadWhileTheModelGoesOn() {
+    void exportIsIndependentOfModel() {
         NodeTableModel model;
-        Story story;
-        model.apply(story.joined("a").joined("b").take());
-        const PlainTable table = plainNodes(model, {1, 0});
+        EventBuilder events;
+        model.apply(events.joined("a").joined("b").take());
+        const ExportTable table = exportNodes(model, {1, 0});
         model.clear();
         QCOMPARE(table.count, 2);
         QCOMPARE(table.row(0).at(0).toString(), QStringLiteral("b"));
@@ -63,5 +65,5 @@ private Q_SLOTS:
     }
 };
 
-SWIMSCOPE_GUI_TEST(PlainNodesTest)
+SWIMSCOPE_GUI_TEST(NodeExportTest)
 #include "plain_nodes_test.moc"

@@ -24,13 +24,13 @@ class ProfileStoreTest : public QObject {
         QFile file(path);
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
-    static ClusterProfile full() {
+    static ClusterProfile makeFullProfile() {
         ClusterProfile profile;
         profile.name = "prod-eu";
-        profile.colour = "#0072b2";
+        profile.color = "#0072b2";
         profile.production = true;
         ConnectionSettings& s = profile.settings;
-        s.contact = ContactLevel::Tap;
+        s.mode = AccessMode::Observe;
         s.seeds = QStringList{"10.0.0.5:7946", "b"};
         s.name = "scope";
         s.bind = "10.0.0.7:0";
@@ -38,7 +38,7 @@ class ProfileStoreTest : public QObject {
         s.label = "eu";
         s.keys = {QByteArray(32, 'k')};
         s.timing = "wan";
-        s.dialect = "serf";
+        s.app = "serf";
         s.tags = {{"role", "scope"}};
         s.meta = "text";
         return profile;
@@ -47,8 +47,8 @@ class ProfileStoreTest : public QObject {
 private Q_SLOTS:
     void init() { m_directory = std::make_unique<QTemporaryDir>(); }
 
-    void keepsEverythingButKeys() {
-        ClusterProfile profile = full();
+    void savesEverythingExceptKeys() {
+        ClusterProfile profile = makeFullProfile();
         ProfileStore store(m_directory->path());
         QSignalSpy changed(&store, &ProfileStore::changed);
         QCOMPARE(store.save(profile), QString());
@@ -59,28 +59,28 @@ private Q_SLOTS:
         QVERIFY(!file.contains(QByteArray(32, 'k').toBase64()));
         const ProfileStore again(m_directory->path());
         QCOMPARE(again.profiles().size(), 1);
-        const ClusterProfile& back = again.profiles().first();
-        const ConnectionSettings& s = back.settings;
-        const ConnectionSettings wanted = full().settings;
-        QCOMPARE(back.name, QStringLiteral("prod-eu"));
-        QCOMPARE(back.colour, QStringLiteral("#0072b2"));
-        QVERIFY(back.production);
+        const ClusterProfile& loaded = again.profiles().first();
+        const ConnectionSettings& s = loaded.settings;
+        const ConnectionSettings expected = makeFullProfile().settings;
+        QCOMPARE(loaded.name, QStringLiteral("prod-eu"));
+        QCOMPARE(loaded.color, QStringLiteral("#0072b2"));
+        QVERIFY(loaded.production);
         QVERIFY(s.keys.isEmpty());
-        QCOMPARE(s.contact, wanted.contact);
-        QCOMPARE(s.seeds, wanted.seeds);
-        QCOMPARE(s.name, wanted.name);
-        QCOMPARE(s.bind, wanted.bind);
-        QCOMPARE(s.advertise, wanted.advertise);
-        QCOMPARE(s.label, wanted.label);
-        QCOMPARE(s.timing, wanted.timing);
-        QCOMPARE(s.dialect, wanted.dialect);
-        QCOMPARE(s.tags, wanted.tags);
-        QCOMPARE(s.meta, wanted.meta);
+        QCOMPARE(s.mode, expected.mode);
+        QCOMPARE(s.seeds, expected.seeds);
+        QCOMPARE(s.name, expected.name);
+        QCOMPARE(s.bind, expected.bind);
+        QCOMPARE(s.advertise, expected.advertise);
+        QCOMPARE(s.label, expected.label);
+        QCOMPARE(s.timing, expected.timing);
+        QCOMPARE(s.app, expected.app);
+        QCOMPARE(s.tags, expected.tags);
+        QCOMPARE(s.meta, expected.meta);
     }
 
     void renamesCopiesAndDeletes() {
         ProfileStore store(m_directory->path());
-        ClusterProfile profile = full();
+        ClusterProfile profile = makeFullProfile();
         QCOMPARE(store.save(profile), QString());
         QCOMPARE(store.rename(profile.id, "  staging  "), QString());
         QCOMPARE(store.find(profile.id)->name, QStringLiteral("staging"));
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(store.find(copied)->name, QStringLiteral("staging 2"));
         QVERIFY(!store.rename(copied, "STAGING").isEmpty());
         QVERIFY(!store.rename(copied, " ").isEmpty());
-        QFile record(store.recordFile(copied));
+        QFile record(store.stateFile(copied));
         QVERIFY(record.open(QIODevice::WriteOnly));
         QCOMPARE(store.remove(copied), QString());
         QVERIFY(!record.exists());
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QVERIFY(!store.remove(copied).isEmpty());
     }
 
-    void leavesABadFileAlone_data() {
+    void leavesInvalidFileUnchanged_data() {
         QTest::addColumn<QByteArray>("text");
         QTest::newRow("no JSON") << QByteArray("{ nearly");
         QTest::newRow("other JSON") << QByteArray("{\"a\": 1}");
@@ -110,15 +110,15 @@ private Q_SLOTS:
             << QByteArray("{\"swimscopeProfile\": 1, \"name\": \"a\", \"contact\": \"shout\"}");
         QTest::newRow("too large") << QByteArray(300 * 1024, ' ');
     }
-    void leavesABadFileAlone() {
+    void leavesInvalidFileUnchanged() {
         QFETCH(QByteArray, text);
         write(path("bad.json"), text);
         ProfileStore store(m_directory->path());
-        ClusterProfile profile = full();
+        ClusterProfile profile = makeFullProfile();
         QCOMPARE(store.save(profile), QString());
         QCOMPARE(store.profiles().size(), 1);
-        QCOMPARE(store.problems().size(), 1);
-        QVERIFY(store.problems().first().contains("bad.json"));
+        QCOMPARE(store.loadErrors().size(), 1);
+        QVERIFY(store.loadErrors().first().contains("bad.json"));
         QCOMPARE(read(path("bad.json")), text);
         QString id;
         QVERIFY(!store.importFile(path("bad.json"), id).isEmpty());
@@ -127,7 +127,7 @@ private Q_SLOTS:
 
     void exportsAndImportsWithoutKeys() {
         ProfileStore store(path("profiles"));
-        ClusterProfile profile = full();
+        ClusterProfile profile = makeFullProfile();
         QCOMPARE(store.save(profile), QString());
         QCOMPARE(store.exportFile(profile.id, path("out.json")), QString());
         const QByteArray text = read(path("out.json"));
@@ -140,15 +140,15 @@ private Q_SLOTS:
         QVERIFY(!store.exportFile(id, path("no/such/place.json")).isEmpty());
     }
 
-    void readsByDefault() {
+    void defaultsToObserveMode() {
         QString error;
         const ClusterProfile profile =
             profileFromJson("{\"swimscopeProfile\": 1, \"name\": \"a\"}", error);
         QCOMPARE(error, QString());
-        QCOMPARE(profile.settings.contact, ContactLevel::Peek);
+        QCOMPARE(profile.settings.mode, AccessMode::ObserveTcp);
     }
 
-    void adoptsTheConnectionOfAProgramWithoutProfiles() {
+    void migratesLastConnection() {
         QCoreApplication::setOrganizationName("swimscope");
         QCoreApplication::setApplicationName("swimscope");
         QSettings::setDefaultFormat(QSettings::IniFormat);
@@ -157,12 +157,12 @@ private Q_SLOTS:
         QSettings().setValue("connection/seeds", QStringList{"10.0.0.1:7946"});
         QSettings().setValue("connection/label", "blue");
         ProfileStore store(ProfileStore::defaultDirectory());
-        adoptLastConnection(store);
+        migrateLastConnection(store);
         QCOMPARE(store.profiles().size(), 1);
         QCOMPARE(store.profiles().first().name, QStringLiteral("blue"));
-        QCOMPARE(store.profiles().first().settings.contact, ContactLevel::Peek);
+        QCOMPARE(store.profiles().first().settings.mode, AccessMode::ObserveTcp);
         QCOMPARE(store.remove(store.profiles().first().id), QString());
-        adoptLastConnection(store);
+        migrateLastConnection(store);
         QVERIFY(store.profiles().isEmpty());
     }
 };

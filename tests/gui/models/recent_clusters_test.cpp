@@ -16,9 +16,10 @@ class RecentClustersTest : public QObject {
     std::unique_ptr<QTemporaryDir> m_directory;
     std::unique_ptr<ProfileStore> m_store;
 
-    static ConnectionSettings at(const QString& seed, ContactLevel contact = ContactLevel::Peek) {
+    static ConnectionSettings makeSettings(const QString& seed,
+                                           AccessMode mode = AccessMode::ObserveTcp) {
         ConnectionSettings settings;
-        settings.contact = contact;
+        settings.mode = mode;
         settings.seeds = QStringList{seed};
         settings.keys = {QByteArray(32, 'k')};
         return settings;
@@ -26,7 +27,7 @@ class RecentClustersTest : public QObject {
     QString profile(const QString& name) {
         ClusterProfile profile;
         profile.name = name;
-        profile.settings = at(name + ":1");
+        profile.settings = makeSettings(name + ":1");
         m_store->save(profile);
         return profile.id;
     }
@@ -49,35 +50,35 @@ private Q_SLOTS:
         m_store = std::make_unique<ProfileStore>(m_directory->filePath("profiles"));
     }
 
-    void namesTheNewestFirstAndNoneThatWasNeverConnectedTo() {
+    void listsUsedClustersMostRecentFirst() {
         const QString a = profile("a");
         profile("b");
         RecentClusters recents(*m_store);
         QSignalSpy changed(&recents, &RecentClusters::changed);
-        recents.note(a, at("a:1"), 1000);
-        recents.note({}, at("10.0.0.1:7946", ContactLevel::Tap), 2000);
+        recents.add(a, makeSettings("a:1"), 1000);
+        recents.add({}, makeSettings("10.0.0.1:7946", AccessMode::Observe), 2000);
         QCOMPARE(changed.count(), 2);
         QCOMPARE(names(recents), (QStringList{"10.0.0.1:7946", "a"}));
-        recents.note(a, at("a:1"), 3000);
+        recents.add(a, makeSettings("a:1"), 3000);
         QCOMPARE(names(recents), (QStringList{"a", "10.0.0.1:7946"}));
         QCOMPARE(recents.list(1).size(), 1);
         const QList<RecentCluster> saved = recents.saved();
         QCOMPARE(saved.size(), 2);
         QCOMPARE(saved[0].name, QStringLiteral("a"));
         QCOMPARE(saved[1].name, QStringLiteral("b"));
-        QCOMPARE(saved[1].at, qint64(0));
+        QCOMPARE(saved[1].lastUsedAt, qint64(0));
         m_store->remove(a);
         QCOMPARE(names(recents), QStringList{"10.0.0.1:7946"});
     }
 
-    void outlivesTheProgramWithoutKeys() {
+    void persistsWithoutKeys() {
         {
             RecentClusters recents(*m_store);
-            ConnectionSettings settings = at("10.0.0.1:7946", ContactLevel::Tap);
+            ConnectionSettings settings = makeSettings("10.0.0.1:7946", AccessMode::Observe);
             settings.name = "scope";
             settings.bind = "10.0.0.9:7946";
             settings.tags = {{"role", "monitor"}};
-            recents.note({}, settings, 2000);
+            recents.add({}, settings, 2000);
             QVERIFY(recents.list(1).first().settings.keys.isEmpty());
             recents.save();
         }
@@ -89,20 +90,20 @@ private Q_SLOTS:
         again.restore();
         const RecentCluster recent = again.list(1).value(0);
         QCOMPARE(recent.name, QStringLiteral("10.0.0.1:7946"));
-        QCOMPARE(recent.settings.contact, ContactLevel::Tap);
+        QCOMPARE(recent.settings.mode, AccessMode::Observe);
         QCOMPARE(recent.settings.name, QStringLiteral("scope"));
         QCOMPARE(recent.settings.bind, QStringLiteral("10.0.0.9:7946"));
         QCOMPARE(recent.settings.tags.value("role"), QStringLiteral("monitor"));
-        QCOMPARE(recent.at, qint64(2000));
+        QCOMPARE(recent.lastUsedAt, qint64(2000));
     }
 
-    void saysHowLongAgo() {
-        QCOMPARE(agoText(0, 5000), QString());
-        QCOMPARE(agoText(1000, 5000), QStringLiteral("just now"));
-        QCOMPARE(agoText(1, 180'001), QStringLiteral("3 min ago"));
-        QCOMPARE(agoText(1, 2 * 3'600'000 + 1), QStringLiteral("2 h ago"));
-        QVERIFY(!agoText(1, 90'000'000).contains("ago"));
-        QCOMPARE(contactWord(ContactLevel::Tap), QStringLiteral("Tap"));
+    void formatsTimeAgo() {
+        QCOMPARE(formatTimeAgo(0, 5000), QString());
+        QCOMPARE(formatTimeAgo(1000, 5000), QStringLiteral("just now"));
+        QCOMPARE(formatTimeAgo(1, 180'001), QStringLiteral("3 min ago"));
+        QCOMPARE(formatTimeAgo(1, 2 * 3'600'000 + 1), QStringLiteral("2 h ago"));
+        QVERIFY(!formatTimeAgo(1, 90'000'000).contains("ago"));
+        QCOMPARE(accessModeLabel(AccessMode::Observe), QStringLiteral("Tap"));
     }
 };
 

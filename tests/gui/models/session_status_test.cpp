@@ -9,7 +9,7 @@
 #include "tests/support/contact_story.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::Story;
+using swimscope::gui::test::EventBuilder;
 namespace base = swimscope::base;
 namespace diagnosis = swimscope::diagnosis;
 namespace observe = swimscope::observe;
@@ -19,11 +19,11 @@ class SessionStatusTest : public QObject {
     Q_OBJECT
 
     using Phase = SessionStatus::Phase;
-    using Severity = observe::Notice::Severity;
+    using Severity = observe::SessionNotice::Severity;
 
-    static observe::NodeFigures traffic(std::uint64_t in, std::uint64_t out) {
-        observe::NodeFigures report;
-        report.counters.change([=](swim::Counters& counters) {
+    static observe::NodeMetrics traffic(std::uint64_t in, std::uint64_t out) {
+        observe::NodeMetrics report;
+        report.counters.modify([=](swim::Counters& counters) {
             counters.packetsIn = in;
             counters.packetsOut = out;
             counters.rejected = 3;
@@ -34,161 +34,164 @@ class SessionStatusTest : public QObject {
     }
 
 private Q_SLOTS:
-    void aMessageHasTheRoomOfWhoeverWouldSendIt() {
+    void payloadLimitsFollowSession() {
         SessionStatus status;
-        status.starting("me", /*demo=*/false, ContactLevel::Join);
-        observe::Started started;
-        started.dialect = "serf";
+        status.setStarting("me", /*demo=*/false, AccessMode::Join);
+        observe::SessionStarted started;
+        started.app = "serf";
         started.payloadLimits.raw.bestEffort = 1000;
-        Story story;
-        status.apply(story.add(started).take());
+        EventBuilder events;
+        status.apply(events.add(started).take());
         QCOMPARE(status.rawLimit().bestEffort, 1000);
-        QVERIFY(status.rawLimit().everyoneIsEvent);
-        observe::ContactState reads;
-        reads.level = ContactLevel::Peek;
+        QVERIFY(status.rawLimit().broadcastIsUserEvent);
+        observe::ConnectionState observing;
+        observing.mode = AccessMode::ObserveTcp;
         started = {};
-        started.dialect = "auto";
-        status.apply(story.add(reads).add(started).take());
+        started.app = "auto";
+        status.apply(events.add(observing).add(started).take());
         QCOMPARE(status.rawLimit().bestEffort, 0);
-        QVERIFY(status.rawLimit().everyoneIsEvent);
+        QVERIFY(status.rawLimit().broadcastIsUserEvent);
     }
 
-    void aWatchingSessionIsInTouchOnceSomebodyHasAnswered() {
-        using swimscope::gui::test::answered;
-        using swimscope::gui::test::Table;
+    void observeSessionConnectsOnFirstResponse() {
+        using swimscope::gui::test::addPollRound;
+        using swimscope::gui::test::MemberViewBuilder;
         namespace watch = swimscope::watch;
         SessionStatus status;
-        status.starting({}, /*demo=*/false, ContactLevel::Peek);
-        QVERIFY(status.watches());
-        Story story;
-        status.apply(story.started("").take());
+        status.setStarting({}, /*demo=*/false, AccessMode::ObserveTcp);
+        QVERIFY(status.isObserving());
+        EventBuilder events;
+        status.apply(events.started("").take());
         QCOMPARE(status.phase(), Phase::Starting);
-        const auto why = swimscope::test::foundAt("10.0.0.1:7946",
-                                                  swimscope::diagnosis::CauseCode::NothingListens,
-                                                  "Nothing listens there.");
-        story.add(swimscope::observe::Diagnosed{1, why});
-        status.apply(story.take());
+        const auto reason = swimscope::test::makeEndpointDiagnosis(
+            "10.0.0.1:7946", swimscope::diagnosis::CauseCode::NothingListens,
+            "Nothing listens there.");
+        events.add(swimscope::observe::EndpointDiagnosed{1, reason});
+        status.apply(events.take());
         QVERIFY(status.failure() != nullptr);
-        QVERIFY(*status.failure() == why);
-        observe::ContactState joined;
-        joined.kind = observe::ContactState::Kind::Joined;
-        status.apply(story.add(joined).take());
+        QVERIFY(*status.failure() == reason);
+        observe::ConnectionState joined;
+        joined.kind = observe::ConnectionState::Kind::Joined;
+        status.apply(events.add(joined).take());
         QVERIFY2(status.failure() == nullptr, "whom others list needs no seed any more");
-        status.apply(story.add(observe::ContactState()).take());
+        status.apply(events.add(observe::ConnectionState()).take());
         QVERIFY(status.failure() != nullptr);
-        answered(story.after(500), {Table("a").holds("a")});
-        answered(story.after(500), {Table("b").holds("a")});
-        status.apply(story.take());
-        QCOMPARE(status.phase(), Phase::Watching);
-        QCOMPARE(status.observers(), 2);
-        QCOMPARE(status.oldestAnswer(), swimscope::gui::test::kStart + 500);
+        addPollRound(events.after(500), {MemberViewBuilder("a").add("a")});
+        addPollRound(events.after(500), {MemberViewBuilder("b").add("a")});
+        status.apply(events.take());
+        QCOMPARE(status.phase(), Phase::Observing);
+        QCOMPARE(status.observerCount(), 2);
+        QCOMPARE(status.oldestResponseTime(), swimscope::gui::test::kStart + 500);
         QVERIFY(status.failure() == nullptr);
-        watch::SweepProgress round;
+        watch::PollProgress round;
         round.done = true;
         round.answered = 1;
-        round.took = std::chrono::milliseconds(5);
-        story.after(2000).add(watch::Event(round));
-        answered(story, {Table("b").holds("a")});
-        status.apply(story.take());
-        QCOMPARE(status.observers(), 1);
-        answered(story.after(500), {Table("a").holds("a").holds("b")});
-        status.apply(story.take());
-        QCOMPARE(status.observers(), 2);
-        auto later = std::make_shared<diagnosis::ClusterStatus>(*story.concluded);
+        round.elapsed = std::chrono::milliseconds(5);
+        events.after(2000).add(watch::PollerEvent(round));
+        addPollRound(events, {MemberViewBuilder("b").add("a")});
+        status.apply(events.take());
+        QCOMPARE(status.observerCount(), 1);
+        addPollRound(events.after(500), {MemberViewBuilder("a").add("a").add("b")});
+        status.apply(events.take());
+        QCOMPARE(status.observerCount(), 2);
+        auto later = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
         QCOMPARE(later->members[1].name(), std::string_view("b"));
-        diagnosis::Assessment gone = *later->members[1].assessment();
-        gone.judgement.verdict = diagnosis::Verdict::Left;
-        later->members.edit(1) = {later->members[1].identity(), gone};
-        status.apply(story.add(observe::Concluded{later}).take());
-        QCOMPARE(status.observers(), 1);
+        diagnosis::NodeEvaluation departed = *later->members[1].evaluation();
+        departed.nodeVerdict.verdict = diagnosis::Verdict::Left;
+        later->members.edit(1) = {later->members[1].identity(), departed};
+        status.apply(events.add(observe::StatusUpdated{later}).take());
+        QCOMPARE(status.observerCount(), 1);
     }
 
     void keepsAPersistentWarningAfterTheJoin() {
         SessionStatus status;
-        status.starting({}, /*demo=*/false, ContactLevel::Join);
-        observe::ContactState joined;
-        joined.level = ContactLevel::Join;
-        joined.kind = observe::ContactState::Kind::Joined;
-        const observe::Notice warning{Severity::Warning, swimscope::base::verbatim("conflict"),
-                                      /*persistent=*/true};
-        status.apply(Story().add(warning).add(joined).take());
+        status.setStarting({}, /*demo=*/false, AccessMode::Join);
+        observe::ConnectionState joined;
+        joined.mode = AccessMode::Join;
+        joined.kind = observe::ConnectionState::Kind::Joined;
+        const observe::SessionNotice warning{Severity::Warning,
+                                             swimscope::base::verbatim("conflict"),
+                                             /*persistent=*/true};
+        status.apply(EventBuilder().add(warning).add(joined).take());
         QCOMPARE(status.notice(), QStringLiteral("conflict"));
-        status.starting({}, /*demo=*/false, ContactLevel::Join);
+        status.setStarting({}, /*demo=*/false, AccessMode::Join);
         QCOMPARE(status.notice(), QString());
     }
 
-    void whyWeHaveNotJoinedStandsUntilWeHave() {
+    void keepsJoinErrorUntilJoined() {
         SessionStatus status;
-        status.starting({}, /*demo=*/false, ContactLevel::Join);
-        Story story;
-        const auto why = swimscope::base::verbatim("the name a is taken");
-        story.add(observe::Notice{Severity::Error, why}).add(observe::ContactState());
-        swimscope::gui::test::answered(story, {swimscope::gui::test::Table("a").holds("a")});
-        status.apply(story.take());
+        status.setStarting({}, /*demo=*/false, AccessMode::Join);
+        EventBuilder events;
+        const auto reason = swimscope::base::verbatim("the name a is taken");
+        events.add(observe::SessionNotice{Severity::Error, reason}).add(observe::ConnectionState());
+        swimscope::gui::test::addPollRound(events,
+                                           {swimscope::gui::test::MemberViewBuilder("a").add("a")});
+        status.apply(events.take());
         QCOMPARE(status.notice(), QStringLiteral("the name a is taken"));
-        observe::ContactState joined;
-        joined.level = ContactLevel::Join;
-        joined.kind = observe::ContactState::Kind::Joined;
-        status.apply(story.add(joined).take());
+        observe::ConnectionState joined;
+        joined.mode = AccessMode::Join;
+        joined.kind = observe::ConnectionState::Kind::Joined;
+        status.apply(events.add(joined).take());
         QCOMPARE(status.notice(), QString());
     }
 
-    void aWatchingSessionFindsOutWhoseStateItReads() {
+    void observeSessionDetectsApplication() {
         namespace watch = swimscope::watch;
         SessionStatus status;
-        status.starting({}, /*demo=*/false, ContactLevel::Peek);
-        Story story;
-        observe::Started started;
-        started.dialect = "auto";
-        story.add(started);
-        const auto tell = [&](const std::string& state, bool partial) {
-            auto view = std::make_shared<watch::View>();
+        status.setStarting({}, /*demo=*/false, AccessMode::ObserveTcp);
+        EventBuilder events;
+        observe::SessionStarted started;
+        started.app = "auto";
+        events.add(started);
+        const auto detectApp = [&](const std::string& state, bool partial) {
+            auto view = std::make_shared<watch::MemberView>();
             view->observer = "a";
             view->userState = swimscope::base::toBytes(std::string_view(state));
             view->partial = partial;
-            view->askedAt = view->answeredAt = story.instant();
-            story.add(watch::Event(watch::Answered{std::move(view)}));
-            status.apply(story.take());
-            return status.dialect();
+            view->requestedAt = view->receivedAt = events.instant();
+            events.add(watch::PollerEvent(watch::FetchSucceeded{std::move(view)}));
+            status.apply(events.take());
+            return status.app();
         };
-        QCOMPARE(tell("", /*partial=*/true), QStringLiteral("auto"));
-        QCOMPARE(tell("words of somebody", /*partial=*/false), QStringLiteral("plain"));
+        QCOMPARE(detectApp("", /*partial=*/true), QStringLiteral("auto"));
+        QCOMPARE(detectApp("words of somebody", /*partial=*/false), QStringLiteral("plain"));
     }
 
-    void goesThroughTheLifeOfASession() {
+    void followsSessionLifecycle() {
         SessionStatus status;
         QSignalSpy changed(&status, &SessionStatus::changed);
         QCOMPARE(status.phase(), Phase::Offline);
-        status.starting("me", /*demo=*/true);
+        status.setStarting("me", /*demo=*/true);
         QCOMPARE(status.phase(), Phase::Starting);
         QVERIFY(status.demo());
-        observe::Started started;
+        observe::SessionStarted started;
         started.name = "me-2";
         started.address = {base::IpAddress::v4(127, 0, 0, 1), 7946};
-        started.dialect = "serf";
+        started.app = "serf";
         started.label = "eu";
         started.encrypted = true;
-        Story story;
-        status.apply(story.add(started).take());
+        EventBuilder events;
+        status.apply(events.add(started).take());
         QCOMPARE(status.phase(), Phase::Joined);
         QCOMPARE(status.nodeName(), QStringLiteral("me-2"));
         QCOMPARE(status.address(), QStringLiteral("127.0.0.1:7946"));
-        QCOMPARE(status.dialect(), QStringLiteral("serf"));
+        QCOMPARE(status.app(), QStringLiteral("serf"));
         QCOMPARE(status.label(), QStringLiteral("eu"));
         QVERIFY(status.encrypted());
-        status.leaving();
+        status.setLeaving();
         QCOMPARE(status.phase(), Phase::Leaving);
-        status.ended({});
+        status.setEnded({});
         QCOMPARE(status.phase(), Phase::Ended);
         QVERIFY(status.notice().isEmpty());
         QCOMPARE(changed.count(), 4);
     }
 
-    void forgetsTheSessionBefore() {
+    void resetsOnNewSession() {
         SessionStatus status;
-        Story story;
-        status.apply(story.started("old").add(traffic(5, 5)).notice(Severity::Error, "bad").take());
-        status.starting("new", /*demo=*/false);
+        EventBuilder events;
+        status.apply(
+            events.started("old").add(traffic(5, 5)).notice(Severity::Error, "bad").take());
+        status.setStarting("new", /*demo=*/false);
         QVERIFY(status.address().isEmpty());
         QVERIFY(status.notice().isEmpty());
         QVERIFY(!status.noticeIsError());
@@ -196,66 +199,68 @@ private Q_SLOTS:
         QCOMPARE(status.healthScore(), 0u);
     }
 
-    void countsPacketsPerSecondOverTheLastSeconds() {
+    void computesRecentPacketRate() {
         SessionStatus status;
-        Story story;
-        status.apply(story.add(traffic(1000, 500)).take());
-        QCOMPARE(status.flow().in, 0.0);
-        status.apply(story.after(1000).add(traffic(1040, 510)).take());
-        QCOMPARE(status.flow().in, 40.0);
-        QCOMPARE(status.flow().out, 10.0);
+        EventBuilder events;
+        status.apply(events.add(traffic(1000, 500)).take());
+        QCOMPARE(status.trafficRate().in, 0.0);
+        status.apply(events.after(1000).add(traffic(1040, 510)).take());
+        QCOMPARE(status.trafficRate().in, 40.0);
+        QCOMPARE(status.trafficRate().out, 10.0);
         for (int i = 0; i < 10; ++i) {
-            status.apply(story.after(1000).add(traffic(1040, 510)).take());
+            status.apply(events.after(1000).add(traffic(1040, 510)).take());
         }
-        QCOMPARE(status.flow().in, 0.0);
+        QCOMPARE(status.trafficRate().in, 0.0);
         QCOMPARE(status.dropped(), std::uint64_t(7));
         QCOMPARE(status.rejected(), std::uint64_t(3));
         QCOMPARE(status.healthScore(), 2u);
     }
 
-    void showsTheNewestTroubleUntilItIsOver() {
+    void showsLatestWarningUntilResolved() {
         SessionStatus status;
-        Story story;
-        status.apply(story.notice(Severity::Warning, "seed is silent").take());
+        EventBuilder events;
+        status.apply(events.notice(Severity::Warning, "seed is silent").take());
         QCOMPARE(status.notice(), QStringLiteral("seed is silent"));
         QVERIFY(!status.noticeIsError());
-        status.apply(story.notice(Severity::Info, "joined").take());
+        status.apply(events.notice(Severity::Info, "joined").take());
         QVERIFY(status.notice().isEmpty());
 
-        status.apply(story.notice(Severity::Warning, "seed is silent").take());
-        status.apply(story.told(swim::PushPullDone{{}, true, true, 5, 0}).take());
+        status.apply(events.notice(Severity::Warning, "seed is silent").take());
+        status.apply(events.addSwimEvent(swim::PushPullDone{{}, true, true, 5, 0}).take());
         QVERIFY(status.notice().isEmpty());
     }
 
     void keepsErrors() {
         SessionStatus status;
-        Story story;
-        status.apply(story.notice(Severity::Error, "broken").notice(Severity::Info, "hm").take());
+        EventBuilder events;
+        status.apply(events.notice(Severity::Error, "broken").notice(Severity::Info, "hm").take());
         QCOMPARE(status.notice(), QStringLiteral("broken"));
         QVERIFY(status.noticeIsError());
     }
 
-    void warnsWhenOurNameIsTaken() {
+    void warnsOnNameConflict() {
         SessionStatus status;
-        Story story;
-        status.apply(story.told(swim::NameTaken{{base::IpAddress::v4(10, 0, 0, 9), 7946}}).take());
+        EventBuilder events;
+        status.apply(
+            events.addSwimEvent(swim::NameTaken{{base::IpAddress::v4(10, 0, 0, 9), 7946}}).take());
         QVERIFY(status.notice().contains("10.0.0.9:7946"));
     }
 
-    void isQuietAboutReportsThatAreNotItsBusiness() {
+    void ignoresUnrelatedEvents() {
         SessionStatus status;
         QSignalSpy changed(&status, &SessionStatus::changed);
-        Story story;
-        status.apply(story.joined("a").answered("a", 1).seenBy(1).started("demo-1").take());
+        EventBuilder events;
+        status.apply(events.joined("a").probeAcked("a", 1).seenBy(1).started("demo-1").take());
         QCOMPARE(changed.count(), 0);
         QCOMPARE(status.phase(), Phase::Offline);
     }
 
     void endsWithAReason() {
         SessionStatus status;
-        Story story;
-        status.apply(
-            story.started("me").add(observe::Ended{base::verbatim("left the cluster")}).take());
+        EventBuilder events;
+        status.apply(events.started("me")
+                         .add(observe::SessionEnded{base::verbatim("left the cluster")})
+                         .take());
         QCOMPARE(status.phase(), Phase::Ended);
         QCOMPARE(status.notice(), QStringLiteral("left the cluster"));
     }

@@ -14,7 +14,7 @@ class TextFormatTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
 
-    void saysDurationsInTwoUnitsAtMost_data() {
+    void formatsDurations_data() {
         QTest::addColumn<qint64>("milliseconds");
         QTest::addColumn<QString>("text");
         QTest::newRow("nothing") << qint64(0) << "0.0 s";
@@ -25,10 +25,11 @@ private Q_SLOTS:
         QTest::newRow("hours") << qint64(6720000) << "1 h 52 min";
         QTest::newRow("days") << qint64((12 * 24 * 60 + 4 * 60 + 38) * 60000LL) << "12 d 04:38";
     }
-    void saysDurationsInTwoUnitsAtMost() {
+    void formatsDurations() {
         QFETCH(qint64, milliseconds);
         QTEST(TextFormat::duration(milliseconds), "text");
-        QVERIFY(TextFormat::duration(milliseconds).startsWith(TextFormat::roughly(milliseconds)));
+        QVERIFY(
+            TextFormat::duration(milliseconds).startsWith(TextFormat::shortDuration(milliseconds)));
     }
 
     void keepsOneDecimalForRoundTrips() {
@@ -50,7 +51,7 @@ private Q_SLOTS:
         QCOMPARE(TextFormat::rtt(1234.5), QStringLiteral("1,234.5 ms"));
     }
 
-    void saysSizes() {
+    void formatsSizes() {
         QCOMPARE(TextFormat::size(37), QStringLiteral("37 B"));
         QCOMPARE(TextFormat::size(1400), QStringLiteral("1.4 kB"));
         QCOMPARE(TextFormat::size(3000000), QStringLiteral("3.0 MB"));
@@ -66,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(TextFormat::preview({}, 6), QString());
     }
 
-    void cutsTextBetweenCharactersNotBytes() {
+    void truncatesAtCharacterBoundary() {
         const base::Bytes text = base::toBytes(std::string_view("节点节点节点"));
         QCOMPARE(TextFormat::preview(text, 2), QStringLiteral("节点…"));
     }
@@ -76,7 +77,7 @@ private Q_SLOTS:
                  QStringLiteral("role=db zone=a"));
     }
 
-    void showsDifferentNamesDifferentlyAndReadsThemBack() {
+    void nodeNamesAreUniqueAndReversible() {
         const std::vector<std::string> names{"web-1",
                                              "nöde",
                                              "\xff",
@@ -93,11 +94,11 @@ private Q_SLOTS:
                                              "rtl",
                                              "",
                                              "\xef\xbf\xbd"};
-        QSet<QString> shown;
+        QSet<QString> displayed;
         for (const std::string& name : names) {
             const QString text = TextFormat::nodeName(name);
-            QVERIFY2(!shown.contains(text), qPrintable(text));
-            shown.insert(text);
+            QVERIFY2(!displayed.contains(text), qPrintable(text));
+            displayed.insert(text);
             QCOMPARE(TextFormat::rawName(text), name);
         }
         QCOMPARE(TextFormat::nodeName("a\xff"), QStringLiteral("a\\xff"));
@@ -105,19 +106,19 @@ private Q_SLOTS:
         QCOMPARE(TextFormat::rawName(QStringLiteral("ends \\x")), std::string("ends \\x"));
     }
 
-    void neverLetsAToolTipBeMarkup() {
+    void escapesMarkupInToolTips() {
         QCOMPARE(TextFormat::toolTip("5 < 6 & 7"), QStringLiteral("5 < 6 & 7"));
         for (const char* text : {"<b>bold</b>", "x <img src='http://10.0.0.1/'>\nnext"}) {
             const QString tip = TextFormat::toolTip(QString::fromLatin1(text));
-            QTextDocument shown;
-            shown.setHtml(tip);
-            QCOMPARE(shown.toPlainText(), QString::fromLatin1(text));
+            QTextDocument displayed;
+            displayed.setHtml(tip);
+            QCOMPARE(displayed.toPlainText(), QString::fromLatin1(text));
         }
     }
 
-    void carriesBytesBothWays() {
+    void byteConversionRoundTrips() {
         const QByteArray bytes("a\0b", 3);
-        QCOMPARE(swimscope::gui::byteArrayOf(swimscope::gui::viewOf(bytes)), bytes);
+        QCOMPARE(swimscope::gui::toByteArray(swimscope::gui::toBytesView(bytes)), bytes);
     }
 };
 

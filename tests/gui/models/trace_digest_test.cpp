@@ -8,143 +8,145 @@
 namespace {
 
 using namespace swimscope::gui;
-using swimscope::gui::test::doubtAndRefutation;
-using swimscope::gui::test::momentOf;
+using swimscope::gui::test::instantFromSeconds;
+using swimscope::gui::test::suspicionAndRefutation;
 namespace sim = swimscope::sim;
 
-std::vector<sim::HostId> hostsOf(const TraceDigest& digest) {
+std::vector<sim::HostId> laneHosts(const TraceLayout& layout) {
     std::vector<sim::HostId> hosts;
-    for (const TraceLane& lane : digest.lanes) {
+    for (const TraceLane& lane : layout.lanes) {
         hosts.push_back(lane.host);
     }
     return hosts;
 }
 
-class TraceDigestTest : public QObject {
+class TraceLayoutTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void whoNoticedComesFirstThenHelpersThenTheSubject() {
-        const TraceDigest digest = digestTrace(*doubtAndRefutation(), LaneChoice::TookPart);
-        QCOMPARE(digest.hosts, 6);
-        QCOMPARE(hostsOf(digest), (std::vector<sim::HostId>{2, 4, 3, 1}));
-        QCOMPARE(digest.subjectLane, 2);
-        QVERIFY(!digest.quiet);
+    void ordersSuspecterHelpersThenSubject() {
+        const TraceLayout layout = layoutTrace(*suspicionAndRefutation(), LaneFilter::Participants);
+        QCOMPARE(layout.hosts, 6);
+        QCOMPARE(laneHosts(layout), (std::vector<sim::HostId>{2, 4, 3, 1}));
+        QCOMPARE(layout.subjectLane, 2);
+        QVERIFY(!layout.quiet);
     }
 
-    void allLanesAreThereOnDemand() {
-        const TraceDigest digest = digestTrace(*doubtAndRefutation(), LaneChoice::All);
-        QCOMPARE(hostsOf(digest), (std::vector<sim::HostId>{2, 4, 3, 1, 5, 6}));
+    void showsAllLanesOnRequest() {
+        const TraceLayout layout = layoutTrace(*suspicionAndRefutation(), LaneFilter::All);
+        QCOMPARE(laneHosts(layout), (std::vector<sim::HostId>{2, 4, 3, 1, 5, 6}));
     }
 
-    void beliefsAreSpansUpToWhatIsKnown() {
-        const TraceDigest digest = digestTrace(*doubtAndRefutation(), LaneChoice::TookPart);
-        const auto& spans = digest.lanes.front().beliefs;
+    void buildsStateSpansUpToTraceEnd() {
+        const TraceLayout layout = layoutTrace(*suspicionAndRefutation(), LaneFilter::Participants);
+        const auto& spans = layout.lanes.front().reportedStates;
         QCOMPARE(spans.size(), std::size_t{3});
         QVERIFY(spans[1].state == swimscope::swim::State::Suspect);
-        QCOMPARE(spans[1].from, momentOf(2));
-        QCOMPARE(spans[1].to, momentOf(3));
-        QCOMPARE(spans[2].to, momentOf(4));
+        QCOMPARE(spans[1].from, instantFromSeconds(2));
+        QCOMPARE(spans[1].to, instantFromSeconds(3));
+        QCOMPARE(spans[2].to, instantFromSeconds(4));
     }
 
-    void arrowsTellWhatTheyCarry() {
-        const auto trace = doubtAndRefutation();
-        const TraceDigest digest = digestTrace(*trace, LaneChoice::All);
-        QCOMPARE(digest.arrows.size(), trace->messages.size());
-        QCOMPARE(digest.arrows.front().tale, ArrowTale::Other);
-        const auto count = [&digest](ArrowTale tale) {
-            return std::count_if(digest.arrows.begin(), digest.arrows.end(),
-                                 [tale](const TraceArrow& one) { return one.tale == tale; });
+    void classifiesArrows() {
+        const auto trace = suspicionAndRefutation();
+        const TraceLayout layout = layoutTrace(*trace, LaneFilter::All);
+        QCOMPARE(layout.arrows.size(), trace->messages.size());
+        QCOMPARE(layout.arrows.front().role, ArrowRole::Unrelated);
+        const auto count = [&layout](ArrowRole role) {
+            return std::count_if(layout.arrows.begin(), layout.arrows.end(),
+                                 [role](const TraceArrow& arrow) { return arrow.role == role; });
         };
-        QCOMPARE(count(ArrowTale::Probe), 2);
-        QCOMPARE(count(ArrowTale::Doubt), 1);
-        QCOMPARE(count(ArrowTale::Trust), 1);
+        QCOMPARE(count(ArrowRole::Probe), 2);
+        QCOMPARE(count(ArrowRole::Suspicion), 1);
+        QCOMPARE(count(ArrowRole::Alive), 1);
         // A lost one ends where it would have come to.
         const auto lost = std::find_if(
-            digest.arrows.begin(), digest.arrows.end(),
-            [&trace](const TraceArrow& one) { return trace->messages[one.message].lost; });
-        QVERIFY(lost != digest.arrows.end());
+            layout.arrows.begin(), layout.arrows.end(),
+            [&trace](const TraceArrow& arrow) { return trace->messages[arrow.message].lost; });
+        QVERIFY(lost != layout.arrows.end());
         QVERIFY(lost->end > lost->sent);
     }
 
-    void onlyWhatToldANodeFirstLeads() {
-        auto trace = *doubtAndRefutation();
-        const auto told =
+    void onlyFirstDeliveryIsPrimary() {
+        auto trace = *suspicionAndRefutation();
+        const auto original =
             std::find_if(trace.messages.begin(), trace.messages.end(), [](const auto& message) {
-                return message.says && message.says->state == swimscope::swim::State::Suspect;
+                return message.update && message.update->state == swimscope::swim::State::Suspect;
             });
-        sim::TraceMessage again = *told;
+        sim::TraceMessage again = *original;
         *again.arrival += std::chrono::milliseconds(1);
         trace.messages.push_back(again);
         // News of others that comes to the subject.
-        again.says.reset();
+        again.update.reset();
         again.aboutSubject = true;
         again.kind = sim::MessageKind::Gossip;
         trace.messages.push_back(again);
-        const TraceDigest digest = digestTrace(trace, LaneChoice::All);
-        const auto leading = std::count_if(
-            digest.arrows.begin(), digest.arrows.end(),
-            [](const TraceArrow& one) { return one.tale == ArrowTale::Doubt && one.leads; });
+        const TraceLayout layout = layoutTrace(trace, LaneFilter::All);
+        const auto leading =
+            std::count_if(layout.arrows.begin(), layout.arrows.end(), [](const TraceArrow& arrow) {
+                return arrow.role == ArrowRole::Suspicion && arrow.isPrimary;
+            });
         QCOMPARE(leading, 1);
-        QVERIFY(std::none_of(digest.arrows.begin(), digest.arrows.end(), [&](const auto& one) {
-            return one.leads && one.tale == ArrowTale::Probe &&
-                   trace.messages[one.message].kind == sim::MessageKind::Gossip;
+        QVERIFY(std::none_of(layout.arrows.begin(), layout.arrows.end(), [&](const auto& arrow) {
+            return arrow.isPrimary && arrow.role == ArrowRole::Probe &&
+                   trace.messages[arrow.message].kind == sim::MessageKind::Gossip;
         }));
-        QVERIFY(digest.arrows.back().leads);
+        QVERIFY(layout.arrows.back().isPrimary);
     }
 
-    void momentsAreNoted() {
-        const TraceDigest digest = digestTrace(*doubtAndRefutation(), LaneChoice::TookPart);
-        std::vector<TraceNote::Kind> kinds;
-        for (const TraceNote& note : digest.notes) {
+    void annotatesKeyEvents() {
+        const TraceLayout layout = layoutTrace(*suspicionAndRefutation(), LaneFilter::Participants);
+        std::vector<TraceAnnotation::Kind> kinds;
+        for (const TraceAnnotation& note : layout.annotations) {
             kinds.push_back(note.kind);
         }
-        using Kind = TraceNote::Kind;
-        QCOMPARE(kinds,
-                 (std::vector<Kind>{Kind::Truth, Kind::LostProbe, Kind::Suspects, Kind::Refutes}));
-        QCOMPARE(digest.notes[1].number, 88u);
-        QCOMPARE(digest.notes[2].lane, 0);
-        QCOMPARE(digest.notes[3].number, 2u);
-        QCOMPARE(digest.notes[3].lane, 2);
+        using Kind = TraceAnnotation::Kind;
+        QCOMPARE(kinds, (std::vector<Kind>{Kind::ActualState, Kind::LostProbe, Kind::Suspects,
+                                           Kind::Refutes}));
+        QCOMPARE(layout.annotations[1].number, 88u);
+        QCOMPARE(layout.annotations[2].lane, 0);
+        QCOMPARE(layout.annotations[3].number, 2u);
+        QCOMPARE(layout.annotations[3].lane, 2);
     }
 
-    void doubtsAreCounted() {
-        const TraceDigest digest = digestTrace(*doubtAndRefutation(), LaneChoice::TookPart);
-        QCOMPARE(digest.doubts, (std::vector<DoubtCount>{{momentOf(0), 0, 0},
-                                                         {momentOf(2), 1, 0},
-                                                         {momentOf(2.5), 2, 0},
-                                                         {momentOf(3), 1, 0},
-                                                         {momentOf(3.5), 0, 0}}));
+    void countsSuspicions() {
+        const TraceLayout layout = layoutTrace(*suspicionAndRefutation(), LaneFilter::Participants);
+        QCOMPARE(layout.suspicionCounts,
+                 (std::vector<SuspicionCount>{{instantFromSeconds(0), 0, 0},
+                                              {instantFromSeconds(2), 1, 0},
+                                              {instantFromSeconds(2.5), 2, 0},
+                                              {instantFromSeconds(3), 1, 0},
+                                              {instantFromSeconds(3.5), 0, 0}}));
     }
 
-    void ofVeryManyArrowsThoseAboutTheSubjectStay() {
-        auto trace = *doubtAndRefutation();
+    void omitsUnrelatedArrowsAtLimit() {
+        auto trace = *suspicionAndRefutation();
         const sim::TraceMessage other = trace.messages[2];
         trace.messages.insert(trace.messages.end(), 5000, other);
-        const TraceDigest digest = digestTrace(trace, LaneChoice::All);
-        QCOMPARE(digest.arrows.size(), std::size_t{4});
-        QCOMPARE(digest.arrowsLeftOut, std::size_t{5001});
+        const TraceLayout layout = layoutTrace(trace, LaneFilter::All);
+        QCOMPARE(layout.arrows.size(), std::size_t{4});
+        QCOMPARE(layout.omittedArrows, std::size_t{5001});
     }
 
-    void theProbeThatFailedIsFound() {
-        const TraceDigest digest = digestTrace(*doubtAndRefutation(), LaneChoice::TookPart);
-        QVERIFY(digest.probe.has_value());
-        QCOMPARE(digest.probe->prober, sim::HostId{2});
-        QCOMPARE(digest.probe->from, momentOf(1));
-        QCOMPARE(digest.probe->to, momentOf(2));
+    void findsFailedProbe() {
+        const TraceLayout layout = layoutTrace(*suspicionAndRefutation(), LaneFilter::Participants);
+        QVERIFY(layout.probe.has_value());
+        QCOMPARE(layout.probe->prober, sim::HostId{2});
+        QCOMPARE(layout.probe->from, instantFromSeconds(1));
+        QCOMPARE(layout.probe->to, instantFromSeconds(2));
     }
 
-    void aQuietWindowShowsSomeLanes() {
-        auto trace = *doubtAndRefutation();
+    void quietWindowShowsFallbackLanes() {
+        auto trace = *suspicionAndRefutation();
         trace.messages.clear();
-        trace.beliefs.resize(6);
-        const TraceDigest digest = digestTrace(trace, LaneChoice::TookPart);
-        QVERIFY(digest.quiet);
-        QCOMPARE(digest.lanes.size(), std::size_t{6});
+        trace.stateChanges.resize(6);
+        const TraceLayout layout = layoutTrace(trace, LaneFilter::Participants);
+        QVERIFY(layout.quiet);
+        QCOMPARE(layout.lanes.size(), std::size_t{6});
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(TraceDigestTest)
+SWIMSCOPE_GUI_TEST(TraceLayoutTest)
 #include "trace_digest_test.moc"

@@ -8,7 +8,7 @@
 namespace swimscope::gui::test {
 
 inline QString ownHost(int number) {
-    return QString::fromStdString(swimscope::test::ownHost(number));
+    return QString::fromStdString(swimscope::test::loopbackHost(number));
 }
 
 inline QString anyPort(int number = 1) {

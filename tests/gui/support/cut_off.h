@@ -20,10 +20,10 @@
 namespace swimscope::gui::test {
 
 /// Where a font may paint over the edge of its own box.
-constexpr double kHairsbreadth = 1.5;
+constexpr double kOverflowTolerance = 1.5;
 
 /// "mainWindow/labPage/labHead/labTab0": who a widget is among all others.
-inline QString pathOf(const QWidget& widget) {
+inline QString widgetPath(const QWidget& widget) {
     QStringList names;
     for (const QWidget* at = &widget; at != nullptr; at = at->parentWidget()) {
         names.prepend(at->objectName().isEmpty() ? QLatin1String(at->metaObject()->className())
@@ -33,7 +33,7 @@ inline QString pathOf(const QWidget& widget) {
 }
 
 /// The scroll area whose content `widget` paints or is; a header goes with its table.
-inline const QAbstractScrollArea* scrollAreaOf(const QWidget& widget) {
+inline const QAbstractScrollArea* findScrollArea(const QWidget& widget) {
     const auto* area = qobject_cast<const QAbstractScrollArea*>(widget.parentWidget());
     if (area == nullptr || area->viewport() != &widget) {
         return nullptr;
@@ -46,39 +46,39 @@ inline const QAbstractScrollArea* scrollAreaOf(const QWidget& widget) {
 }
 
 /// Whether all of `ink` is in `room`, or comes to be when somebody scrolls `widget`.
-inline bool isWithin(const QRectF& room, const QRectF& ink, const QWidget& widget) {
-    const auto fits = [](double from, double to, double least, double most, const QScrollBar* bar) {
+inline bool isWithin(const QRectF& clipRect, const QRectF& bounds, const QWidget& widget) {
+    const auto fits = [](double from, double to, double min, double max, const QScrollBar* bar) {
         const bool scrolls = bar != nullptr && bar->maximum() > bar->minimum();
-        return scrolls ? to - from <= most - least + kHairsbreadth
-                       : from >= least - kHairsbreadth && to <= most + kHairsbreadth;
+        return scrolls ? to - from <= max - min + kOverflowTolerance
+                       : from >= min - kOverflowTolerance && to <= max + kOverflowTolerance;
     };
-    const QAbstractScrollArea* area = scrollAreaOf(widget);
-    return fits(ink.left(), ink.right(), room.left(), room.right(),
+    const QAbstractScrollArea* area = findScrollArea(widget);
+    return fits(bounds.left(), bounds.right(), clipRect.left(), clipRect.right(),
                 area != nullptr ? area->horizontalScrollBar() : nullptr) &&
-           fits(ink.top(), ink.bottom(), room.top(), room.bottom(),
+           fits(bounds.top(), bounds.bottom(), clipRect.top(), clipRect.bottom(),
                 area != nullptr ? area->verticalScrollBar() : nullptr);
 }
 
 /// Whether one sees the whole line, or comes to see it by scrolling.
-inline bool isWhole(const QWidget& widget, const PaintedText& line) {
-    if (!isWithin(line.room, line.ink, widget)) {
+inline bool isFullyVisible(const QWidget& widget, const PaintedText& line) {
+    if (!isWithin(line.clipRect, line.bounds, widget)) {
         return false;
     }
-    QRectF ink = line.ink;
-    for (const QWidget* at = &widget; !ink.isEmpty(); at = at->parentWidget()) {
-        if (!isWithin(at->rect(), ink, *at)) {
+    QRectF bounds = line.bounds;
+    for (const QWidget* at = &widget; !bounds.isEmpty(); at = at->parentWidget()) {
+        if (!isWithin(at->rect(), bounds, *at)) {
             return false;
         }
         if (at->isWindow()) {
             break;
         }
-        ink = ink.intersected(at->rect()).translated(at->pos());
+        bounds = bounds.intersected(at->rect()).translated(at->pos());
     }
     return true;
 }
 
 /// What comes up when the pointer rests there; empty when nothing does.
-inline QString tipAt(QWidget& widget, const QPoint& at) {
+inline QString tooltipAt(QWidget& widget, const QPoint& at) {
     for (QWidget* window : QApplication::topLevelWidgets()) {
         if (window->inherits("QTipLabel")) {
             delete window;
@@ -97,11 +97,11 @@ inline QString tipAt(QWidget& widget, const QPoint& at) {
 
 /// Whether `whole` is what was shortened to `text`; a "+2" at the end counts what there is no room
 /// for.
-inline bool tells(QString whole, QString text) {
-    static const QRegularExpression blanks(QStringLiteral("\\s+"));
+inline bool matchesElided(QString whole, QString text) {
+    static const QRegularExpression whitespace(QStringLiteral("\\s+"));
     static const QRegularExpression rest(QStringLiteral("\\+\\d+$"));
-    whole.remove(blanks);
-    text.remove(blanks).remove(rest);
+    whole.remove(whitespace);
+    text.remove(whitespace).remove(rest);
     qsizetype from = 0;
     for (const QString& part : text.split(QChar(0x2026))) {
         const qsizetype found = whole.indexOf(part, from, Qt::CaseInsensitive);
@@ -115,27 +115,27 @@ inline bool tells(QString whole, QString text) {
 
 /// Whether a tooltip makes up for what was shortened: for names of any length, not for what has
 /// ordinary ones. Those also fit without scrolling sideways.
-enum class Tooltips { Help, DoNotHelp };
+enum class Tooltips { Allowed, NotAllowed };
 
 /// In a table the columns for sentences and lists take what room the others leave.
-inline bool isRunningText(const QWidget& widget, const PaintedText& line) {
+inline bool isInStretchColumn(const QWidget& widget, const PaintedText& line) {
     static const QHash<QString, QList<int>> columns{
         {"eventTable", {EventLogModel::Detail}},
         {"messageTable", {MessageLogModel::Result, MessageLogModel::Preview}},
-        {"nodeTable", {NodeTableModel::Accusers, NodeTableModel::Tags}}};
+        {"nodeTable", {NodeTableModel::SuspectedBy, NodeTableModel::Tags}}};
     const auto* table = qobject_cast<const QTableView*>(widget.parentWidget());
     if (table == nullptr || table->viewport() != &widget) {
         return false;
     }
     return columns.value(table->objectName())
-        .contains(table->columnAt(static_cast<int>(line.ink.center().x())));
+        .contains(table->columnAt(static_cast<int>(line.bounds.center().x())));
 }
 
 /// What one cannot read below `root`, one line each: painted over an edge or shortened with an
 /// ellipsis, and no tooltip has all of it, or in a column that one has to scroll to. Texts that end
 /// with an ellipsis of their own must not be shown meanwhile. What a person types into a field
 /// scrolls by itself.
-inline QStringList cutOff(QWidget& root, Tooltips tooltips = Tooltips::Help) {
+inline QStringList findTruncatedText(QWidget& root, Tooltips tooltips = Tooltips::Allowed) {
     // A tooltip is a child of what it was shown for, and goes meanwhile.
     QList<QPointer<QWidget>> widgets{&root};
     for (QWidget* widget : root.findChildren<QWidget*>()) {
@@ -149,38 +149,38 @@ inline QStringList cutOff(QWidget& root, Tooltips tooltips = Tooltips::Help) {
             continue;
         }
         if (const auto* table = qobject_cast<const QTableView*>(widget.data());
-            table != nullptr && tooltips == Tooltips::DoNotHelp &&
+            table != nullptr && tooltips == Tooltips::NotAllowed &&
             table->horizontalScrollBar()->maximum() > 0) {
             found << QStringLiteral("%1 has columns beyond its edge, by %2")
-                         .arg(pathOf(*table))
+                         .arg(widgetPath(*table))
                          .arg(table->horizontalScrollBar()->maximum());
         }
         QHash<QString, QString> names;
         for (const PaintedText& line : paintedTexts(*widget)) {
-            const bool whole = isWhole(*widget, line);
-            const QRectF seen = line.ink.intersected(widget->rect());
-            if (whole && (seen.isEmpty() || !line.text.contains(QChar(0x2026)))) {
+            const bool whole = isFullyVisible(*widget, line);
+            const QRectF visible = line.bounds.intersected(widget->rect());
+            if (whole && (visible.isEmpty() || !line.text.contains(QChar(0x2026)))) {
                 continue;
             }
-            const QString tip = tipAt(*widget, seen.center().toPoint());
+            const QString tip = tooltipAt(*widget, visible.center().toPoint());
             // Shortened before its end it is a name, and no other may look like it.
             const bool isName = line.text.indexOf(QChar(0x2026)) < line.text.size() - 1 &&
                                 tip.endsWith(line.text.section(QChar(0x2026), -1));
-            const bool isAlone = !isName || names.value(line.text, tip) == tip;
+            const bool isUnique = !isName || names.value(line.text, tip) == tip;
             names.insert(line.text, tip);
-            if (tooltips == Tooltips::Help ? tells(tip, line.text) && isAlone
-                                           : isRunningText(*widget, line)) {
+            if (tooltips == Tooltips::Allowed ? matchesElided(tip, line.text) && isUnique
+                                              : isInStretchColumn(*widget, line)) {
                 continue;
             }
             found << QStringLiteral("%1 \"%2\" %3, needs %4x%5, has %6x%7")
-                         .arg(pathOf(*widget), line.text,
-                              !isAlone ? QStringLiteral("looks like another")
-                              : whole  ? QStringLiteral("is shortened")
-                                       : QStringLiteral("is cut"))
-                         .arg(line.ink.width(), 0, 'f', 0)
-                         .arg(line.ink.height(), 0, 'f', 0)
-                         .arg(line.room.width(), 0, 'f', 0)
-                         .arg(line.room.height(), 0, 'f', 0);
+                         .arg(widgetPath(*widget), line.text,
+                              !isUnique ? QStringLiteral("looks like another")
+                              : whole   ? QStringLiteral("is shortened")
+                                        : QStringLiteral("is cut"))
+                         .arg(line.bounds.width(), 0, 'f', 0)
+                         .arg(line.bounds.height(), 0, 'f', 0)
+                         .arg(line.clipRect.width(), 0, 'f', 0)
+                         .arg(line.clipRect.height(), 0, 'f', 0);
         }
     }
     return found;

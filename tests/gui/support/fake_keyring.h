@@ -9,42 +9,44 @@
 
 namespace swimscope::gui::test {
 
-struct Shelf {
+struct FakeKeyringStore {
     QMap<QString, QByteArray> entries;
-    SecretService::Fate trouble = SecretService::Fate::Done;
+    SecretService::Status forcedResult = SecretService::Status::Ok;
     int calls = 0;
 };
 
 /// A keyring in memory that outlives the vault, as a real one does.
 class FakeKeyring final : public SecretService {
 public:
-    explicit FakeKeyring(Shelf& shelf) : m_shelf(shelf) {}
+    explicit FakeKeyring(FakeKeyringStore& store) : m_store(store) {}
 
-    void read(const QString& entry, Then then) override {
-        const bool there = m_shelf.entries.contains(entry);
-        answer(std::move(then), there ? Fate::Done : Fate::Missing, m_shelf.entries.value(entry));
+    void read(const QString& entry, Callback callback) override {
+        const bool exists = m_store.entries.contains(entry);
+        reply(std::move(callback), exists ? Status::Ok : Status::NotFound,
+              m_store.entries.value(entry));
     }
-    void write(const QString& entry, const QByteArray& secret, Then then) override {
-        if (m_shelf.trouble == Fate::Done) {
-            m_shelf.entries[entry] = secret;
+    void write(const QString& entry, const QByteArray& secret, Callback callback) override {
+        if (m_store.forcedResult == Status::Ok) {
+            m_store.entries[entry] = secret;
         }
-        answer(std::move(then), Fate::Done, {});
+        reply(std::move(callback), Status::Ok, {});
     }
-    void remove(const QString& entry, Then then) override {
-        m_shelf.entries.remove(entry);
-        answer(std::move(then), Fate::Done, {});
+    void remove(const QString& entry, Callback callback) override {
+        m_store.entries.remove(entry);
+        reply(std::move(callback), Status::Ok, {});
     }
 
 private:
-    void answer(Then then, Fate fate, const QByteArray& secret) {
-        ++m_shelf.calls;
-        const Fate said = m_shelf.trouble == Fate::Done ? fate : m_shelf.trouble;
-        QTimer::singleShot(0, &m_alive,
-                           [then = std::move(then), said, secret] { then(said, secret); });
+    void reply(Callback callback, Status result, const QByteArray& secret) {
+        ++m_store.calls;
+        const Status actual = m_store.forcedResult == Status::Ok ? result : m_store.forcedResult;
+        QTimer::singleShot(0, &m_context, [callback = std::move(callback), actual, secret] {
+            callback(actual, secret);
+        });
     }
 
-    Shelf& m_shelf;
-    QObject m_alive;
+    FakeKeyringStore& m_store;
+    QObject m_context;
 };
 
 }  // namespace swimscope::gui::test

@@ -12,7 +12,7 @@ inline base::Instant labSecond(double seconds) {
 }
 
 /// A run of so many seconds with false deaths that come evenly.
-inline sim::LabSide labSide(int seconds, std::uint64_t falseDeaths) {
+inline sim::ComparisonSide labSide(int seconds, std::uint64_t falseDeaths) {
     auto curve = std::make_shared<sim::Curve>();
     for (int i = 0; i <= seconds; ++i) {
         sim::CurvePoint point;
@@ -28,15 +28,16 @@ inline sim::LabSide labSide(int seconds, std::uint64_t falseDeaths) {
 }
 
 /// No Lifeguard against the usual options, after 60 s.
-inline std::shared_ptr<sim::LabComparison> labComparison(std::uint64_t here, std::uint64_t there) {
+inline std::shared_ptr<sim::LabComparison> labComparison(std::uint64_t baseline,
+                                                         std::uint64_t variant) {
     static std::uint64_t number = 0;
     auto comparison = std::make_shared<sim::LabComparison>();
-    comparison->number = ++number;
+    comparison->revision = ++number;
     comparison->options = {
         {"awarenessMaxMultiplier", "1"}, {"buddySystem", "no"}, {"suspicionMaxTimeoutMult", "1"}};
     comparison->differences = {{"suspicionMaxTimeoutMult", "6", "1"}, {"buddySystem", "yes", "no"}};
-    comparison->here = labSide(60, here);
-    comparison->there = labSide(60, there);
+    comparison->baseline = labSide(60, baseline);
+    comparison->variant = labSide(60, variant);
     comparison->nodes = 10;
     return comparison;
 }

@@ -11,30 +11,30 @@ namespace swimscope::gui::test {
 inline std::shared_ptr<sim::LabDissemination> labDissemination() {
     static std::uint64_t number = 0;
     auto dissemination = std::make_shared<sim::LabDissemination>();
-    dissemination->number = ++number;
-    dissemination->mark = {labSecond(5), 100, sim::MarkKind::Touched, 3, sim::kNoHost};
+    dissemination->revision = ++number;
+    dissemination->mark = {labSecond(5), 100, sim::MarkKind::OtherFault, 3, sim::kNoHost};
     dissemination->origin = 3;
     dissemination->text = "hello";
-    dissemination->began = labSecond(5);
+    dissemination->startedAt = labSecond(5);
     dissemination->until = labSecond(15);
-    dissemination->over = true;
-    auto heard = std::make_shared<std::vector<sim::Hearing>>();
+    dissemination->finished = true;
+    auto samples = std::make_shared<std::vector<sim::CoverageSample>>();
     for (std::uint32_t i = 1; i <= 40; ++i) {
-        heard->push_back({std::chrono::milliseconds(20 * (i - 1)), i, 40});
+        samples->push_back({std::chrono::milliseconds(20 * (i - 1)), i, 40});
     }
-    dissemination->heard = heard;
-    dissemination->know = 40;
+    dissemination->samples = samples;
+    dissemination->informed = 40;
     dissemination->members = 40;
-    dissemination->half = std::chrono::milliseconds(380);
-    dissemination->most = std::chrono::milliseconds(780);
-    dissemination->all = std::chrono::milliseconds(780);
-    dissemination->told = 320;
+    dissemination->timeToHalf = std::chrono::milliseconds(380);
+    dissemination->timeTo99Percent = std::chrono::milliseconds(780);
+    dissemination->timeToAll = std::chrono::milliseconds(780);
+    dissemination->transmissions = 320;
     dissemination->theory.members = 40;
     dissemination->theory.fanOut = 3;
     dissemination->theory.interval = std::chrono::milliseconds(200);
     dissemination->theory.retransmitLimit = 8;
-    dissemination->theory.half = std::chrono::milliseconds(244);
-    dissemination->theory.most = std::chrono::milliseconds(550);
+    dissemination->theory.timeToHalf = std::chrono::milliseconds(244);
+    dissemination->theory.timeTo99Percent = std::chrono::milliseconds(550);
     dissemination->theory.curve = {{0, 0.025}, {0.25, 0.5}, {0.85, 1}};
     return dissemination;
 }

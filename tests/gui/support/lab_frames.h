@@ -19,18 +19,18 @@ inline std::shared_ptr<sim::LabFrame> labFrame(int nodes) {
     for (int i = 1; i <= nodes; ++i) {
         sim::LabNode node;
         node.id = static_cast<sim::HostId>(i);
-        node.truth = sim::LabTruth::Running;
-        node.belief = swim::State::Alive;
+        node.truth = sim::HostStatus::Running;
+        node.reportedState = swim::State::Alive;
         node.incarnation = 1;
         frame->nodes.push_back(node);
         const std::string name = (i < 10 ? "n-0" : "n-") + std::to_string(i);
         identities->push_back({name, base::Endpoint{}});
     }
     frame->identities = identities;
-    frame->beliefs = std::make_shared<const std::vector<sim::LabBelief>>();
+    frame->reportedStates = std::make_shared<const std::vector<sim::LabReportedState>>();
     frame->marks = std::make_shared<const std::vector<sim::Mark>>();
     frame->branches = std::make_shared<const std::vector<sim::LabBranch>>();
-    frame->why = std::make_shared<const std::vector<sim::LabStep>>();
+    frame->decisions = std::make_shared<const std::vector<sim::LabDecision>>();
     frame->script = std::make_shared<const sim::Script>();
     return frame;
 }

@@ -27,10 +27,12 @@ inline std::shared_ptr<const sim::Script> lessonScript() {
         {lessonSecond(1), 5, sim::Caption{{{"", "Three nodes."}, {"zh_CN", "三个节点。"}}}},
         {lessonSecond(5), 6, question},
         {lessonSecond(10), 7, sim::Caption{{{"", "It has crashed."}, {"zh_CN", "它已崩溃。"}}}},
-        {lessonSecond(12), 8, sim::Claim(sim::Believed{2, swim::State::Suspect, {}})},
-        {lessonSecond(14), 9, sim::Claim(sim::Converged{true})},
+        {lessonSecond(12), 8,
+         sim::ScriptAssertion(sim::StateReported{2, swim::State::Suspect, {}})},
+        {lessonSecond(14), 9, sim::ScriptAssertion(sim::Converged{true})},
     };
-    script->atTheEnd = {{lessonSecond(60), 10, sim::Claim(sim::FalseDeathsAtMost{0})}};
+    script->finalAssertions = {
+        {lessonSecond(60), 10, sim::ScriptAssertion(sim::FalseDeathsAtMost{0})}};
     script->task = sim::Task{{{"", "Bring it back."}, {"zh_CN", "让它回来。"}}, {}, {}};
     return script;
 }

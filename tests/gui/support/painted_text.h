@@ -21,16 +21,16 @@ namespace swimscope::gui::test {
 struct PaintedText {
     QString text;
     /// Where its letters are, without the spaces at its end.
-    QRectF ink;
+    QRectF bounds;
     /// What the widget let itself paint on meanwhile: all of itself and more, or less.
-    QRectF room;
+    QRectF clipRect;
 };
 
 /// Hears what is painted and keeps the texts. So nobody has to know how a button, a header or a
 /// chart lays out its words: what does not get to the screen is cut off.
-class TextEar final : public QPaintEngine {
+class TextCaptureEngine final : public QPaintEngine {
 public:
-    TextEar() : QPaintEngine(AllFeatures) {}
+    TextCaptureEngine() : QPaintEngine(AllFeatures) {}
 
     QList<PaintedText> texts;
 
@@ -57,22 +57,22 @@ public:
     void drawTextItem(const QPointF& at, const QTextItem& item) override {
         const QString text = item.text();
         const QFontMetricsF metrics(item.font());
-        QString seen = text;
-        while (!seen.isEmpty() && seen.back().isSpace()) {
-            seen.chop(1);
+        QString trimmed = text;
+        while (!trimmed.isEmpty() && trimmed.back().isSpace()) {
+            trimmed.chop(1);
         }
-        if (seen.isEmpty()) {
+        if (trimmed.isEmpty()) {
             return;
         }
-        const QRectF tight = metrics.tightBoundingRect(seen);
+        const QRectF tight = metrics.tightBoundingRect(trimmed);
         const double width =
-            item.width() - metrics.horizontalAdvance(text) + metrics.horizontalAdvance(seen);
+            item.width() - metrics.horizontalAdvance(text) + metrics.horizontalAdvance(trimmed);
         const QTransform& toWidget = painter()->combinedTransform();
-        const QRectF ink =
+        const QRectF bounds =
             toWidget.mapRect(QRectF(at.x(), at.y() + tight.top(), width, tight.height()));
-        const QRectF room =
-            painter()->hasClipping() ? toWidget.mapRect(painter()->clipBoundingRect()) : ink;
-        add({text, ink, room});
+        const QRectF clipRect =
+            painter()->hasClipping() ? toWidget.mapRect(painter()->clipBoundingRect()) : bounds;
+        add({text, bounds, clipRect});
     }
 
 private:
@@ -80,14 +80,14 @@ private:
     void add(const PaintedText& piece) {
         if (!texts.isEmpty()) {
             PaintedText& last = texts.last();
-            const bool goesOn = std::abs(last.ink.right() - piece.ink.left()) < 6 &&
-                                piece.ink.top() < last.ink.bottom() &&
-                                last.ink.top() < piece.ink.bottom();
-            if (goesOn) {
+            const bool continuesLine = std::abs(last.bounds.right() - piece.bounds.left()) < 6 &&
+                                       piece.bounds.top() < last.bounds.bottom() &&
+                                       last.bounds.top() < piece.bounds.bottom();
+            if (continuesLine) {
                 // A change of the font tells the whole line once more.
                 last.text += last.text.endsWith(piece.text) ? QString() : piece.text;
-                last.ink |= piece.ink;
-                last.room |= piece.room;
+                last.bounds |= piece.bounds;
+                last.clipRect |= piece.clipRect;
                 return;
             }
         }
@@ -96,12 +96,12 @@ private:
 };
 
 /// As large as the widget, and with its fonts.
-class ListeningDevice final : public QPaintDevice {
+class TextCaptureDevice final : public QPaintDevice {
 public:
-    explicit ListeningDevice(const QWidget& widget)
-        : m_widget(widget), m_ear(std::make_unique<TextEar>()) {}
-    QPaintEngine* paintEngine() const override { return m_ear.get(); }
-    const QList<PaintedText>& texts() const { return m_ear->texts; }
+    explicit TextCaptureDevice(const QWidget& widget)
+        : m_widget(widget), m_engine(std::make_unique<TextCaptureEngine>()) {}
+    QPaintEngine* paintEngine() const override { return m_engine.get(); }
+    const QList<PaintedText>& texts() const { return m_engine->texts; }
 
 protected:
     int metric(PaintDeviceMetric metric) const override {
@@ -136,12 +136,12 @@ protected:
 
 private:
     const QWidget& m_widget;
-    std::unique_ptr<TextEar> m_ear;
+    std::unique_ptr<TextCaptureEngine> m_engine;
 };
 
 /// What the widget itself paints, without its children.
 inline QList<PaintedText> paintedTexts(QWidget& widget) {
-    ListeningDevice device(widget);
+    TextCaptureDevice device(widget);
     widget.render(&device, {}, {}, {});
     return device.texts();
 }

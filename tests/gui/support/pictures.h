@@ -12,59 +12,59 @@
 namespace swimscope::gui::test {
 
 /// What `paint` leaves on a ground of one colour.
-inline QImage painted(const QSize& size, const QColor& ground,
-                      const std::function<void(QPainter&)>& paint) {
+inline QImage renderImage(const QSize& size, const QColor& background,
+                          const std::function<void(QPainter&)>& paint) {
     QImage image(size, QImage::Format_ARGB32_Premultiplied);
-    image.fill(ground);
+    image.fill(background);
     QPainter painter(&image);
     paint(painter);
     return image;
 }
 
 /// Pixels that are not the ground.
-inline int inkIn(const QImage& image, const QColor& ground) {
+inline int countPaintedPixels(const QImage& image, const QColor& background) {
     int count = 0;
     for (int y = 0; y < image.height(); ++y) {
         for (int x = 0; x < image.width(); ++x) {
-            count += image.pixelColor(x, y).rgba() != ground.rgba() ? 1 : 0;
+            count += image.pixelColor(x, y).rgba() != background.rgba() ? 1 : 0;
         }
     }
     return count;
 }
 
 /// Pixels of exactly this colour.
-inline int pixelsOf(const QImage& image, const QColor& colour) {
+inline int countPixels(const QImage& image, const QColor& color) {
     int count = 0;
     for (int y = 0; y < image.height(); ++y) {
         for (int x = 0; x < image.width(); ++x) {
-            count += image.pixelColor(x, y).rgb() == colour.rgb() ? 1 : 0;
+            count += image.pixelColor(x, y).rgb() == color.rgb() ? 1 : 0;
         }
     }
     return count;
 }
 
-inline QImage grabbed(QWidget& widget) {
+inline QImage grabImage(QWidget& widget) {
     return widget.grab().toImage();
 }
 
 /// Relative luminance and contrast ratio as the Web Content Accessibility Guidelines 2 define them.
-inline double luminance(const QColor& colour) {
-    const auto linear = [](double share) {
-        return share <= 0.04045 ? share / 12.92 : std::pow((share + 0.055) / 1.055, 2.4);
+inline double luminance(const QColor& color) {
+    const auto linear = [](double channel) {
+        return channel <= 0.04045 ? channel / 12.92 : std::pow((channel + 0.055) / 1.055, 2.4);
     };
-    return 0.2126 * linear(colour.redF()) + 0.7152 * linear(colour.greenF()) +
-           0.0722 * linear(colour.blueF());
+    return 0.2126 * linear(color.redF()) + 0.7152 * linear(color.greenF()) +
+           0.0722 * linear(color.blueF());
 }
 
 inline double contrast(const QColor& a, const QColor& b) {
-    const double one = luminance(a);
-    const double other = luminance(b);
-    return (std::max(one, other) + 0.05) / (std::min(one, other) + 0.05);
+    const double first = luminance(a);
+    const double second = luminance(b);
+    return (std::max(first, second) + 0.05) / (std::min(first, second) + 0.05);
 }
 
 /// Widgets shown below `root` that Tab reaches and that lack a name for tests or a screen reader.
 /// What Qt makes for itself (names with "qt_", pop-ups) is Qt's own business.
-inline QStringList nameless(const QWidget& root) {
+inline QStringList findUnnamedWidgets(const QWidget& root) {
     QStringList found;
     for (const QWidget* widget : root.findChildren<QWidget*>()) {
         if (!(widget->focusPolicy() & Qt::TabFocus) || !widget->isVisibleTo(&root) ||

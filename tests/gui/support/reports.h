@@ -18,116 +18,124 @@ constexpr qint64 kStart = 1767323045000;
 inline swim::Member member(const std::string& name, swim::State state = swim::State::Alive,
                            std::uint32_t incarnation = 1, const std::string& meta = {}) {
     swim::Member row;
-    row.identity =
-        swim::Identity::of({name, {base::IpAddress::v4(10, 0, 0, 1), 7946}, base::asBytes(meta)});
+    row.identity = swim::Identity::create(
+        {name, {base::IpAddress::v4(10, 0, 0, 1), 7946}, base::asBytes(meta)});
     row.state = state;
     row.incarnation = incarnation;
     return row;
 }
 
 /// Reports in order, told as a story: story.joined("web-1").after(500).suspected("web-1", "db-1").
-class Story {
+class EventBuilder {
 public:
-    Story& after(qint64 milliseconds) {
+    EventBuilder& after(qint64 milliseconds) {
         m_now += milliseconds;
         return *this;
     }
-    Story& seenBy(observe::ObserverId observer) {
+    EventBuilder& seenBy(observe::ObserverId observer) {
         m_observer = observer;
         return *this;
     }
 
-    Story& started(const std::string& name) {
-        observe::Started event;
+    EventBuilder& started(const std::string& name) {
+        observe::SessionStarted event;
         event.name = name;
         event.address = {base::IpAddress::v4(127, 0, 0, 1), 7946};
-        event.dialect = "plain";
+        event.app = "plain";
         return add(std::move(event));
     }
-    Story& joined(const std::string& name, std::uint32_t incarnation = 1,
-                  const std::string& meta = {}) {
-        return told(swim::Joined{member(name, swim::State::Alive, incarnation, meta)});
+    EventBuilder& joined(const std::string& name, std::uint32_t incarnation = 1,
+                         const std::string& meta = {}) {
+        return addSwimEvent(swim::Joined{member(name, swim::State::Alive, incarnation, meta)});
     }
-    Story& joined(const swim::Member& row) { return told(swim::Joined{row}); }
-    Story& suspected(const std::string& name, const std::string& from, qint64 deathIn = 5000) {
-        return told(swim::Suspected{member(name, swim::State::Suspect), from,
-                                    instant() + std::chrono::milliseconds(deathIn)});
+    EventBuilder& joined(const swim::Member& row) { return addSwimEvent(swim::Joined{row}); }
+    EventBuilder& suspected(const std::string& name, const std::string& from,
+                            qint64 deathIn = 5000) {
+        return addSwimEvent(swim::Suspected{member(name, swim::State::Suspect), from,
+                                            instant() + std::chrono::milliseconds(deathIn)});
     }
-    Story& confirmed(const std::string& name, const std::string& from, qint64 deathIn = 2000) {
-        return told(swim::SuspicionConfirmed{member(name, swim::State::Suspect), from, 1,
-                                             instant() + std::chrono::milliseconds(deathIn)});
+    EventBuilder& confirmed(const std::string& name, const std::string& from,
+                            qint64 deathIn = 2000) {
+        return addSwimEvent(
+            swim::SuspicionConfirmed{member(name, swim::State::Suspect), from, 1,
+                                     instant() + std::chrono::milliseconds(deathIn)});
     }
-    Story& refuted(const std::string& name, std::uint32_t incarnation = 2) {
-        return told(swim::Refuted{member(name, swim::State::Alive, incarnation)});
+    EventBuilder& refuted(const std::string& name, std::uint32_t incarnation = 2) {
+        return addSwimEvent(swim::Refuted{member(name, swim::State::Alive, incarnation)});
     }
-    Story& died(const std::string& name, const std::string& from = "db-1") {
-        return told(swim::Died{member(name, swim::State::Dead), from});
+    EventBuilder& died(const std::string& name, const std::string& from = "db-1") {
+        return addSwimEvent(swim::Died{member(name, swim::State::Dead), from});
     }
-    Story& left(const std::string& name) {
-        return told(swim::Left{member(name, swim::State::Left)});
+    EventBuilder& left(const std::string& name) {
+        return addSwimEvent(swim::Left{member(name, swim::State::Left)});
     }
-    Story& updated(const std::string& name, const std::string& meta) {
-        return told(swim::Updated{member(name, swim::State::Alive, 2, meta), {}});
+    EventBuilder& updated(const std::string& name, const std::string& meta) {
+        return addSwimEvent(swim::Updated{member(name, swim::State::Alive, 2, meta), {}});
     }
-    Story& reaped(const std::string& name) { return told(swim::Reaped{name}); }
-    Story& answered(const std::string& node, double rttMs) {
+    EventBuilder& reaped(const std::string& name) { return addSwimEvent(swim::Reaped{name}); }
+    EventBuilder& probeAcked(const std::string& node, double rttMs) {
         const std::chrono::duration<double, std::milli> rtt(rttMs);
-        return told(swim::ProbeAnswered{
+        return addSwimEvent(swim::ProbeAnswered{
             node, swim::ProbeKind::Direct, std::chrono::duration_cast<base::Duration>(rtt), {}});
     }
-    Story& unanswered(const std::string& node) { return told(swim::ProbeFailed{node, 0, 0}); }
-    Story& outcome(swim::CommandId id, bool ok, const std::string& text, bool final = true) {
-        return told(swim::Outcome{id, final, ok, swimscope::base::verbatim(text), std::nullopt});
+    EventBuilder& probeFailed(const std::string& node) {
+        return addSwimEvent(swim::ProbeFailed{node, 0, 0});
     }
-    Story& roster(std::vector<swim::Member> members, bool resync = true) {
-        return add(observe::Roster{std::move(members), 0, resync});
+    EventBuilder& commandResult(swim::CommandId id, bool ok, const std::string& text,
+                                bool final = true) {
+        return addSwimEvent(
+            swim::CommandResult{id, final, ok, swimscope::base::verbatim(text), std::nullopt});
     }
-    Story& demoNode(const std::string& name, bool running) {
+    EventBuilder& memberListing(std::vector<swim::Member> members, bool resync = true) {
+        return add(observe::MemberListing{std::move(members), 0, resync});
+    }
+    EventBuilder& demoNode(const std::string& name, bool running) {
         return add(observe::DemoNode{name, {base::IpAddress::v4(127, 0, 0, 1), 7001}, running});
     }
-    Story& notice(observe::Notice::Severity severity, const std::string& text) {
-        return add(observe::Notice{severity, swimscope::base::verbatim(text)});
+    EventBuilder& notice(observe::SessionNotice::Severity severity, const std::string& text) {
+        return add(observe::SessionNotice{severity, swimscope::base::verbatim(text)});
     }
-    Story& status(const std::string& node, const std::string& word) {
-        return said(dialect::StatusChanged{node, word});
+    EventBuilder& status(const std::string& node, const std::string& statusText) {
+        return addAppEvent(dialect::StatusChanged{node, statusText});
     }
-    Story& message(const std::string& sender, const std::string& text,
-                   swim::Via via = swim::Via::Stream) {
-        dialect::Message event;
+    EventBuilder& message(const std::string& sender, const std::string& text,
+                          swim::Via via = swim::Via::Stream) {
+        dialect::AppMessage event;
         event.from = {base::IpAddress::v4(10, 0, 0, 7), 7946};
         event.via = via;
-        event.ours = !sender.empty();
+        event.hasEnvelope = !sender.empty();
         event.sender = sender;
         event.bytes = base::toBytes(std::string_view(text));
-        return said(std::move(event));
+        return addAppEvent(std::move(event));
     }
-    Story& userEvent(const std::string& name, const std::string& payload) {
-        return said(dialect::UserEvent{name, base::toBytes(std::string_view(payload)), 1, false});
+    EventBuilder& userEvent(const std::string& name, const std::string& payload) {
+        return addAppEvent(
+            dialect::UserEvent{name, base::toBytes(std::string_view(payload)), 1, false});
     }
 
-    Story& told(swim::Event event) { return add(std::move(event)); }
-    Story& said(dialect::Event event) { return add(std::move(event)); }
-    Story& add(observe::Event event) {
-        observe::Report report;
-        report.observer = m_observer;
-        report.instant = instant();
-        report.wall =
+    EventBuilder& addSwimEvent(swim::Event event) { return add(std::move(event)); }
+    EventBuilder& addAppEvent(dialect::AppEvent event) { return add(std::move(event)); }
+    EventBuilder& add(observe::SessionEvent event) {
+        observe::EventRecord record;
+        record.observer = m_observer;
+        record.instant = instant();
+        record.wallTime =
             std::chrono::system_clock::time_point(std::chrono::milliseconds(kStart + m_now));
-        report.event = std::move(event);
-        m_reports.push_back(std::move(report));
+        record.event = std::move(event);
+        m_records.push_back(std::move(record));
         return *this;
     }
 
     base::Instant instant() const { return base::Instant(std::chrono::milliseconds(m_now)); }
     qint64 now() const { return kStart + m_now; }
     /// What was concluded from the tables of tables.h so far.
-    diagnosis::ClusterStatusRef concluded = std::make_shared<const diagnosis::ClusterStatus>();
+    diagnosis::ClusterStatusRef lastStatus = std::make_shared<const diagnosis::ClusterStatus>();
 
     /// The reports so far; the story goes on afterwards.
-    std::vector<observe::Report> take() { return std::exchange(m_reports, {}); }
+    std::vector<observe::EventRecord> take() { return std::exchange(m_records, {}); }
 
 private:
-    std::vector<observe::Report> m_reports;
+    std::vector<observe::EventRecord> m_records;
     qint64 m_now = 0;
     observe::ObserverId m_observer = 0;
 };

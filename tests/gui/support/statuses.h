@@ -15,7 +15,7 @@ public:
 
     StatusBuilder& finding(diagnosis::CauseCode cause, const std::string& subject,
                            diagnosis::Severity severity, base::Instant since = {}) {
-        m_status.findings.push_back(made(cause, subject, severity, since));
+        m_status.findings.push_back(makeFinding(cause, subject, severity, since));
         return *this;
     }
     /// One member dead, and the finding that says so.
@@ -24,23 +24,23 @@ public:
         return finding(diagnosis::CauseCode::Dead, name, diagnosis::Severity::Warning, since);
     }
     /// As dead(), and nobody knows where it was.
-    StatusBuilder& lost(const std::string& name, base::Instant since = {}) {
-        diagnosis::Assessment member;
-        member.judgement.verdict = diagnosis::Verdict::Dead;
+    StatusBuilder& deadWithoutAddress(const std::string& name, base::Instant since = {}) {
+        diagnosis::NodeEvaluation member;
+        member.nodeVerdict.verdict = diagnosis::Verdict::Dead;
         member.since = since;
-        m_status.members.append({wire::Identity::of({name}), std::move(member)});
-        m_status.opinions.add(name);
+        m_status.members.append({wire::Identity::create({name}), std::move(member)});
+        m_status.matrix.addMember(name);
         return dead(name, since);
     }
     /// Members that are dead and listed nowhere any more, and the finding that names them all.
-    StatusBuilder& forgotten(const std::vector<std::string>& names, base::Instant since = {}) {
+    StatusBuilder& reaped(const std::vector<std::string>& names, base::Instant since = {}) {
         for (const std::string& name : names) {
-            diagnosis::Assessment member;
-            member.judgement.verdict = diagnosis::Verdict::Dead;
+            diagnosis::NodeEvaluation member;
+            member.nodeVerdict.verdict = diagnosis::Verdict::Dead;
             member.since = since;
-            member.forgottenSince = since;
-            m_status.members.append({wire::Identity::of({name}), std::move(member)});
-            m_status.opinions.add(name);
+            member.reapedSince = since;
+            m_status.members.append({wire::Identity::create({name}), std::move(member)});
+            m_status.matrix.addMember(name);
         }
         dead(names.front(), since);
         m_status.findings.back().nodes = names;
@@ -50,47 +50,48 @@ public:
     /// Acknowledges every node added so far, and makes them the culprits of the last finding.
     StatusBuilder& acknowledged() {
         for (std::size_t row = 0; row < m_status.members.size(); ++row) {
-            diagnosis::Assessment member = *m_status.members[row].assessment();
+            diagnosis::NodeEvaluation member = *m_status.members[row].evaluation();
             member.acknowledged = true;
             m_status.members.edit(row) = {m_status.members[row].identity(), std::move(member)};
         }
-        m_status.findings.back().culprits = m_status.members.size();
+        m_status.findings.back().culpritCount = m_status.members.size();
         return *this;
     }
     /// It answers again, and links of it that failed until then say nothing of now.
-    StatusBuilder& back(const std::string& name, base::Instant linksFrom) {
-        diagnosis::Assessment member;
-        member.judgement.verdict = diagnosis::Verdict::Alive;
-        member.linksFrom = linksFrom;
-        m_status.members.append({wire::Identity::of({name}), std::move(member)});
-        m_status.opinions.add(name);
+    StatusBuilder& recovered(const std::string& name, base::Instant linksFrom) {
+        diagnosis::NodeEvaluation member;
+        member.nodeVerdict.verdict = diagnosis::Verdict::Alive;
+        member.linksValidFrom = linksFrom;
+        m_status.members.append({wire::Identity::create({name}), std::move(member)});
+        m_status.matrix.addMember(name);
         return *this;
     }
-    StatusBuilder& over(const std::string& name, base::Instant since, base::Instant until) {
-        auto finding = made(diagnosis::CauseCode::Dead, name, diagnosis::Severity::Warning, since);
+    StatusBuilder& resolved(const std::string& name, base::Instant since, base::Instant until) {
+        auto finding =
+            makeFinding(diagnosis::CauseCode::Dead, name, diagnosis::Severity::Warning, since);
         finding.until = until;
-        m_status.past.push_back(std::move(finding));
+        m_status.resolvedFindings.push_back(std::move(finding));
         return *this;
     }
     StatusBuilder& suspects(std::size_t count) {
         m_status.counts.suspect = count;
         return *this;
     }
-    StatusBuilder& islands(std::vector<std::vector<std::string>> groups) {
-        m_status.islands = std::move(groups);
+    StatusBuilder& partitionGroups(std::vector<std::vector<std::string>> groups) {
+        m_status.partitions = std::move(groups);
         return *this;
     }
-    StatusBuilder& blind(base::Instant since) {
-        m_status.blindSince = since;
+    StatusBuilder& connectionLost(base::Instant since) {
+        m_status.connectionLostSince = since;
         return *this;
     }
     StatusBuilder& healthy() {
         m_status.headline = {};
         m_status.headline.healthy = true;
-        m_status.headline.text = base::sentence("all members answer and agree");
+        m_status.headline.text = base::phrase("all members answer and agree");
         return *this;
     }
-    StatusBuilder& headline(diagnosis::Severity severity, base::Sentence text,
+    StatusBuilder& headline(diagnosis::Severity severity, base::Phrase text,
                             std::optional<base::Instant> since = {}) {
         m_status.headline.healthy = false;
         m_status.headline.severity = severity;
@@ -98,8 +99,9 @@ public:
         m_status.headline.since = since;
         return *this;
     }
-    StatusBuilder& place(diagnosis::Headline::Place place, std::vector<std::string> nodes) {
-        m_status.headline.place = place;
+    StatusBuilder& headlineTarget(diagnosis::Headline::Page target,
+                                  std::vector<std::string> nodes) {
+        m_status.headline.page = target;
         m_status.headline.nodes = std::move(nodes);
         return *this;
     }
@@ -110,18 +112,18 @@ public:
     operator diagnosis::ClusterStatusRef() const { return build(); }
 
 private:
-    static diagnosis::Finding made(diagnosis::CauseCode cause, const std::string& subject,
-                                   diagnosis::Severity severity, base::Instant since) {
+    static diagnosis::Finding makeFinding(diagnosis::CauseCode cause, const std::string& subject,
+                                          diagnosis::Severity severity, base::Instant since) {
         diagnosis::Finding finding;
         finding.cause = cause;
         finding.severity = severity;
         finding.subject = subject;
-        finding.text = base::sentence("the member {0} is gone", subject);
-        finding.evidence = {base::sentence("nobody holds {0} alive", subject),
-                            base::sentence("its port refuses")};
-        finding.advice = base::sentence("Start {0} again.", subject);
+        finding.text = base::phrase("the member {0} is gone", subject);
+        finding.evidence = {base::phrase("nobody holds {0} alive", subject),
+                            base::phrase("its port refuses")};
+        finding.advice = base::phrase("Start {0} again.", subject);
         finding.nodes = {subject, "a"};
-        finding.culprits = 1;
+        finding.culpritCount = 1;
         finding.since = since;
         return finding;
     }

@@ -12,128 +12,134 @@
 
 namespace swimscope::gui::test {
 
-/// A member's table, told row by row: Table("a").holds("b", watch::Belief::Dead, 4).
-class Table {
+/// A member's table, told row by row: Table("a").holds("b", watch::ReportedState::Dead, 4).
+class MemberViewBuilder {
 public:
-    explicit Table(std::string observer) {
+    explicit MemberViewBuilder(std::string observer) {
         m_view.observer = std::move(observer);
-        m_view.asked = {base::IpAddress::v4(10, 0, 0, 1), 7946};
+        m_view.address = {base::IpAddress::v4(10, 0, 0, 1), 7946};
     }
-    Table& holds(const std::string& name, watch::Belief belief = watch::Belief::Alive,
-                 std::uint32_t incarnation = 1, const std::string& meta = {}) {
-        auto record = wire::Identity::of(name, {base::IpAddress::v4(10, 0, 0, 1), 7946},
-                                         base::toBytes(std::string_view(meta)), {});
-        m_view.rows.edit().push_back({std::move(record), incarnation, belief});
+    MemberViewBuilder& add(const std::string& name,
+                           watch::ReportedState state = watch::ReportedState::Alive,
+                           std::uint32_t incarnation = 1, const std::string& meta = {}) {
+        auto record = wire::Identity::create(name, {base::IpAddress::v4(10, 0, 0, 1), 7946},
+                                             base::toBytes(std::string_view(meta)), {});
+        m_view.rows.edit().push_back({std::move(record), incarnation, state});
         return *this;
     }
     /// Rows are missing.
-    Table& breaksOff(const std::string& why) {
+    MemberViewBuilder& truncate(const std::string& reason) {
         m_view.partial = true;
-        m_view.why = base::verbatim(why);
+        m_view.reason = base::verbatim(reason);
         return *this;
     }
-    watch::ViewRef answer(base::Instant at) const {
-        auto view = std::make_shared<watch::View>(m_view);
+    watch::MemberViewRef build(base::Instant at) const {
+        auto view = std::make_shared<watch::MemberView>(m_view);
         std::ranges::sort(view->rows.edit(),
                           [](const auto& a, const auto& b) { return a.name() < b.name(); });
-        view->askedAt = at;
-        view->answeredAt = at;
+        view->requestedAt = at;
+        view->receivedAt = at;
         return view;
     }
 
 private:
-    watch::View m_view;
+    watch::MemberView m_view;
 };
 
 /// What is concluded of one member by those who answer, at once.
 inline diagnosis::MemberStatus memberStatus(const diagnosis::ClusterStatus& before,
-                                            const diagnosis::OpinionTable& opinions,
-                                            std::size_t row, base::Instant now) {
-    diagnosis::Assessment member;
-    const std::string_view name = opinions.members()[row];
-    wire::IdentityRef identity = wire::Identity::of({name});
-    diagnosis::Testimony testimony;
-    testimony.tally = opinions.tally(row);
-    testimony.answers = opinions.findObserver(name).has_value();
-    testimony.contradicted = diagnosis::contradict(testimony.tally, testimony.answers);
-    member.judgement = diagnosis::judge(testimony);
-    member.of = testimony.tally.all() + (testimony.answers ? 1 : 0);
-    for (std::size_t observer = 0; observer < opinions.observers().size(); ++observer) {
-        const watch::Row* held = opinions.row(row, observer);
-        const std::string said = held == nullptr ? "" : watch::beliefName(held->belief);
-        member.agree += said == diagnosis::verdictName(member.verdict()) ? 1 : 0;
-        if (said == "suspect" || said == "dead") {
-            member.accusers.push_back(opinions.observers()[observer]);
+                                            const diagnosis::ViewMatrix& matrix, std::size_t row,
+                                            base::Instant now) {
+    diagnosis::NodeEvaluation member;
+    const std::string_view name = matrix.members()[row];
+    wire::IdentityRef identity = wire::Identity::create({name});
+    diagnosis::StateVotes votes;
+    votes.tally = matrix.tally(row);
+    votes.responds = matrix.findObserver(name).has_value();
+    votes.contradicted = diagnosis::hasConflict(votes.tally, votes.responds);
+    member.nodeVerdict = diagnosis::computeVerdict(votes);
+    member.voters = votes.tally.all() + (votes.responds ? 1 : 0);
+    for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
+        const watch::ViewRow* entry = matrix.row(row, observer);
+        const std::string stateText =
+            entry == nullptr ? "" : watch::reportedStateName(entry->state);
+        member.agreeing += stateText == diagnosis::verdictName(member.verdict()) ? 1 : 0;
+        if (stateText == "suspect" || stateText == "dead") {
+            member.suspectedBy.push_back(matrix.observers()[observer]);
         }
     }
-    if (const watch::Row* newest = opinions.newest(row)) {
+    if (const watch::ViewRow* newest = matrix.newest(row)) {
         identity = newest->identity;
         member.incarnation = newest->incarnation;
-        member.recorded = true;
+        member.hasRecord = true;
         member.role = dialect::describeMember(newest->identity->meta());
     } else {
-        member.forgottenSince = now;
+        member.reapedSince = now;
     }
-    const diagnosis::MemberStatus* was = before.find(name);
-    member.since = was && was->judgement() == member.judgement ? was->since() : now;
-    if (was && *was->identity() == *identity && *was->assessment() == member) {
-        return *was;
+    const diagnosis::MemberStatus* previous = before.find(name);
+    member.since =
+        previous && previous->nodeVerdict() == member.nodeVerdict ? previous->since() : now;
+    if (previous && *previous->identity() == *identity && *previous->evaluation() == member) {
+        return *previous;
     }
     return {identity, std::move(member)};
 }
 
 /// Observers that have lost each other both ways stand apart.
-inline std::vector<std::vector<std::string>> islandsIn(const diagnosis::OpinionTable& opinions) {
-    const auto lost = [&](const std::string& a, const std::string& b) {
-        const auto row = opinions.findMember(b);
-        const watch::Row* held = row ? opinions.row(*row, *opinions.findObserver(a)) : nullptr;
-        return held != nullptr && held->belief == watch::Belief::Dead;
+inline std::vector<std::vector<std::string>> findPartitionGroups(
+    const diagnosis::ViewMatrix& matrix) {
+    const auto reportsDead = [&](const std::string& a, const std::string& b) {
+        const auto row = matrix.findMember(b);
+        const watch::ViewRow* entry = row ? matrix.row(*row, *matrix.findObserver(a)) : nullptr;
+        return entry != nullptr && entry->state == watch::ReportedState::Dead;
     };
-    std::vector<std::vector<std::string>> islands;
-    for (const std::string& name : opinions.observers()) {
-        const auto home = std::find_if(islands.begin(), islands.end(), [&](const auto& island) {
-            return !lost(name, island.front()) || !lost(island.front(), name);
+    std::vector<std::vector<std::string>> groups;
+    for (const std::string& name : matrix.observers()) {
+        const auto match = std::find_if(groups.begin(), groups.end(), [&](const auto& group) {
+            return !reportsDead(name, group.front()) || !reportsDead(group.front(), name);
         });
-        (home == islands.end() ? islands.emplace_back() : *home).push_back(name);
+        (match == groups.end() ? groups.emplace_back() : *match).push_back(name);
     }
-    return islands.size() > 1 ? islands : std::vector<std::vector<std::string>>();
+    return groups.size() > 1 ? groups : std::vector<std::vector<std::string>>();
 }
 
 /// Tables that all arrive at this moment of the story, and what an engine concludes from them.
-inline Story& answered(Story& story, const std::vector<Table>& tables) {
+inline EventBuilder& addPollRound(EventBuilder& builder,
+                                  const std::vector<MemberViewBuilder>& views) {
     auto status = std::make_shared<diagnosis::ClusterStatus>();
-    status->at = story.instant();
-    status->opinions = story.concluded->opinions;
-    for (const Table& table : tables) {
-        const watch::ViewRef view = table.answer(story.instant());
-        status->opinions.put(view);
-        story.add(watch::Event(watch::Answered{view}));
+    status->at = builder.instant();
+    status->matrix = builder.lastStatus->matrix;
+    for (const MemberViewBuilder& viewBuilder : views) {
+        const watch::MemberViewRef view = viewBuilder.build(builder.instant());
+        status->matrix.updateView(view);
+        builder.add(watch::PollerEvent(watch::FetchSucceeded{view}));
     }
-    status->opinions.settle();
-    for (std::size_t row = 0; row < status->opinions.members().size(); ++row) {
+    status->matrix.computeSummaries();
+    for (std::size_t row = 0; row < status->matrix.members().size(); ++row) {
         status->members.append(
-            memberStatus(*story.concluded, status->opinions, row, story.instant()));
-        status->counts.add(status->members[row].judgement());
+            memberStatus(*builder.lastStatus, status->matrix, row, builder.instant()));
+        status->counts.add(status->members[row].nodeVerdict());
     }
-    status->islands = islandsIn(status->opinions);
-    story.concluded = status;
-    return story.add(observe::Concluded{status});
+    status->partitions = findPartitionGroups(status->matrix);
+    builder.lastStatus = status;
+    return builder.add(observe::StatusUpdated{status});
 }
 
 /// a, b and c hold each other alive and d and e dead, and the other way round: two islands; and all
 /// hold x for left.
-inline std::vector<Table> splitCluster() {
+inline std::vector<MemberViewBuilder> partitionedCluster() {
     const std::vector<std::string> names{"a", "b", "c", "d", "e"};
-    std::vector<Table> tables;
+    std::vector<MemberViewBuilder> views;
     for (std::size_t i = 0; i < names.size(); ++i) {
-        Table table(names[i]);
+        MemberViewBuilder viewBuilder(names[i]);
         for (std::size_t k = 0; k < names.size(); ++k) {
             const bool same = (i < 3) == (k < 3);
-            table.holds(names[k], same ? watch::Belief::Alive : watch::Belief::Dead, 1);
+            viewBuilder.add(names[k],
+                            same ? watch::ReportedState::Alive : watch::ReportedState::Dead, 1);
         }
-        tables.push_back(table.holds("x", watch::Belief::Left));
+        views.push_back(viewBuilder.add("x", watch::ReportedState::Left));
     }
-    return tables;
+    return views;
 }
 
 }  // namespace swimscope::gui::test

@@ -15,7 +15,7 @@ public:
     enum Length { AsTranslated, Longer };
 
     TestLanguage(const QString& code, Length length) : m_length(length) {
-        if (!m_own.load(QStringLiteral(":/i18n/swimscope_%1.qm").arg(code))) {
+        if (!m_catalog.load(QStringLiteral(":/i18n/swimscope_%1.qm").arg(code))) {
             qFatal("the texts of %s are missing", qPrintable(code));
         }
     }
@@ -28,26 +28,26 @@ public:
                 return {};
             }
         }
-        QString text = m_own.translate(context, sourceText, disambiguation, n);
+        QString text = m_catalog.translate(context, sourceText, disambiguation, n);
         if (text.isEmpty()) {
             text = QString::fromUtf8(sourceText);
         }
         text.replace(QChar(0x2026), QLatin1String("..."));
-        return m_length == Longer ? lengthened(text) : text;
+        return m_length == Longer ? lengthen(text) : text;
     }
 
 private:
     /// Repeats letters, with an accent on vowels; what the program fills in or reads stays.
-    static QString lengthened(const QString& text) {
-        static const QRegularExpression kept(
+    static QString lengthen(const QString& text) {
+        static const QRegularExpression placeholders(
             QStringLiteral("%L?\\d+|%n|\\{\\d\\}|&\\w|<[^>]*>|&\\w+;"));
         static const QString plain = QStringLiteral("aeiouAEIOU");
         static const QString accented = QStringLiteral("àéîöüÀÉÎÖÜ");
         QString result;
         double due = 0.5;
         for (qsizetype at = 0; at < text.size();) {
-            const auto match = kept.match(text, at, QRegularExpression::NormalMatch,
-                                          QRegularExpression::AnchorAtOffsetMatchOption);
+            const auto match = placeholders.match(text, at, QRegularExpression::NormalMatch,
+                                                  QRegularExpression::AnchorAtOffsetMatchOption);
             if (match.hasMatch()) {
                 result += match.captured();
                 due += 0.4 * match.capturedLength();
@@ -56,18 +56,18 @@ private:
             }
             const QChar letter = text.at(at++);
             const qsizetype vowel = plain.indexOf(letter);
-            const QChar shown = vowel < 0 ? letter : accented.at(vowel);
-            result += shown;
+            const QChar output = vowel < 0 ? letter : accented.at(vowel);
+            result += output;
             due += 0.4;
             if (due >= 1 && letter.isLetter()) {
-                result += shown.toLower();
+                result += output.toLower();
                 --due;
             }
         }
         return result;
     }
 
-    BareNameTranslator m_own;
+    BareNameTranslator m_catalog;
     Length m_length;
 };
 

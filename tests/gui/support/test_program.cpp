@@ -9,12 +9,12 @@
 namespace swimscope::gui::test {
 namespace {
 
-std::map<std::string, MakeTest>& tests() {
-    static std::map<std::string, MakeTest> all;
+std::map<std::string, TestFactory>& tests() {
+    static std::map<std::string, TestFactory> all;
     return all;
 }
 
-std::string stemOf(const std::string& file) {
+std::string fileStem(const std::string& file) {
     const std::string base = file.substr(file.find_last_of('/') + 1);
     return base.substr(0, base.rfind("_test."));
 }
@@ -28,8 +28,8 @@ int listTests() {
 
 }  // namespace
 
-bool registerTest(const std::string& file, MakeTest make) {
-    return tests().emplace(stemOf(file), std::move(make)).second;
+bool registerTest(const std::string& file, TestFactory make) {
+    return tests().emplace(fileStem(file), std::move(make)).second;
 }
 
 }  // namespace swimscope::gui::test

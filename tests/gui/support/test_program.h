@@ -7,11 +7,11 @@
 
 namespace swimscope::gui::test {
 
-using MakeTest = std::function<std::unique_ptr<QObject>()>;
+using TestFactory = std::function<std::unique_ptr<QObject>()>;
 
 /// Files a test class under the stem of its source, "node_row" of ".../node_row_test.cpp"; done
 /// before main by SWIMSCOPE_GUI_TEST.
-bool registerTest(const std::string& file, MakeTest make);
+bool registerTest(const std::string& file, TestFactory make);
 
 }  // namespace swimscope::gui::test
 

@@ -16,7 +16,7 @@
 namespace swimscope::gui::test {
 
 /// Far beyond what anything here takes; only a hang reaches it.
-constexpr int kCeiling = 60000;
+constexpr int kTimeoutMs = 60000;
 
 /// A whole window with settings in a directory of its own.
 class WindowFixture {
@@ -34,10 +34,10 @@ public:
     void open() {
         window.reset();
         bridge = std::make_unique<SessionBridge>();
-        vault = std::make_unique<KeyVault>(std::make_unique<FakeKeyring>(keyring));
+        vault = std::make_unique<KeyStore>(std::make_unique<FakeKeyring>(keyring));
         profiles = std::make_unique<ProfileStore>(ProfileStore::defaultDirectory());
         window = std::make_unique<MainWindow>(*bridge, translator, *profiles, *vault,
-                                              MainWindow::Memory::Remember);
+                                              MainWindow::Persistence::Enabled);
         window->show();
     }
 
@@ -59,11 +59,11 @@ public:
     }
 
     /// Nobody while our own node joins and does not know them yet.
-    int alive() const {
-        using Kind = observe::ContactState::Kind;
-        const Kind kind = bridge->status().contactState().kind;
-        const bool joins = kind == Kind::Looking || kind == Kind::Joining;
-        return joins ? 0 : bridge->nodes().countOf(MemberState::Alive);
+    int aliveCount() const {
+        using Kind = observe::ConnectionState::Kind;
+        const Kind kind = bridge->status().connectionState().kind;
+        const bool isJoining = kind == Kind::Connecting || kind == Kind::Joining;
+        return isJoining ? 0 : bridge->nodes().countByState(MemberState::Alive);
     }
     QString peer() const {
         for (const QString& name : bridge->nodes().nodeNames()) {
@@ -82,9 +82,9 @@ public:
 
     Translator translator;
     /// Outlives the program, as the desktop's does.
-    Shelf keyring;
+    FakeKeyringStore keyring;
     std::unique_ptr<SessionBridge> bridge;
-    std::unique_ptr<KeyVault> vault;
+    std::unique_ptr<KeyStore> vault;
     std::unique_ptr<ProfileStore> profiles;
     std::unique_ptr<MainWindow> window;
 

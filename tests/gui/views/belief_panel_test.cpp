@@ -10,33 +10,33 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class BeliefPanelTest : public QObject {
+class CellDetailsPanelTest : public QObject {
     Q_OBJECT
 
-    static QString text(const BeliefPanel& panel, const char* name) {
+    static QString text(const CellDetailsPanel& panel, const char* name) {
         return panel.findChild<QLabel*>(QLatin1String(name))->text();
     }
 
 private Q_SLOTS:
-    void asksForACellFirst() {
-        BeliefPanel panel;
+    void showsHintWithoutSelection() {
+        CellDetailsPanel panel;
         panel.show();
         QVERIFY(panel.findChild<QLabel*>("beliefHint")->isVisible());
         QVERIFY(!panel.findChild<QPushButton*>("beliefShowNode")->isVisible());
     }
 
-    void tellsWhoNoticedFirst() {
-        BeliefFacts facts;
+    void showsCellDetails() {
+        ViewCellDetails facts;
         facts.observer = QStringLiteral("a");
         facts.node = QStringLiteral("b");
         facts.cell.listed = true;
-        facts.cell.belief = watch::Belief::Suspect;
+        facts.cell.state = watch::ReportedState::Suspect;
         facts.cell.incarnation = 3;
         facts.observers = 3;
         facts.agreeing = 2;
-        facts.firstNotice = QStringLiteral("c");
-        facts.accusers = QStringList{"c", "a"};
-        BeliefPanel panel;
+        facts.firstReporter = QStringLiteral("c");
+        facts.suspectedBy = QStringList{"c", "a"};
+        CellDetailsPanel panel;
         panel.show();
         panel.setFacts(facts, 1000);
         QCOMPARE(text(panel, "beliefPair"), QStringLiteral("a about b"));
@@ -50,5 +50,5 @@ private Q_SLOTS:
     }
 };
 
-SWIMSCOPE_GUI_TEST(BeliefPanelTest)
+SWIMSCOPE_GUI_TEST(CellDetailsPanelTest)
 #include "belief_panel_test.moc"

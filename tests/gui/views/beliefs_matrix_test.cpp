@@ -11,64 +11,65 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class BeliefsMatrixTest : public QObject {
+class MemberViewsMatrixTest : public QObject {
     Q_OBJECT
 
-    BeliefsModel m_model;
-    Story m_story;
+    MemberViewsModel m_model;
+    EventBuilder m_builder;
 
-    void give(const std::vector<Table>& tables) {
-        answered(m_story, tables);
-        m_model.apply(m_story.take());
+    void applyViews(const std::vector<MemberViewBuilder>& tables) {
+        addPollRound(m_builder, tables);
+        m_model.apply(m_builder.take());
         m_model.refresh();
     }
 
 private Q_SLOTS:
     void init() {
         m_model.clear();
-        m_story.after(1000).concluded = std::make_shared<const diagnosis::ClusterStatus>();
+        m_builder.after(1000).lastStatus = std::make_shared<const diagnosis::ClusterStatus>();
     }
 
-    void drawsStatesByShapeAndIslandsByBoxes() {
-        BeliefsMatrix matrix(m_model);
+    void drawsStatesAndPartitionGroups() {
+        MemberViewsMatrix matrix(m_model);
         matrix.resize(600, 400);
-        give({Table("a").holds("a").holds("b"), Table("b").holds("a").holds("b")});
-        matrix.follow();
-        const QImage calm = grabbed(matrix);
-        QCOMPARE(pixelsOf(calm, theme().deadB), 0);
-        m_story.after(1000);
-        give(splitCluster());
-        matrix.follow();
-        const QImage split = grabbed(matrix);
-        QVERIFY(pixelsOf(split, theme().deadB) > 100);
-        QVERIFY(pixelsOf(split, theme().aliveF) > 10);
+        applyViews(
+            {MemberViewBuilder("a").add("a").add("b"), MemberViewBuilder("b").add("a").add("b")});
+        matrix.syncWithModel();
+        const QImage baseline = grabImage(matrix);
+        QCOMPARE(countPixels(baseline, theme().deadB), 0);
+        m_builder.after(1000);
+        applyViews(partitionedCluster());
+        matrix.syncWithModel();
+        const QImage split = grabImage(matrix);
+        QVERIFY(countPixels(split, theme().deadB) > 100);
+        QVERIFY(countPixels(split, theme().aliveF) > 10);
     }
 
-    void hasThreeFaces() {
-        BeliefsMatrix matrix(m_model);
+    void hasThreeDisplayModes() {
+        MemberViewsMatrix matrix(m_model);
         matrix.resize(600, 400);
-        give(splitCluster());
-        matrix.follow();
-        const QImage states = grabbed(matrix);
-        matrix.setMode(BeliefsMatrix::Incarnation);
-        const QImage incarnations = grabbed(matrix);
-        matrix.setMode(BeliefsMatrix::Metadata);
-        const QImage metadata = grabbed(matrix);
+        applyViews(partitionedCluster());
+        matrix.syncWithModel();
+        const QImage states = grabImage(matrix);
+        matrix.setMode(MemberViewsMatrix::Incarnation);
+        const QImage incarnations = grabImage(matrix);
+        matrix.setMode(MemberViewsMatrix::Metadata);
+        const QImage metadata = grabImage(matrix);
         QVERIFY(states != incarnations);
         QVERIFY(incarnations != metadata);
     }
 
-    void keepsTheChosenPairWhenTheOrderChanges() {
-        BeliefsMatrix matrix(m_model);
+    void keepsSelectionWhenOrderChanges() {
+        MemberViewsMatrix matrix(m_model);
         matrix.resize(600, 400);
-        give({Table("a").holds("a").holds("b").holds("c"),
-              Table("b").holds("a").holds("b").holds("c")});
-        matrix.follow();
+        applyViews({MemberViewBuilder("a").add("a").add("b").add("c"),
+                    MemberViewBuilder("b").add("a").add("b").add("c")});
+        matrix.syncWithModel();
         Q_EMIT matrix.cellSelected(m_model.rowOf("c"), m_model.columnOf("a"));
         matrix.setSelected(m_model.rowOf("c"), m_model.columnOf("a"));
-        m_story.after(1000);
-        give({Table("a").holds("a").holds("b").holds("c", watch::Belief::Dead)});
-        matrix.follow();
+        m_builder.after(1000);
+        applyViews({MemberViewBuilder("a").add("a").add("b").add("c", watch::ReportedState::Dead)});
+        matrix.syncWithModel();
         QCOMPARE(matrix.selectedRow(), m_model.rowOf("c"));
         QCOMPARE(matrix.selectedRow(), 0);
         QCOMPARE(matrix.accessibleDescription(),
@@ -76,33 +77,33 @@ private Q_SLOTS:
                      "a about c: dead at incarnation 1\nchanged between its last two answers"));
     }
 
-    void staysQuickWithThousands() {
+    void handlesThousandsOfNodes() {
         constexpr int kNodes = 5000;
         constexpr int kObservers = 40;
-        std::vector<Table> tables;
+        std::vector<MemberViewBuilder> tables;
         for (int i = 0; i < kObservers; ++i) {
-            Table table("node-" + std::to_string(i));
+            MemberViewBuilder table("node-" + std::to_string(i));
             for (int k = 0; k < kNodes; ++k) {
-                table.holds("node-" + std::to_string(k),
-                            k % 97 == i ? watch::Belief::Suspect : watch::Belief::Alive);
+                table.add("node-" + std::to_string(k), k % 97 == i ? watch::ReportedState::Suspect
+                                                                   : watch::ReportedState::Alive);
             }
             tables.push_back(std::move(table));
         }
         QElapsedTimer timer;
         timer.start();
-        give(tables);
+        applyViews(tables);
         const double taken = static_cast<double>(timer.nsecsElapsed()) / 1e6;
-        BeliefsMatrix matrix(m_model);
+        MemberViewsMatrix matrix(m_model);
         matrix.resize(1280, 800);
-        matrix.follow();
-        grabbed(matrix);
+        matrix.syncWithModel();
+        grabImage(matrix);
         timer.restart();
-        grabbed(matrix);
+        grabImage(matrix);
         qInfo("%d observers of %d: taken in %.1f ms, painted in %.2f ms", kObservers, kNodes, taken,
               static_cast<double>(timer.nsecsElapsed()) / 1e6);
         QCOMPARE(m_model.rowCount(), kNodes);
     }
 };
 
-SWIMSCOPE_GUI_TEST(BeliefsMatrixTest)
+SWIMSCOPE_GUI_TEST(MemberViewsMatrixTest)
 #include "beliefs_matrix_test.moc"

@@ -17,10 +17,10 @@
 
 using namespace swimscope::gui;
 
-class ButtonKeysTest : public QObject {
+class ButtonKeyFilterTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<ButtonKeys> m_keys;
+    std::unique_ptr<ButtonKeyFilter> m_keys;
 
     static void open(QWidget& window) {
         window.show();
@@ -31,10 +31,10 @@ class ButtonKeysTest : public QObject {
     static QString focused() { return QApplication::focusWidget()->objectName(); }
 
 private Q_SLOTS:
-    void init() { m_keys = std::make_unique<ButtonKeys>(); }
+    void init() { m_keys = std::make_unique<ButtonKeyFilter>(); }
     void cleanup() { m_keys.reset(); }
 
-    void pressesTheFocusedButtonWithEnter() {
+    void enterClicksFocusedButton() {
         QWidget window;
         auto* column = new QVBoxLayout(&window);
         auto* tool = new QToolButton(&window);
@@ -54,7 +54,7 @@ private Q_SLOTS:
         }
     }
 
-    void leavesADialogItsDefaultButton() {
+    void preservesDialogDefaultButton() {
         QDialog dialog;
         auto* column = new QVBoxLayout(&dialog);
         auto* box = new QCheckBox(&dialog);
@@ -82,28 +82,28 @@ private Q_SLOTS:
         QCOMPARE(accepted.count(), 2);
     }
 
-    void choosesACardWithTheArrows() {
+    void arrowKeysSelectMode() {
         QWidget window;
         auto* column = new QVBoxLayout(&window);
         auto* before = makeButton(&window, "before");
-        auto* cards = new ContactCards(&window);
+        auto* cards = new ModeSelector(&window);
         auto* after = makeButton(&window, "after");
         for (QWidget* widget : QList<QWidget*>{before, cards, after}) {
             column->addWidget(widget);
         }
-        cards->setContact(ContactLevel::Tap);
+        cards->setMode(AccessMode::Observe);
         open(window);
         before->setFocus();
         press(Qt::Key_Tab);
         QCOMPARE(focused(), QStringLiteral("contactTap"));
         press(Qt::Key_Right);
         QCOMPARE(focused(), QStringLiteral("contactJoin"));
-        QCOMPARE(cards->contact(), ContactLevel::Join);
+        QCOMPARE(cards->mode(), AccessMode::Join);
         press(Qt::Key_Left);
         press(Qt::Key_Left);
-        QCOMPARE(cards->contact(), ContactLevel::Peek);
+        QCOMPARE(cards->mode(), AccessMode::ObserveTcp);
         // Chosen by somebody else meanwhile.
-        cards->setContact(ContactLevel::Join);
+        cards->setMode(AccessMode::Join);
         press(Qt::Key_Tab);
         QCOMPARE(focused(), QStringLiteral("after"));
         QTest::keyClick(after, Qt::Key_Backtab, Qt::ShiftModifier);
@@ -112,19 +112,19 @@ private Q_SLOTS:
         QCOMPARE(focused(), QStringLiteral("before"));
     }
 
-    void opensAPageWithTheArrows() {
-        ViewRail rail;
-        QSignalSpy chosen(&rail, &ViewRail::viewChosen);
-        rail.setView(ViewRail::Events);
-        open(rail);
-        rail.findChild<QWidget*>("railLinks")->setFocus();
-        rail.findChild<QWidget*>("railNodes")->setFocus(Qt::TabFocusReason);
+    void arrowKeysSelectPage() {
+        SideBar sideBar;
+        QSignalSpy selected(&sideBar, &SideBar::viewSelected);
+        sideBar.setView(SideBar::Events);
+        open(sideBar);
+        sideBar.findChild<QWidget*>("railLinks")->setFocus();
+        sideBar.findChild<QWidget*>("railNodes")->setFocus(Qt::TabFocusReason);
         QCOMPARE(focused(), QStringLiteral("railEvents"));
         press(Qt::Key_Down);
-        QCOMPARE(rail.view(), int(ViewRail::Messages));
-        QCOMPARE(chosen.count(), 1);
+        QCOMPARE(sideBar.view(), int(SideBar::Messages));
+        QCOMPARE(selected.count(), 1);
     }
 };
 
-SWIMSCOPE_GUI_TEST(ButtonKeysTest)
+SWIMSCOPE_GUI_TEST(ButtonKeyFilterTest)
 #include "button_keys_test.moc"

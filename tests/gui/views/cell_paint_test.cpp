@@ -15,46 +15,47 @@ using namespace swimscope::gui::test;
 class CellPaintTest : public QObject {
     Q_OBJECT
 
-    static QImage runs(const QRect& room, const QVector<TextRun>& text, bool right = false) {
-        return painted({200, 30}, Qt::white, [&](QPainter& painter) {
-            right ? paintRunsRight(painter, room, text) : paintRuns(painter, room, text);
+    static QImage runs(const QRect& available, const QVector<TextRun>& text, bool right = false) {
+        return renderImage({200, 30}, Qt::white, [&](QPainter& painter) {
+            right ? paintRunsRight(painter, available, text) : paintRuns(painter, available, text);
         });
     }
-    static TextRun run(const QString& text, const QColor& colour = Qt::black) {
-        return {text, colour, typeFont(TypeRole::Body)};
+    static TextRun run(const QString& text, const QColor& color = Qt::black) {
+        return {text, color, typeFont(TypeRole::Body)};
     }
 
 private Q_SLOTS:
-    void keepsTextInsideItsRoom() {
+    void keepsTextInsideRect() {
         const QImage image = runs({20, 0, 60, 30}, {run("a very long text that cannot fit here")});
-        QVERIFY(inkIn(image, Qt::white) > 20);
-        QCOMPARE(inkIn(image.copy(84, 0, 116, 30), Qt::white), 0);
-        QCOMPARE(inkIn(image.copy(0, 0, 18, 30), Qt::white), 0);
-        QCOMPARE(inkIn(runs({20, 0, 0, 30}, {run("none")}), Qt::white), 0);
+        QVERIFY(countPaintedPixels(image, Qt::white) > 20);
+        QCOMPARE(countPaintedPixels(image.copy(84, 0, 116, 30), Qt::white), 0);
+        QCOMPARE(countPaintedPixels(image.copy(0, 0, 18, 30), Qt::white), 0);
+        QCOMPARE(countPaintedPixels(runs({20, 0, 0, 30}, {run("none")}), Qt::white), 0);
     }
 
-    void setsTextFlushRight() {
+    void alignsTextRight() {
         const QImage image = runs({0, 0, 200, 30}, {run("12"), run(" ms")}, true);
-        QCOMPARE(inkIn(image.copy(0, 0, 100, 30), Qt::white), 0);
-        QVERIFY(inkIn(image.copy(100, 0, 100, 30), Qt::white) > 10);
+        QCOMPARE(countPaintedPixels(image.copy(0, 0, 100, 30), Qt::white), 0);
+        QVERIFY(countPaintedPixels(image.copy(100, 0, 100, 30), Qt::white) > 10);
     }
 
-    void marksASelectedRowByMoreThanATint() {
+    void marksSelectedRowWithAccentBar() {
         QStyleOptionViewItem option;
         option.rect = QRect(0, 0, 100, kRowHeight);
         const auto row = [&](bool first) {
-            return painted({100, kRowHeight}, theme().surface,
-                           [&](QPainter& painter) { paintRowGround(painter, option, first); });
+            return renderImage({100, kRowHeight}, theme().surface, [&](QPainter& painter) {
+                paintRowBackground(painter, option, first);
+            });
         };
-        QCOMPARE(pixelsOf(row(true), theme().accent), 0);
+        QCOMPARE(countPixels(row(true), theme().accent), 0);
         option.state = QStyle::State_Selected | QStyle::State_Active;
-        QVERIFY(pixelsOf(row(true), theme().accent) > 20);
-        QVERIFY(pixelsOf(row(false), theme().sel) > 1000);
+        QVERIFY(countPixels(row(true), theme().accent) > 20);
+        QVERIFY(countPixels(row(false), theme().sel) > 1000);
         option.state = QStyle::State_Selected;
-        QVERIFY(pixelsOf(row(false), theme().selIdle) > 1000);
+        QVERIFY(countPixels(row(false), theme().selIdle) > 1000);
     }
 
-    void setsATableUp() {
+    void configuresTable() {
         QTableView table;
         setUpTable(table, "someTable");
         QCOMPARE(table.objectName(), QStringLiteral("someTable"));
@@ -71,10 +72,10 @@ private Q_SLOTS:
         QStyleOptionViewItem option;
         option.rect = QRect(0, 0, 100, kRowHeight);
         QCOMPARE(delegate.sizeHint(option, model.index(0, 0)).height(), kRowHeight);
-        const QImage image = painted({100, kRowHeight}, theme().surface, [&](QPainter& painter) {
-            delegate.paint(&painter, option, model.index(0, 0));
-        });
-        QVERIFY(inkIn(image.copy(cellContent(option.rect)), theme().surface) > 10);
+        const QImage image = renderImage(
+            {100, kRowHeight}, theme().surface,
+            [&](QPainter& painter) { delegate.paint(&painter, option, model.index(0, 0)); });
+        QVERIFY(countPaintedPixels(image.copy(cellContent(option.rect)), theme().surface) > 10);
     }
 };
 

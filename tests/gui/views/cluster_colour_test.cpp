@@ -5,27 +5,27 @@
 
 using namespace swimscope::gui;
 
-class ClusterColourTest : public QObject {
+class ClusterColorTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void cleanup() { ThemeNotifier::instance().apply(ThemeChoice::Light); }
 
-    void showsEachChoiceInItsThemesShade() {
-        QCOMPARE(clusterColours().size(), 6);
+    void usesShadeOfCurrentTheme() {
+        QCOMPARE(clusterColors().size(), 6);
         ThemeNotifier::instance().apply(ThemeChoice::Dark);
-        QCOMPARE(clusterColour(clusterColours()[2]), Theme::dark().s1);
+        QCOMPARE(clusterColor(clusterColors()[2]), Theme::dark().s1);
         ThemeNotifier::instance().apply(ThemeChoice::Light);
-        QCOMPARE(clusterColour(clusterColours()[2]), Theme::light().s1);
+        QCOMPARE(clusterColor(clusterColors()[2]), Theme::light().s1);
     }
 
-    void takesAnyColourAndDoubtsNone() {
-        QCOMPARE(clusterColour("#010203").name(), QStringLiteral("#010203"));
-        QCOMPARE(clusterColour({}), theme().suspF);
-        QCOMPARE(clusterColour("no colour"), theme().suspF);
+    void acceptsCustomColorAndDefaultsInvalid() {
+        QCOMPARE(clusterColor("#010203").name(), QStringLiteral("#010203"));
+        QCOMPARE(clusterColor({}), theme().suspF);
+        QCOMPARE(clusterColor("no colour"), theme().suspF);
         QCOMPARE(clusterSwatch(theme().s1, 10).deviceIndependentSize(), QSizeF(10, 10));
     }
 };
 
-SWIMSCOPE_GUI_TEST(ClusterColourTest)
+SWIMSCOPE_GUI_TEST(ClusterColorTest)
 #include "cluster_colour_test.moc"

@@ -7,13 +7,13 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::nameless;
+using swimscope::gui::test::findUnnamedWidgets;
 
 class ConfirmDialogTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void enterAloneDoesNotDoIt() {
+    void enterCancelsByDefault() {
         ConfirmDialog dialog({"Delete", "Delete it?", "For ever.", "Delete", {}});
         dialog.show();
         QTest::keyClick(&dialog, Qt::Key_Return);
@@ -21,7 +21,7 @@ private Q_SLOTS:
         dialog.show();
         dialog.findChild<QPushButton*>("confirmDo")->click();
         QCOMPARE(dialog.result(), int(QDialog::Accepted));
-        QCOMPARE(nameless(dialog).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(dialog).join('\n'), QString());
     }
 
     void enterPressesTheFocusedButton() {
@@ -31,7 +31,7 @@ private Q_SLOTS:
         QCOMPARE(dialog.result(), int(QDialog::Accepted));
     }
 
-    void wantsTheNameTyped() {
+    void requiresTypedName() {
         ConfirmDialog dialog({"Send", "Send it?", {}, "Send", "prod-eu"});
         auto* button = dialog.findChild<QPushButton*>("confirmDo");
         QVERIFY(!button->isEnabled());
@@ -42,7 +42,7 @@ private Q_SLOTS:
         dialog.findChild<QLineEdit*>("confirmTyped")->setText("prod-eu");
         QVERIFY(button->isEnabled());
         QVERIFY(button->isDefault());
-        QCOMPARE(nameless(dialog).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(dialog).join('\n'), QString());
     }
 };
 

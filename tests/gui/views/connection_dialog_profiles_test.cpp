@@ -21,8 +21,8 @@
 
 using namespace swimscope::gui;
 using swimscope::gui::test::FakeKeyring;
-using swimscope::gui::test::nameless;
-using swimscope::gui::test::Shelf;
+using swimscope::gui::test::FakeKeyringStore;
+using swimscope::gui::test::findUnnamedWidgets;
 namespace base = swimscope::base;
 namespace watch = swimscope::watch;
 
@@ -30,9 +30,9 @@ class ConnectionDialogProfilesTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<QTemporaryDir> m_directory;
-    Shelf m_keyring;
+    FakeKeyringStore m_keyring;
     std::unique_ptr<ProfileStore> m_store;
-    std::unique_ptr<KeyVault> m_vault;
+    std::unique_ptr<KeyStore> m_vault;
     std::unique_ptr<ConnectionDialog> m_dialog;
 
     template <typename Widget>
@@ -42,17 +42,17 @@ class ConnectionDialogProfilesTest : public QObject {
     QLineEdit& edit(const char* name) { return find<QLineEdit>(name); }
     void press(const char* name) { find<QAbstractButton>(name).click(); }
     /// Row 0 is the new connection; the saved ones follow by name.
-    void choose(int row) { find<QListWidget>("profileList").setCurrentRow(row); }
+    void selectRow(int row) { find<QListWidget>("profileList").setCurrentRow(row); }
     static QString key(char c = 'k') { return QString::fromLatin1(QByteArray(32, c).toBase64()); }
     void open() {
         m_dialog.reset();
-        m_vault = std::make_unique<KeyVault>(std::make_unique<FakeKeyring>(m_keyring));
+        m_vault = std::make_unique<KeyStore>(std::make_unique<FakeKeyring>(m_keyring));
         m_store = std::make_unique<ProfileStore>(m_directory->path());
         m_dialog = std::make_unique<ConnectionDialog>(*m_store, *m_vault);
         m_dialog->show();
     }
     void saveNamed(const QString& name, const QString& seed, const QString& keys = {}) {
-        choose(0);
+        selectRow(0);
         edit("titleEdit").setText(name);
         edit("seedsEdit").setText(seed);
         QTest::keyClicks(&edit("keysEdit"), keys);
@@ -66,7 +66,7 @@ private Q_SLOTS:
         open();
     }
 
-    void keepsAConnectionAndItsKeysForTheNextStart() {
+    void persistsProfileAndKeys() {
         saveNamed("prod-eu", "10.0.0.5:7946", key());
         find<QCheckBox>("productionBox").setChecked(true);
         find<QComboBox>("colourChoice").setCurrentIndex(3);
@@ -74,15 +74,15 @@ private Q_SLOTS:
         QTRY_COMPARE(m_keyring.entries.size(), 1);
         open();
         QCOMPARE(m_store->profiles().size(), 1);
-        choose(1);
+        selectRow(1);
         QCOMPARE(edit("titleEdit").text(), QStringLiteral("prod-eu"));
         QTRY_COMPARE(edit("keysEdit").text(), key());
         const ClusterProfile profile = m_dialog->profile();
         QVERIFY(profile.production);
-        QCOMPARE(profile.colour, clusterColours()[3]);
+        QCOMPARE(profile.color, clusterColors()[3]);
         QVERIFY(!find<QPushButton>("saveButton").isEnabled());
         QVERIFY(!find<QPushButton>("saveButton").toolTip().isEmpty());
-        QCOMPARE(nameless(*m_dialog).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(*m_dialog).join('\n'), QString());
         for (const QString& name : QDir(m_directory->path()).entryList(QDir::Files)) {
             QFile file(m_directory->filePath(name));
             QVERIFY(file.open(QIODevice::ReadOnly));
@@ -90,10 +90,10 @@ private Q_SLOTS:
         }
     }
 
-    void aNewConnectionHasNothingOfTheOneBefore() {
+    void newConnectionStartsEmpty() {
         saveNamed("a", "10.0.0.1:1", key('a'));
         QCOMPARE(find<QPushButton>("saveButton").text(), QStringLiteral("Save changes"));
-        choose(0);
+        selectRow(0);
         QCOMPARE(find<QPushButton>("saveButton").text(), QStringLiteral("Save"));
         for (const char* field : {"titleEdit", "seedsEdit", "keysEdit"}) {
             QCOMPARE(edit(field).text(), QString());
@@ -101,14 +101,14 @@ private Q_SLOTS:
         saveNamed("b", "10.0.0.2:1", key('b'));
         QTRY_COMPARE(m_keyring.entries.size(), 2);
         QCOMPARE(m_store->profiles().size(), 2);
-        choose(1);
+        selectRow(1);
         QCOMPARE(edit("seedsEdit").text(), QStringLiteral("10.0.0.1:1"));
         QTRY_COMPARE(edit("keysEdit").text(), key('a'));
     }
 
-    void walkingToTheListChoosesNothing() {
+    void focusingListKeepsSelection() {
         saveNamed("a", "10.0.0.1:1");
-        choose(0);
+        selectRow(0);
         edit("seedsEdit").setText("10.0.0.9:1");
         m_dialog->activateWindow();
         find<QListWidget>("profileList").setFocus(Qt::TabFocusReason);
@@ -120,39 +120,39 @@ private Q_SLOTS:
         QCOMPARE(edit("seedsEdit").text(), QStringLiteral("10.0.0.9:1"));
     }
 
-    void namesAnUnnamedOneByWhatItIs() {
-        choose(0);
+    void namesUnnamedProfileAfterSeed() {
+        selectRow(0);
         edit("seedsEdit").setText("10.0.0.5:7946");
         press("saveButton");
         QCOMPARE(m_store->profiles().first().name, QStringLiteral("10.0.0.5:7946"));
-        choose(0);
+        selectRow(0);
         edit("seedsEdit").setText("10.0.0.5:7946");
         press("saveButton");
         QVERIFY(!find<QLabel>("connectionFailure").isHidden());
         QCOMPARE(m_store->profiles().size(), 1);
     }
 
-    void losesNothingTypedWhileAnotherProfileIsLookedAt() {
+    void keepsDraftWhenSwitchingProfiles() {
         saveNamed("a", "10.0.0.1:1");
         saveNamed("b", "10.0.0.2:1");
-        choose(1);
+        selectRow(1);
         edit("labelEdit").setText("draft");
-        choose(2);
+        selectRow(2);
         QCOMPARE(edit("seedsEdit").text(), QStringLiteral("10.0.0.2:1"));
         QCOMPARE(edit("labelEdit").text(), QString());
-        choose(1);
+        selectRow(1);
         QCOMPARE(edit("labelEdit").text(), QStringLiteral("draft"));
         QVERIFY(find<QPushButton>("saveButton").isEnabled());
         QCOMPARE(m_store->profiles().first().settings.label, QString());
     }
 
-    void copiesWithoutKeysAndDeletesAfterAQuestion() {
+    void copiesWithoutKeysAndConfirmsDelete() {
         saveNamed("a", "10.0.0.1:1", key());
         QTRY_COMPARE(m_keyring.entries.size(), 1);
         press("copyProfile");
         QCOMPARE(edit("titleEdit").text(), QStringLiteral("a 2"));
         QTRY_COMPARE(edit("keysEdit").text(), QString());
-        choose(1);
+        selectRow(1);
         const auto answer = [](const char* button) {
             QTimer::singleShot(0, qApp, [button] {
                 QApplication::activeModalWidget()->findChild<QPushButton*>(button)->click();
@@ -169,9 +169,9 @@ private Q_SLOTS:
         QCOMPARE(edit("titleEdit").text(), QString());
     }
 
-    void saysQuietlyThatKeysDoNotOutliveTheProgram() {
-        m_keyring.trouble = SecretService::Fate::NoService;
-        choose(0);
+    void warnsWhenKeysCannotBeStored() {
+        m_keyring.forcedResult = SecretService::Status::NoService;
+        selectRow(0);
         auto& notice = find<QLabel>("vaultNotice");
         QVERIFY(!notice.isVisible());
         saveNamed("a", "10.0.0.1:1", key());
@@ -182,44 +182,45 @@ private Q_SLOTS:
         QVERIFY(!notice.isVisible());
     }
 
-    void keysThatALockedKeyringDidNotGiveAreNotForgotten() {
+    void lockedKeyringKeepsStoredKeys() {
         saveNamed("a", "10.0.0.1:1", key());
         QTRY_COMPARE(m_keyring.entries.size(), 1);
         open();
-        m_keyring.trouble = SecretService::Fate::Refused;
-        choose(1);
+        m_keyring.forcedResult = SecretService::Status::Denied;
+        selectRow(1);
         edit("labelEdit").setText("eu");
         press("saveButton");
-        m_keyring.trouble = SecretService::Fate::Done;
+        m_keyring.forcedResult = SecretService::Status::Ok;
         open();
-        choose(1);
+        selectRow(1);
         QTRY_COMPARE(edit("keysEdit").text(), key());
     }
 
-    void testsAndShowsTheVerdictUntilSomethingIsEdited() {
+    void showsTestResultUntilEdited() {
         auto& test = find<QPushButton>("testButton");
         QVERIFY(!test.isEnabled());
         QVERIFY(!test.toolTip().isEmpty());
         edit("seedsEdit").setText("10.0.0.1:7946, 10.0.0.2:7946");
         QVERIFY(test.isEnabled());
-        QSignalSpy wanted(m_dialog.get(), &ConnectionDialog::testRequested);
+        QSignalSpy requested(m_dialog.get(), &ConnectionDialog::testRequested);
         QSignalSpy cancelled(m_dialog.get(), &ConnectionDialog::testCancelled);
         m_dialog->activateWindow();
         test.setFocus();
         test.click();
-        QCOMPARE(wanted.count(), 1);
+        QCOMPARE(requested.count(), 1);
         m_dialog->showProgress(1, 2);
         QCOMPARE(m_dialog->focusWidget(), &find<QPushButton>("stopTestButton"));
-        QVERIFY(find<VerdictPanel>("verdictPanel").isVisible());
+        QVERIFY(find<DiagnosisPanel>("verdictPanel").isVisible());
         QVERIFY(!test.isEnabled());
         press("stopTestButton");
         QCOMPARE(cancelled.count(), 1);
         QCOMPARE(m_dialog->focusWidget(), &test);
-        QVERIFY(!find<VerdictPanel>("verdictPanel").isVisible());
-        using swimscope::test::foundAt;
+        QVERIFY(!find<DiagnosisPanel>("verdictPanel").isVisible());
+        using swimscope::test::makeEndpointDiagnosis;
         m_dialog->showFindings(
-            {foundAt("10.0.0.1:7946", std::nullopt, "It answers."),
-             foundAt("10.0.0.1:7946", swimscope::diagnosis::CauseCode::NoKey, "It is encrypted.")});
+            {makeEndpointDiagnosis("10.0.0.1:7946", std::nullopt, "It answers."),
+             makeEndpointDiagnosis("10.0.0.1:7946", swimscope::diagnosis::CauseCode::NoKey,
+                                   "It is encrypted.")});
         QCOMPARE(find<QLabel>("verdictSentence").text(), QStringLiteral("It answers."));
         QCOMPARE(find<QLabel>("testNote").text(),
                  QStringLiteral("1 of 2 seeds answer\nIt is encrypted."));
@@ -227,14 +228,14 @@ private Q_SLOTS:
         m_dialog->activateWindow();
         press("fixButton");
         QCOMPARE(m_dialog->focusWidget(), &edit("keysEdit"));
-        QCOMPARE(nameless(*m_dialog).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(*m_dialog).join('\n'), QString());
         edit("labelEdit").setText("eu");
-        QVERIFY(!find<VerdictPanel>("verdictPanel").isVisible());
+        QVERIFY(!find<DiagnosisPanel>("verdictPanel").isVisible());
         m_dialog->showTestError("That is no key.");
         QVERIFY(!find<QPushButton>("fixButton").isVisible());
     }
 
-    void endsATestWithItself() {
+    void closingDialogCancelsTest() {
         edit("seedsEdit").setText("10.0.0.1:7946");
         QSignalSpy cancelled(m_dialog.get(), &ConnectionDialog::testCancelled);
         press("testButton");

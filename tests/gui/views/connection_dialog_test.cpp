@@ -15,16 +15,16 @@
 
 using namespace swimscope::gui;
 using swimscope::gui::test::FakeKeyring;
-using swimscope::gui::test::nameless;
-using swimscope::gui::test::Shelf;
+using swimscope::gui::test::FakeKeyringStore;
+using swimscope::gui::test::findUnnamedWidgets;
 
 class ConnectionDialogTest : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_directory;
-    Shelf m_keyring;
+    FakeKeyringStore m_keyring;
     ProfileStore m_store{m_directory.path()};
-    KeyVault m_vault{std::make_unique<FakeKeyring>(m_keyring)};
+    KeyStore m_vault{std::make_unique<FakeKeyring>(m_keyring)};
     std::unique_ptr<ConnectionDialog> m_dialog;
 
     QLineEdit& edit(const char* name) { return *m_dialog->findChild<QLineEdit*>(name); }
@@ -34,29 +34,29 @@ class ConnectionDialogTest : public QObject {
 private Q_SLOTS:
     void init() {
         m_dialog = std::make_unique<ConnectionDialog>(m_store, m_vault);
-        m_dialog->edit({});
+        m_dialog->editProfile({});
         m_dialog->show();
     }
 
-    void readingNeedsAnAddressAndNoName() {
-        auto& contact = *m_dialog->findChild<ContactCards*>();
-        contact.setContact(ContactLevel::Peek);
+    void observeModeRequiresSeedButNoName() {
+        auto& selector = *m_dialog->findChild<ModeSelector*>();
+        selector.setMode(AccessMode::ObserveTcp);
         QVERIFY(!connectButton().isEnabled());
-        QVERIFY(!m_dialog->problem().isEmpty());
+        QVERIFY(!m_dialog->validationError().isEmpty());
         QVERIFY(!edit("nameEdit").isEnabled());
         QVERIFY(!edit("nameEdit").accessibleDescription().isEmpty());
         edit("seedsEdit").setText("10.0.0.1:7946");
         QVERIFY(connectButton().isEnabled());
-        QCOMPARE(m_dialog->settings().contact, ContactLevel::Peek);
-        contact.setContact(ContactLevel::Join);
+        QCOMPARE(m_dialog->settings().mode, AccessMode::ObserveTcp);
+        selector.setMode(AccessMode::Join);
         QVERIFY(edit("nameEdit").isEnabled());
-        QCOMPARE(m_dialog->settings().contact, ContactLevel::Join);
+        QCOMPARE(m_dialog->settings().mode, AccessMode::Join);
     }
 
-    void refusesABadKeyAndSaysWhy() {
+    void rejectsInvalidKeyWithReason() {
         edit("keysEdit").setText(key(15));
         QVERIFY(!connectButton().isEnabled());
-        const QString reason = m_dialog->problem();
+        const QString reason = m_dialog->validationError();
         QVERIFY2(reason.contains("15"), qPrintable(reason));
         QCOMPARE(connectButton().toolTip(), reason);
         QCOMPARE(connectButton().accessibleDescription(), reason);
@@ -64,11 +64,11 @@ private Q_SLOTS:
         QCOMPARE(edit("keysEdit").accessibleDescription(), reason);
         edit("keysEdit").setText(key(16));
         QVERIFY(connectButton().isEnabled());
-        QCOMPARE(m_dialog->problem(), QString());
+        QCOMPARE(m_dialog->validationError(), QString());
         QCOMPARE(connectButton().toolTip(), QString());
     }
 
-    void refusesEveryWrongField_data() {
+    void rejectsInvalidField_data() {
         QTest::addColumn<QString>("field");
         QTest::addColumn<QString>("text");
         QTest::newRow("seeds") << "seedsEdit"
@@ -82,23 +82,23 @@ private Q_SLOTS:
                               << "novalue";
         QTest::newRow("metadata") << "metadataEdit" << QString(513, 'x');
     }
-    void refusesEveryWrongField() {
+    void rejectsInvalidField() {
         QFETCH(QString, field);
         QFETCH(QString, text);
         edit(qPrintable(field)).setText(text);
         QVERIFY(!connectButton().isEnabled());
-        QVERIFY(!m_dialog->problem().isEmpty());
+        QVERIFY(!m_dialog->validationError().isEmpty());
     }
 
-    void givesWhatWasTyped() {
+    void returnsEnteredSettings() {
         edit("seedsEdit").setText("10.0.0.1:7946, b:1");
         edit("nameEdit").setText("scope");
         edit("keysEdit").setText(key(32));
         edit("labelEdit").setText("blue");
         edit("bindEdit").setText("10.0.0.7:0");
         edit("tagsEdit").setText("role=scope");
-        auto& dialect = *m_dialog->findChild<QComboBox*>("dialectChoice");
-        dialect.setCurrentIndex(dialect.findData("serf"));
+        auto& app = *m_dialog->findChild<QComboBox*>("dialectChoice");
+        app.setCurrentIndex(app.findData("serf"));
         m_dialog->findChild<QComboBox*>("timingChoice")->setCurrentIndex(2);
         QVERIFY(connectButton().isEnabled());
         connectButton().click();
@@ -110,38 +110,38 @@ private Q_SLOTS:
         QCOMPARE(settings.label, QStringLiteral("blue"));
         QCOMPARE(settings.bind, QStringLiteral("10.0.0.7:0"));
         QCOMPARE(settings.tags.value("role"), QStringLiteral("scope"));
-        QCOMPARE(settings.dialect, QStringLiteral("serf"));
+        QCOMPARE(settings.app, QStringLiteral("serf"));
         QCOMPARE(settings.timing, QStringLiteral("local"));
         QCOMPARE(settings.demoNodes, 0);
     }
 
-    void opensWithWhatWasUsedLast() {
+    void loadsGivenProfile() {
         ClusterProfile profile;
         ConnectionSettings& settings = profile.settings;
         settings.seeds = QStringList{"a:1"};
         settings.keys = {QByteArray(16, 'x')};
         settings.timing = "wan";
         ConnectionDialog dialog(m_store, m_vault);
-        QCOMPARE(dialog.settings().contact, ContactLevel::Peek);
-        dialog.edit(profile);
+        QCOMPARE(dialog.settings().mode, AccessMode::ObserveTcp);
+        dialog.editProfile(profile);
         QCOMPARE(dialog.settings().seeds, settings.seeds);
         QCOMPARE(dialog.settings().keys, settings.keys);
         QCOMPARE(dialog.settings().timing, settings.timing);
     }
 
-    void hidesKeysUntilAsked() {
+    void masksKeysUntilRevealed() {
         QCOMPARE(edit("keysEdit").echoMode(), QLineEdit::Password);
         m_dialog->findChild<QToolButton*>("showKeysButton")->click();
         QCOMPARE(edit("keysEdit").echoMode(), QLineEdit::Normal);
     }
 
-    void saysWhatItIsAboutToDo() {
+    void labelsConnectButtonWithAction() {
         QCOMPARE(connectButton().text(), QStringLiteral("Start alone"));
         edit("seedsEdit").setText("a:1");
         QCOMPARE(connectButton().text(), QStringLiteral("Join the cluster"));
     }
 
-    void showsAFailureUntilSomethingIsEdited() {
+    void showsFailureUntilEdited() {
         auto* failure = m_dialog->findChild<QLabel*>("connectionFailure");
         QVERIFY(failure->isHidden());
         m_dialog->setFailure("Nobody answers.");
@@ -151,29 +151,29 @@ private Q_SLOTS:
         QVERIFY(failure->isHidden());
     }
 
-    void offersAutomaticWhereItIsReadAndKeepsTheChoice() {
-        auto& contact = *m_dialog->findChild<ContactCards*>();
-        auto& dialect = *m_dialog->findChild<QComboBox*>("dialectChoice");
-        QCOMPARE(dialect.count(), 3);
-        contact.setContact(ContactLevel::Peek);
-        QCOMPARE(m_dialog->settings().dialect, QStringLiteral("auto"));
-        dialect.setCurrentIndex(dialect.findData("alertmanager"));
-        contact.setContact(ContactLevel::Join);
-        QCOMPARE(m_dialog->settings().dialect, QStringLiteral("auto"));
-        contact.setContact(ContactLevel::Tap);
-        QCOMPARE(m_dialog->settings().dialect, QStringLiteral("alertmanager"));
+    void remembersAppChoiceAcrossModes() {
+        auto& selector = *m_dialog->findChild<ModeSelector*>();
+        auto& app = *m_dialog->findChild<QComboBox*>("dialectChoice");
+        QCOMPARE(app.count(), 3);
+        selector.setMode(AccessMode::ObserveTcp);
+        QCOMPARE(m_dialog->settings().app, QStringLiteral("auto"));
+        app.setCurrentIndex(app.findData("alertmanager"));
+        selector.setMode(AccessMode::Join);
+        QCOMPARE(m_dialog->settings().app, QStringLiteral("auto"));
+        selector.setMode(AccessMode::Observe);
+        QCOMPARE(m_dialog->settings().app, QStringLiteral("alertmanager"));
     }
 
-    void showsAdvancedSettingsOnARequestOrWhenTheyAreUsed() {
+    void showsAdvancedSettingsOnRequestOrIfSet() {
         QVERIFY(!edit("bindEdit").isVisible());
         m_dialog->findChild<QPushButton*>("advancedButton")->click();
         QVERIFY(edit("bindEdit").isVisible());
         ClusterProfile profile;
-        profile.settings.contact = ContactLevel::Peek;
-        m_dialog->edit(profile);
+        profile.settings.mode = AccessMode::ObserveTcp;
+        m_dialog->editProfile(profile);
         QVERIFY(!edit("bindEdit").isVisible());
         profile.settings.bind = "10.0.0.7:0";
-        m_dialog->edit(profile);
+        m_dialog->editProfile(profile);
         QVERIFY(edit("bindEdit").isVisible());
     }
 
@@ -184,7 +184,7 @@ private Q_SLOTS:
                  qPrintable(QString::number(m_dialog->minimumSizeHint().height())));
     }
 
-    void hasNames() { QCOMPARE(nameless(*m_dialog).join('\n'), QString()); }
+    void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_dialog).join('\n'), QString()); }
 };
 
 SWIMSCOPE_GUI_TEST(ConnectionDialogTest)

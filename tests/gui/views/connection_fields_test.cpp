@@ -8,7 +8,7 @@ class ConnectionFieldsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void readsSeeds() {
+    void parsesSeeds() {
         const auto seeds = parseSeeds("a:7946, web/b:1 [::1]:7946  plain.host fd00::1");
         QCOMPARE(seeds.error, QString());
         QCOMPARE(seeds.value,
@@ -16,7 +16,7 @@ private Q_SLOTS:
         QCOMPARE(parseSeeds("  ").value, QStringList());
     }
 
-    void refusesSeedsWithoutARightPort_data() {
+    void rejectsSeedWithInvalidPort_data() {
         QTest::addColumn<QString>("text");
         QTest::newRow("word") << "host:port";
         QTest::newRow("open end") << "host:";
@@ -25,21 +25,21 @@ private Q_SLOTS:
         QTest::newRow("second of two") << "a:1, b:x";
         QTest::newRow("behind a name") << "web/b:x";
     }
-    void refusesSeedsWithoutARightPort() {
+    void rejectsSeedWithInvalidPort() {
         QFETCH(QString, text);
         QVERIFY(!parseSeeds(text).error.isEmpty());
     }
 
-    void takesOneAddressToBind() {
+    void validatesBindAndAdvertiseAddresses() {
         for (const char* right : {"", "10.0.0.7:0", ":7946", "0.0.0.0", "[::]:7946"}) {
-            QCOMPARE(bindError(right), QString());
+            QCOMPARE(validateBind(right), QString());
         }
-        QCOMPARE(bindError("127.0.0.1:1, [fe80::1%lo]:2"), QString());
-        QVERIFY(!advertiseError("127.0.0.1:1 127.0.0.2:2").isEmpty());
-        QVERIFY(!bindError("127.0.0.1:x").isEmpty());
+        QCOMPARE(validateBind("127.0.0.1:1, [fe80::1%lo]:2"), QString());
+        QVERIFY(!validateAdvertise("127.0.0.1:1 127.0.0.2:2").isEmpty());
+        QVERIFY(!validateBind("127.0.0.1:x").isEmpty());
     }
 
-    void readsKeysInOrder() {
+    void parsesKeysInOrder() {
         const QByteArray first(16, 'a');
         const QByteArray second(32, 'b');
         const auto keys = parseKeys(first.toBase64() + ",\n" + second.toBase64());
@@ -49,34 +49,34 @@ private Q_SLOTS:
         QCOMPARE(parseKeys("").value.size(), 0);
     }
 
-    void saysWhichKeyIsWrongAndWhy() {
+    void identifiesInvalidKey() {
         const QString good = QString::fromLatin1(QByteArray(24, 'k').toBase64());
         QVERIFY(parseKeys(good + " !!").error.contains("2"));
         const QString length = parseKeys(QByteArray(15, 'k').toBase64()).error;
         QVERIFY2(length.contains("15") && length.contains("32"), qPrintable(length));
     }
 
-    void neverRepeatsAKeyInItsError() {
+    void omitsKeyFromErrorMessage() {
         const QString secret = QString::fromLatin1(QByteArray(15, 's').toBase64());
         QVERIFY(!parseKeys(secret).error.contains(secret));
     }
 
-    void readsAndWritesTags() {
+    void parsesAndFormatsTags() {
         const auto tags = parseTags("role=db dc=eu,empty=");
         QCOMPARE(tags.error, QString());
         QCOMPARE(tags.value.value("role"), QStringLiteral("db"));
         QVERIFY(tags.value.contains("empty"));
-        QCOMPARE(tagsAsText(tags.value), QStringLiteral("dc=eu empty= role=db"));
+        QCOMPARE(formatTags(tags.value), QStringLiteral("dc=eu empty= role=db"));
         QVERIFY(!parseTags("role").error.isEmpty());
         QVERIFY(!parseTags("=db").error.isEmpty());
     }
 
-    void countsBytesNotLetters() {
-        QCOMPARE(labelError(QString(255, 'x')), QString());
-        QVERIFY(!labelError(QString(128, QChar(0x4e2d))).isEmpty());
-        QVERIFY(!nameError(QString(256, 'x')).isEmpty());
-        QCOMPARE(metaError(QString(512, 'x')), QString());
-        QVERIFY(!metaError(QString(513, 'x')).isEmpty());
+    void limitsLengthInBytes() {
+        QCOMPARE(validateLabel(QString(255, 'x')), QString());
+        QVERIFY(!validateLabel(QString(128, QChar(0x4e2d))).isEmpty());
+        QVERIFY(!validateName(QString(256, 'x')).isEmpty());
+        QCOMPARE(validateMeta(QString(512, 'x')), QString());
+        QVERIFY(!validateMeta(QString(513, 'x')).isEmpty());
     }
 };
 

@@ -31,7 +31,7 @@ private Q_SLOTS:
         m_view->show();
     }
 
-    void entersALine() {
+    void submitsLine() {
         QSignalSpy entered(m_view.get(), &ConsoleView::lineEntered);
         QTest::keyClicks(&input(), "members ");
         press(Qt::Key_Return);
@@ -41,7 +41,7 @@ private Q_SLOTS:
         QCOMPARE(entered.count(), 1);
     }
 
-    void walksTheHistoryAndBackToTheDraft() {
+    void browsesHistoryAndRestoresDraft() {
         m_model->setHistory({"first", "second"});
         QTest::keyClicks(&input(), "draft");
         press(Qt::Key_Up);
@@ -72,7 +72,7 @@ private Q_SLOTS:
         QVERIFY(candidates().text().contains("web-2"));
     }
 
-    void keepsWhatStandsBehindTheCursor() {
+    void completionKeepsTextAfterCursor() {
         m_view->setCompleter([](const QString& line) {
             return line == "send \"web 1" ? ConsoleCompletion{5, {"\"web 12\""}}
                                           : ConsoleCompletion{5, {"db-1", "db-2"}};
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(input().cursorPosition(), 8);
     }
 
-    void saysWhenNothingCompletes() {
+    void reportsNoCompletions() {
         m_view->setCompleter([](const QString&) { return ConsoleCompletion(); });
         input().setText("zzz");
         press(Qt::Key_Tab);
@@ -97,7 +97,7 @@ private Q_SLOTS:
         QVERIFY(!candidates().isHidden());
     }
 
-    void takesLettersTypedIntoTheLog() {
+    void redirectsTypingFromLogToInput() {
         auto* log = m_view->findChild<QListView*>("consoleLog");
         QTest::keyClicks(log, "he");
         QCOMPARE(input().text(), QStringLiteral("he"));
@@ -105,14 +105,14 @@ private Q_SLOTS:
 
     void paintsFailuresDifferently() {
         auto* log = m_view->findChild<QListView*>("consoleLog");
-        m_model->add(ConsoleModel::Answer, "text");
-        const QImage answer = grabbed(*log);
+        m_model->add(ConsoleModel::Output, "text");
+        const QImage answer = grabImage(*log);
         m_model->clear();
         m_model->add(ConsoleModel::Failure, "text");
-        QVERIFY(grabbed(*log) != answer);
+        QVERIFY(grabImage(*log) != answer);
     }
 
-    void hasNames() { QCOMPARE(nameless(*m_view).join('\n'), QString()); }
+    void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString()); }
 };
 
 SWIMSCOPE_GUI_TEST(ConsoleViewTest)

@@ -10,33 +10,33 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::nameless;
+using swimscope::gui::test::findUnnamedWidgets;
 
-class ContactCardsTest : public QObject {
+class ModeSelectorTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void readsByDefaultAndTheWholeCardIsTheButton() {
-        ContactCards cards;
+    void defaultsToObserveAndSelectsOnCardClick() {
+        ModeSelector cards;
         cards.resize(600, 120);
         cards.show();
-        QCOMPARE(cards.contact(), ContactLevel::Peek);
-        QSignalSpy changed(&cards, &ContactCards::contactChanged);
+        QCOMPARE(cards.mode(), AccessMode::ObserveTcp);
+        QSignalSpy changed(&cards, &ModeSelector::modeChanged);
         QTest::mouseClick(cards.findChild<QFrame*>("contactCardTap"), Qt::LeftButton, {},
                           QPoint(20, 60));
-        QCOMPARE(cards.contact(), ContactLevel::Tap);
+        QCOMPARE(cards.mode(), AccessMode::Observe);
         cards.findChild<QRadioButton*>("contactJoin")->click();
-        QCOMPARE(cards.contact(), ContactLevel::Join);
+        QCOMPARE(cards.mode(), AccessMode::Join);
         QCOMPARE(changed.count(), 2);
         QVERIFY(cards.findChild<QFrame*>("contactCardJoin")->property("chosen").toBool());
-        cards.setContact(ContactLevel::Peek);
+        cards.setMode(AccessMode::ObserveTcp);
         QVERIFY(!cards.findChild<QFrame*>("contactCardJoin")->property("chosen").toBool());
     }
 
-    void keepsItsTextsWholeWhereAFormIsShortOfRoom() {
+    void showsFullTextInCrampedForm() {
         QWidget form;
         auto* column = new QVBoxLayout(&form);
-        auto* cards = new ContactCards(&form);
+        auto* cards = new ModeSelector(&form);
         column->addWidget(cards);
         form.resize(560, 60);
         form.show();
@@ -46,15 +46,15 @@ private Q_SLOTS:
         }
     }
 
-    void saysWhatTheClusterSees() {
-        ContactCards cards;
+    void describesVisibilityToCluster() {
+        ModeSelector cards;
         for (const char* name : {"contactPeek", "contactTap", "contactJoin"}) {
             const auto* button = cards.findChild<QRadioButton*>(name);
             QVERIFY2(button->accessibleDescription().contains("They see:"), name);
         }
-        QCOMPARE(nameless(cards).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(cards).join('\n'), QString());
     }
 };
 
-SWIMSCOPE_GUI_TEST(ContactCardsTest)
+SWIMSCOPE_GUI_TEST(ModeSelectorTest)
 #include "contact_cards_test.moc"

@@ -9,18 +9,18 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::nameless;
+using swimscope::gui::test::findUnnamedWidgets;
 
-class DockTitleTest : public QObject {
+class DockTitleBarTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void standsForTheDocksOwnTitle() {
+    void replacesDockTitleBar() {
         QMainWindow window;
         auto* dock = new QDockWidget(&window);
         dock->setObjectName("detailsDock");
         window.addDockWidget(Qt::RightDockWidgetArea, dock);
-        auto* title = new DockTitle(dock);
+        auto* title = new DockTitleBar(dock);
         QCOMPARE(dock->titleBarWidget(), title);
         dock->setWindowTitle("Node details");
         QCOMPARE(title->findChild<QLabel*>("dockTitleText")->text(),
@@ -28,14 +28,14 @@ private Q_SLOTS:
         QVERIFY(title->findChild<QToolButton*>("dockCloseButton")
                     ->accessibleName()
                     .contains("Node details"));
-        QCOMPARE(nameless(*title).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(*title).join('\n'), QString());
     }
 
     void floatsAndCloses() {
         QMainWindow window;
         auto* dock = new QDockWidget(&window);
         window.addDockWidget(Qt::RightDockWidgetArea, dock);
-        auto* title = new DockTitle(dock);
+        auto* title = new DockTitleBar(dock);
         window.show();
         title->findChild<QToolButton*>("dockFloatButton")->click();
         QVERIFY(dock->isFloating());
@@ -46,5 +46,5 @@ private Q_SLOTS:
     }
 };
 
-SWIMSCOPE_GUI_TEST(DockTitleTest)
+SWIMSCOPE_GUI_TEST(DockTitleBarTest)
 #include "dock_title_test.moc"

@@ -6,15 +6,15 @@
 
 using namespace swimscope::gui;
 
-class FactGridTest : public QObject {
+class PropertyGridTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void hidesFactsWithoutAValue() {
-        FactGrid grid(nullptr, QStringLiteral("grid"), {"one", "two"});
+    void hidesRowsWithoutValue() {
+        PropertyGrid grid(nullptr, QStringLiteral("grid"), {"one", "two"});
         grid.show();
-        grid.setFact(0, "Since", "now");
-        grid.setFact(1, "Until", {});
+        grid.setRow(0, "Since", "now");
+        grid.setRow(1, "Until", {});
         QCOMPARE(grid.value(0), QStringLiteral("now"));
         QVERIFY(grid.findChild<QLabel*>("one")->isVisible());
         QCOMPARE(grid.findChild<QLabel*>("one")->accessibleName(), QStringLiteral("Since"));
@@ -23,5 +23,5 @@ private Q_SLOTS:
     }
 };
 
-SWIMSCOPE_GUI_TEST(FactGridTest)
+SWIMSCOPE_GUI_TEST(PropertyGridTest)
 #include "fact_grid_test.moc"

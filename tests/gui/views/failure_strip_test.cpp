@@ -17,49 +17,49 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class FailureStripTest : public QObject {
+class FailureBannerTest : public QObject {
     Q_OBJECT
 
-    static swimscope::diagnosis::ContactFinding failing(const char* sentence) {
-        return swimscope::test::foundAt("10.0.0.1:7946",
-                                        swimscope::diagnosis::CauseCode::NothingListens, sentence);
+    static swimscope::diagnosis::EndpointDiagnosis makeFailure(const char* message) {
+        return swimscope::test::makeEndpointDiagnosis(
+            "10.0.0.1:7946", swimscope::diagnosis::CauseCode::NothingListens, message);
     }
 
 private Q_SLOTS:
-    void comesAndGoesWithTheFailure() {
+    void isVisibleOnlyDuringFailure() {
         SessionStatus status;
-        FailureStrip strip(status);
+        FailureBanner strip(status);
         strip.resize(900, 900);
         QVERIFY(strip.isHidden());
-        status.setFailure(failing("Nothing listens."));
+        status.setFailure(makeFailure("Nothing listens."));
         QVERIFY(!strip.isHidden());
-        QCOMPARE(nameless(strip).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(strip).join('\n'), QString());
         strip.findChild<QToolButton*>("failureDismiss")->click();
         QVERIFY(strip.isHidden());
         Q_EMIT status.changed();
         QVERIFY(strip.isHidden());
-        status.setFailure(failing("It is mute."));
+        status.setFailure(makeFailure("It is mute."));
         QVERIFY(!strip.isHidden());
         status.clearFailures();
         QVERIFY(strip.isHidden());
-        status.setFailure(failing("It is mute."));
+        status.setFailure(makeFailure("It is mute."));
         QVERIFY(!strip.isHidden());
     }
 
-    void leavesALowWindowToTheView() {
+    void collapsesEvidenceInShortWindow() {
         for (const int height : {600, 900}) {
             SessionStatus status;
             QWidget window;
             window.resize(1024, height);
-            FailureStrip strip(status, &window);
-            status.setFailure(failing("Nothing listens."));
+            FailureBanner strip(status, &window);
+            status.setFailure(makeFailure("Nothing listens."));
             QCOMPARE(strip.findChild<QLabel*>("verdictEvidence")->isVisibleTo(&strip),
                      height == 900);
         }
     }
 
-    void showsAllOfItsWordsWithTheEvidenceOpen() {
-        auto finding = failing(
+    void showsFullTextWithEvidenceExpanded() {
+        auto finding = makeFailure(
             "10.0.0.1:7946 answers, but its packets are encrypted with a key that is not ours.");
         finding.advice = swimscope::base::verbatim(
             "Give one of the keys of the cluster. Its agents print them with the command that "
@@ -76,7 +76,7 @@ private Q_SLOTS:
             QWidget window;
             window.setStyleSheet(styleSheet(Theme::light()));
             auto* column = new QVBoxLayout(&window);
-            auto* strip = new FailureStrip(status, &window);
+            auto* strip = new FailureBanner(status, &window);
             auto* view = new QWidget(&window);
             view->setMinimumHeight(300);
             column->addWidget(strip);
@@ -91,29 +91,30 @@ private Q_SLOTS:
             QVERIFY(evidence->isVisible());
             QCoreApplication::sendPostedEvents();
             QCoreApplication::processEvents();
-            QCOMPARE(cutOff(*strip, Tooltips::DoNotHelp).filter("is cut").join('\n'), QString());
+            QCOMPARE(findTruncatedText(*strip, Tooltips::NotAllowed).filter("is cut").join('\n'),
+                     QString());
         }
     }
 
-    void offersWhatCanBeDone() {
+    void emitsActionRequests() {
         SessionStatus status;
-        status.setFailure(failing("Nothing listens."));
-        FailureStrip strip(status);
-        QSignalSpy retry(&strip, &FailureStrip::retryRequested);
-        QSignalSpy diagnose(&strip, &FailureStrip::diagnoseRequested);
-        QSignalSpy connects(&strip, &FailureStrip::connectRequested);
+        status.setFailure(makeFailure("Nothing listens."));
+        FailureBanner strip(status);
+        QSignalSpy retry(&strip, &FailureBanner::retryRequested);
+        QSignalSpy diagnose(&strip, &FailureBanner::diagnoseRequested);
+        QSignalSpy connects(&strip, &FailureBanner::connectRequested);
         strip.findChild<QPushButton*>("retryButton")->click();
-        auto* doctor = strip.findChild<QPushButton*>("diagnoseButton");
-        doctor->click();
+        auto* diagnoseButton = strip.findChild<QPushButton*>("diagnoseButton");
+        diagnoseButton->click();
         strip.findChild<QPushButton*>("failureConnectButton")->click();
         QCOMPARE(retry.count() + diagnose.count() + connects.count(), 3);
-        strip.setExamining(true);
-        QVERIFY(!doctor->isEnabled());
-        QVERIFY(!doctor->toolTip().isEmpty());
-        strip.setExamining(false);
-        QVERIFY(doctor->isEnabled());
+        strip.setDiagnosing(true);
+        QVERIFY(!diagnoseButton->isEnabled());
+        QVERIFY(!diagnoseButton->toolTip().isEmpty());
+        strip.setDiagnosing(false);
+        QVERIFY(diagnoseButton->isEnabled());
     }
 };
 
-SWIMSCOPE_GUI_TEST(FailureStripTest)
+SWIMSCOPE_GUI_TEST(FailureBannerTest)
 #include "failure_strip_test.moc"

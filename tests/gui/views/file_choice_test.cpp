@@ -10,14 +10,14 @@
 
 using namespace swimscope::gui;
 
-class FileChoiceTest : public QObject {
+class FileDialogsTest : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_directory;
     QWidget m_window;
 
     /// Asks for a file to write; `answer` is given the dialog, and has to end it.
-    QString ask(const std::function<void(QFileDialog&)>& answer) {
+    QString runSaveDialog(const std::function<void(QFileDialog&)>& answer) {
         QTimer::singleShot(0, this, [answer] {
             answer(*qobject_cast<QFileDialog*>(QApplication::activeModalWidget()));
         });
@@ -26,7 +26,7 @@ class FileChoiceTest : public QObject {
     /// Where the dialog opens.
     QString folder() {
         QString found;
-        ask([&found](QFileDialog& dialog) {
+        runSaveDialog([&found](QFileDialog& dialog) {
             found = dialog.directory().absolutePath();
             dialog.reject();
         });
@@ -34,7 +34,7 @@ class FileChoiceTest : public QObject {
     }
     /// Exports once into `folder`.
     QString saveIn(const QString& folder) {
-        return ask([&folder](QFileDialog& dialog) {
+        return runSaveDialog([&folder](QFileDialog& dialog) {
             dialog.setDirectory(folder);
             dialog.selectFile("rows.csv");
             static_cast<QDialog&>(dialog).accept();
@@ -51,7 +51,7 @@ private Q_SLOTS:
     }
     void init() { QSettings().clear(); }
 
-    void opensWhereAFileWasLastChosen() {
+    void opensInLastUsedFolder() {
         const QString before = folder();
         QVERIFY(before != m_directory.path());
         QCOMPARE(saveIn(m_directory.path()), m_directory.filePath("rows.csv"));
@@ -60,22 +60,22 @@ private Q_SLOTS:
 
     /// What the system shows of itself there can be read without an end, and the dialog looks into
     /// every file.
-    void doesNotReturnToWhatOnlyLooksLikeAFolder() {
+    void ignoresPseudoFileSystemFolder() {
         const QString before = folder();
-        for (const char* shown : {"/proc", "/proc/self", "/sys"}) {
+        for (const char* path : {"/proc", "/proc/self", "/sys"}) {
             // As an earlier window kept it: the dialog must not even be led there.
-            QSettings().setValue("files/folder", QString(shown));
+            QSettings().setValue("files/folder", QString(path));
             QCOMPARE(folder(), before);
         }
     }
 
-    void doesNotReturnToAFolderThatIsGone() {
-        QTemporaryDir gone;
-        saveIn(gone.path());
-        gone.remove();
-        QVERIFY(folder() != gone.path());
+    void ignoresDeletedFolder() {
+        QTemporaryDir removed;
+        saveIn(removed.path());
+        removed.remove();
+        QVERIFY(folder() != removed.path());
     }
 };
 
-SWIMSCOPE_GUI_TEST(FileChoiceTest)
+SWIMSCOPE_GUI_TEST(FileDialogsTest)
 #include "file_choice_test.moc"

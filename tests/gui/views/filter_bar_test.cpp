@@ -11,7 +11,7 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::nameless;
+using swimscope::gui::test::findUnnamedWidgets;
 
 class FilterBarTest : public QObject {
     Q_OBJECT
@@ -22,13 +22,13 @@ class FilterBarTest : public QObject {
     QAbstractItemView& popup() { return *completer().popup(); }
     QCompleter& completer() { return *m_bar->findChild<QCompleter*>(); }
     static QStringList rowsOf(const QAbstractItemView& view) {
-        QStringList words;
+        QStringList texts;
         for (int row = 0; row < view.model()->rowCount(); ++row) {
-            words << view.model()->index(row, 0).data().toString();
+            texts << view.model()->index(row, 0).data().toString();
         }
-        return words;
+        return texts;
     }
-    void choose(int row) {
+    void selectCompletion(int row) {
         popup().setCurrentIndex(popup().model()->index(row, 0));
         QTest::keyClick(&popup(), Qt::Key_Return);
     }
@@ -40,7 +40,7 @@ private Q_SLOTS:
         m_bar->show();
     }
 
-    void tellsRightFromWrong() {
+    void marksValidAndInvalidFilters() {
         m_bar->setText("state:suspect");
         m_bar->setError({});
         QCOMPARE(validity(), QStringLiteral("valid"));
@@ -56,9 +56,9 @@ private Q_SLOTS:
         QVERIFY(error->isHidden());
     }
 
-    void tellsUnfinishedFromWrong() {
+    void marksIncompleteFilter() {
         m_bar->setText("state:");
-        m_bar->setError("The state is one of alive, dead", FilterBar::Trouble::Incomplete);
+        m_bar->setError("The state is one of alive, dead", FilterBar::ErrorKind::Incomplete);
         QCOMPARE(validity(), QStringLiteral("incomplete"));
         const auto* hint = m_bar->findChild<QLabel*>("filterError");
         QVERIFY(!hint->isHidden());
@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(hint->property("tone").toString(), QStringLiteral("error"));
     }
 
-    void completesWhileOneTypes() {
+    void completesWhileTyping() {
         m_bar->setCompleter([](const QString& text) {
             return text == "state:"  ? FilterCompletion{6, {"alive", "dead"}}
                    : text.isEmpty()  ? FilterCompletion()
@@ -79,18 +79,18 @@ private Q_SLOTS:
         QTest::keyClick(&field(), Qt::Key_Down);
         QVERIFY(popup().isVisible());
         QCOMPARE(rowsOf(popup()), QStringList{"state:"});
-        choose(0);
+        selectCompletion(0);
         QCOMPARE(field().text(), QStringLiteral("a state:x"));
         QCOMPARE(field().cursorPosition(), 8);
         field().setText("state:");
         QTest::keyClick(&field(), Qt::Key_Down);
         QCOMPARE(rowsOf(popup()), (QStringList{"alive", "dead"}));
-        choose(1);
+        selectCompletion(1);
         QCOMPARE(field().text(), QStringLiteral("state:dead"));
         QVERIFY(!popup().isVisible());
     }
 
-    void offersTheFiltersUsedBefore() {
+    void listsRecentFilters() {
         for (const char* filter : {"state:dead", "zone:b", "state:dead"}) {
             m_bar->setText(QString::fromLatin1(filter));
             m_bar->setError({});
@@ -103,12 +103,12 @@ private Q_SLOTS:
         m_bar->setText({});
         QTest::keyClick(&field(), Qt::Key_Down);
         QCOMPARE(rowsOf(popup()), (QStringList{"state:dead", "zone:b"}));
-        choose(1);
+        selectCompletion(1);
         QCOMPARE(field().text(), QStringLiteral("zone:b"));
     }
 
-    void clearsThenLeavesByEscape() {
-        QSignalSpy left(m_bar.get(), &FilterBar::left);
+    void escapeClearsThenExits() {
+        QSignalSpy left(m_bar.get(), &FilterBar::exitRequested);
         QSignalSpy changed(m_bar.get(), &FilterBar::filterChanged);
         m_bar->setText("web");
         QTest::keyClick(&field(), Qt::Key_Escape);
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(left.count(), 1);
     }
 
-    void keepsChipsAndFieldTogether() {
+    void syncsChipsWithField() {
         QToolButton* chip = m_bar->addChip("chip", "state:dead");
         chip->click();
         QCOMPARE(m_bar->text(), QStringLiteral("state:dead"));
@@ -136,7 +136,7 @@ private Q_SLOTS:
         QCOMPARE(m_bar->findChild<QLabel*>("filterCount")->text(), QStringLiteral("3 of 7 nodes"));
     }
 
-    void hasNames() { QCOMPARE(nameless(*m_bar).join('\n'), QString()); }
+    void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_bar).join('\n'), QString()); }
 };
 
 SWIMSCOPE_GUI_TEST(FilterBarTest)

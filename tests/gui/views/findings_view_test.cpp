@@ -17,7 +17,7 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class FindingsViewTest : public QObject {
+class FindingsPageTest : public QObject {
     Q_OBJECT
 
     template <typename Widget>
@@ -26,118 +26,124 @@ class FindingsViewTest : public QObject {
     }
 
 private Q_SLOTS:
-    void saysSoWhenNothingIsAmiss() {
+    void explainsEmptyState() {
         FindingsModel model;
-        FindingsView view(model);
+        FindingsPage view(model);
         view.show();
         QVERIFY(find<QLabel>(view, "findingsEmpty").isVisible());
         QVERIFY(!find<QListView>(view, "findingsList").isVisible());
-        const QString unasked = find<QLabel>(view, "findingsEmpty").text();
-        Story story;
-        model.apply(story.add(observe::Concluded{StatusBuilder().healthy()}).take());
+        const QString initialText = find<QLabel>(view, "findingsEmpty").text();
+        EventBuilder builder;
+        model.apply(builder.add(observe::StatusUpdated{StatusBuilder().healthy()}).take());
         auto& empty = find<QLabel>(view, "findingsEmpty");
-        QVERIFY(empty.text() != unasked);
+        QVERIFY(empty.text() != initialText);
         view.resize(900, 500);
         QCoreApplication::processEvents();
         const auto lines = paintedTexts(empty);
         QVERIFY(!lines.isEmpty());
-        QVERIFY(qAbs(lines.first().ink.center().x() - empty.rect().center().x()) < 20);
-        QVERIFY(qAbs(lines.first().ink.center().y() - empty.rect().center().y()) < 20);
+        QVERIFY(qAbs(lines.first().bounds.center().x() - empty.rect().center().x()) < 20);
+        QVERIFY(qAbs(lines.first().bounds.center().y() - empty.rect().center().y()) < 20);
     }
 
-    void showsTheChosenFindingAndItsMember() {
+    void showsSelectedFindingAndItsNode() {
         FindingsModel model;
-        FindingsView view(model);
+        FindingsPage view(model);
         view.resize(900, 500);
         view.show();
-        Story story;
-        model.apply(story.add(observe::Concluded{StatusBuilder().dead("g").dead("h")}).take());
+        EventBuilder builder;
+        model.apply(
+            builder.add(observe::StatusUpdated{StatusBuilder().dead("g").dead("h")}).take());
         QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member g is gone"));
         QVERIFY(find<QLabel>(view, "findingEvidence").text().contains("its port refuses"));
         QCOMPARE(find<QLabel>(view, "findingAdvice").text(), QStringLiteral("Start g again."));
         QCOMPARE(find<QLabel>(view, "findingCount1").text(), QStringLiteral("2"));
         view.select(1);
-        QSignalSpy wanted(&view, &FindingsView::nodeRequested);
+        QSignalSpy requested(&view, &FindingsPage::nodeRequested);
         find<QPushButton>(view, "findingShow").click();
-        QCOMPARE(wanted.at(0).at(0).toString(), QStringLiteral("h"));
-        QCOMPARE(view.subject().members.value(0), QStringLiteral("h"));
-        QVERIFY(asJson(view.plainRows(TablePage::Rows::Chosen)).contains("\"warning\""));
-        QCOMPARE(view.plainRows(TablePage::Rows::Shown).count, 2);
+        QCOMPARE(requested.at(0).at(0).toString(), QStringLiteral("h"));
+        QCOMPARE(view.rowContext().members.value(0), QStringLiteral("h"));
+        QVERIFY(toJson(view.plainRows(TablePage::Rows::Selected)).contains("\"warning\""));
+        QCOMPARE(view.plainRows(TablePage::Rows::Visible).count, 2);
         // Another one comes; the chosen one stays chosen.
         model.apply(
-            story.add(observe::Concluded{StatusBuilder().dead("f").dead("g").dead("h")}).take());
+            builder.add(observe::StatusUpdated{StatusBuilder().dead("f").dead("g").dead("h")})
+                .take());
         QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member h is gone"));
-        QCOMPARE(nameless(view).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
     }
 
-    void asksWhereTheLostAreOnlyWhenToldTo() {
+    void offersAddressLookupOnlyIfManual() {
         FindingsModel model;
-        FindingsView view(model);
+        FindingsPage view(model);
         view.show();
-        Story story;
-        model.apply(story.add(observe::Concluded{StatusBuilder().lost("g").dead("h")}).take());
+        EventBuilder builder;
+        model.apply(
+            builder.add(observe::StatusUpdated{StatusBuilder().deadWithoutAddress("g").dead("h")})
+                .take());
         auto& search = find<QPushButton>(view, "findingSearch");
         QVERIFY(!search.isVisible());
-        view.setAsksBefore(true);
+        view.setManualLookup(true);
         QVERIFY(search.isVisible());
-        QSignalSpy wanted(&view, &FindingsView::searchRequested);
+        QSignalSpy requested(&view, &FindingsPage::lookupRequested);
         search.click();
-        QCOMPARE(wanted.count(), 1);
+        QCOMPARE(requested.count(), 1);
         view.select(1);
         QVERIFY(!search.isVisible());
     }
 
     void acknowledgesTheDeadNodesOfAFinding() {
         FindingsModel model;
-        FindingsView view(model);
+        FindingsPage view(model);
         view.resize(900, 500);
         view.show();
-        Story story;
+        EventBuilder builder;
         model.apply(
-            story.add(observe::Concluded{StatusBuilder().forgotten({"g", "h"}).dead("i")}).take());
+            builder.add(observe::StatusUpdated{StatusBuilder().reaped({"g", "h"}).dead("i")})
+                .take());
         auto& button = find<QPushButton>(view, "findingAcknowledge");
         QVERIFY(button.isVisible());
-        QSignalSpy wanted(&view, &FindingsView::acknowledgeRequested);
+        QSignalSpy requested(&view, &FindingsPage::acknowledgeRequested);
         button.click();
-        QCOMPARE(wanted.at(0).at(0).toStringList(), (QStringList{"g", "h"}));
-        QVERIFY(wanted.at(0).at(1).toBool());
-        model.apply(story
-                        .add(observe::Concluded{
-                            StatusBuilder().forgotten({"g", "h"}).acknowledged().dead("i")})
+        QCOMPARE(requested.at(0).at(0).toStringList(), (QStringList{"g", "h"}));
+        QVERIFY(requested.at(0).at(1).toBool());
+        model.apply(builder
+                        .add(observe::StatusUpdated{
+                            StatusBuilder().reaped({"g", "h"}).acknowledged().dead("i")})
                         .take());
         QVERIFY(model.index(0, 0).data(FindingsModel::AcknowledgedRole).toBool());
         QCOMPARE(button.text(), QStringLiteral("Undo acknowledgment"));
         button.click();
-        QVERIFY(!wanted.at(1).at(1).toBool());
+        QVERIFY(!requested.at(1).at(1).toBool());
         view.select(1);
         QVERIFY(!button.isVisible());
     }
 
-    void namesTheMemberToTheEndWhileTheCardIsFilledAnew() {
+    void emittedNameSurvivesCardRefresh() {
         FindingsModel model;
-        FindingsView view(model);
-        Story story;
-        model.apply(story.add(observe::Concluded{StatusBuilder().dead("g").dead("h")}).take());
-        QString shown;
-        connect(&view, &FindingsView::nodeRequested, this, [&](const QString& name) {
+        FindingsPage view(model);
+        EventBuilder builder;
+        model.apply(
+            builder.add(observe::StatusUpdated{StatusBuilder().dead("g").dead("h")}).take());
+        QString requestedName;
+        connect(&view, &FindingsPage::nodeRequested, this, [&](const QString& name) {
             view.select(1);
-            shown = name;
+            requestedName = name;
         });
         find<QPushButton>(view, "findingShow").click();
-        QCOMPARE(shown, QStringLiteral("g"));
+        QCOMPARE(requestedName, QStringLiteral("g"));
     }
 
-    void tellsWhatIsOverFromWhatLasts() {
+    void filtersActiveAndResolved() {
         FindingsModel model;
-        FindingsView view(model);
+        FindingsPage view(model);
         view.resize(900, 500);
         view.show();
-        Story story;
-        const base::Instant since = story.instant();
-        story.after(60000);
-        model.apply(story
-                        .add(observe::Concluded{
-                            StatusBuilder().dead("g").over("h", since, story.instant())})
+        EventBuilder builder;
+        const base::Instant since = builder.instant();
+        builder.after(60000);
+        model.apply(builder
+                        .add(observe::StatusUpdated{
+                            StatusBuilder().dead("g").resolved("h", since, builder.instant())})
                         .take());
         auto& list = find<QListView>(view, "findingsList");
         QVERIFY(!list.isRowHidden(0) && !list.isRowHidden(1));
@@ -153,17 +159,17 @@ private Q_SLOTS:
         QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member h is gone"));
     }
 
-    void mutesAlertsAboutTheChosenOne() {
+    void mutesSelectedFinding() {
         FindingsModel model;
-        FindingsView view(model);
+        FindingsPage view(model);
         view.show();
-        Story story;
-        model.apply(story.add(observe::Concluded{StatusBuilder().dead("g")}).take());
+        EventBuilder builder;
+        model.apply(builder.add(observe::StatusUpdated{StatusBuilder().dead("g")}).take());
         auto& mute = find<QPushButton>(view, "findingMute");
         QVERIFY(!mute.isVisible());
         QStringList muted;
-        view.setMutes([&](const QString& key) { return muted.contains(key); });
-        connect(&view, &FindingsView::muteRequested, this,
+        view.setMutePredicate([&](const QString& key) { return muted.contains(key); });
+        connect(&view, &FindingsPage::muteRequested, this,
                 [&](const QString& key, bool) { muted << key; });
         QVERIFY(mute.isVisible() && !mute.isChecked());
         mute.click();
@@ -171,34 +177,34 @@ private Q_SLOTS:
         QVERIFY(mute.isChecked());
     }
 
-    void checksLinksByMeasuringThem() {
+    void rechecksLinkFindingByMeasuring() {
         FindingsModel model;
-        FindingsView view(model);
-        Story story;
-        model.apply(story
-                        .add(observe::Concluded{StatusBuilder().finding(
+        FindingsPage view(model);
+        EventBuilder builder;
+        model.apply(builder
+                        .add(observe::StatusUpdated{StatusBuilder().finding(
                             diagnosis::CauseCode::LinkOneWay, "a", diagnosis::Severity::Warning)})
                         .take());
-        view.setCanSweep(true);
-        QSignalSpy measured(&view, &FindingsView::measureRequested);
-        QSignalSpy read(&view, &FindingsView::sweepRequested);
+        view.setCanPoll(true);
+        QSignalSpy measured(&view, &FindingsPage::measureRequested);
+        QSignalSpy read(&view, &FindingsPage::pollRequested);
         find<QPushButton>(view, "findingCheck").click();
         QCOMPARE(measured.count(), 1);
         QCOMPARE(read.count(), 0);
     }
 
-    void sweepsOnlyWhenItCan() {
+    void requestsPollOnlyWhenEnabled() {
         FindingsModel model;
-        FindingsView view(model);
-        view.setCanSweep(true);
-        QSignalSpy wanted(&view, &FindingsView::sweepRequested);
+        FindingsPage view(model);
+        view.setCanPoll(true);
+        QSignalSpy requested(&view, &FindingsPage::pollRequested);
         find<QPushButton>(view, "findingCheck").click();
-        QCOMPARE(wanted.count(), 1);
-        view.setCanSweep(false);
+        QCOMPARE(requested.count(), 1);
+        view.setCanPoll(false);
         find<QPushButton>(view, "findingCheck").click();
-        QCOMPARE(wanted.count(), 1);
+        QCOMPARE(requested.count(), 1);
     }
 };
 
-SWIMSCOPE_GUI_TEST(FindingsViewTest)
+SWIMSCOPE_GUI_TEST(FindingsPageTest)
 #include "findings_view_test.moc"

@@ -19,11 +19,11 @@ class HeadlineBarTest : public QObject {
 
     std::unique_ptr<QWidget> m_page;
     FindingsModel m_model;
-    Story m_story;
+    EventBuilder m_builder;
     HeadlineBar* m_bar = nullptr;
 
-    void conclude(const StatusBuilder& status) {
-        m_model.apply(m_story.add(observe::Concluded{status}).take());
+    void applyStatus(const StatusBuilder& status) {
+        m_model.apply(m_builder.add(observe::StatusUpdated{status}).take());
     }
 
 private Q_SLOTS:
@@ -36,66 +36,66 @@ private Q_SLOTS:
         m_page->show();
     }
 
-    void takesNoRoomBeforeAnythingIsKnown() {
+    void isHiddenUntilStatusIsKnown() {
         QVERIFY(m_bar->isHidden());
-        conclude(StatusBuilder().healthy());
+        applyStatus(StatusBuilder().healthy());
         QVERIFY(!m_bar->isHidden());
         QCOMPARE(m_bar->accessibleName(),
                  QStringLiteral("All is well: All members answer and agree"));
     }
 
-    void differsInGreyByHowGraveItIs() {
-        const auto grey = [this] {
-            return grabbed(*m_bar).convertToFormat(QImage::Format_Grayscale8);
+    void severitiesDifferInGrayscale() {
+        const auto gray = [this] {
+            return grabImage(*m_bar).convertToFormat(QImage::Format_Grayscale8);
         };
-        conclude(StatusBuilder().headline(Severity::Critical, base::sentence("it is so")));
-        const QImage critical = grey();
-        conclude(StatusBuilder().headline(Severity::Warning, base::sentence("it is so")));
-        const QImage warning = grey();
-        conclude(StatusBuilder().headline(Severity::Info, base::sentence("it is so")));
+        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("it is so")));
+        const QImage critical = gray();
+        applyStatus(StatusBuilder().headline(Severity::Warning, base::phrase("it is so")));
+        const QImage warning = gray();
+        applyStatus(StatusBuilder().headline(Severity::Info, base::phrase("it is so")));
         QVERIFY(critical != warning);
-        QVERIFY(warning != grey());
+        QVERIFY(warning != gray());
     }
 
     void offersToAcknowledgeTheDeadNodes() {
-        using Place = diagnosis::Headline::Place;
+        using Place = diagnosis::Headline::Page;
         const auto& button = *m_bar->findChild<QPushButton*>("headlineAcknowledge");
-        const auto sentence = base::sentence("2 members are dead");
-        conclude(StatusBuilder()
-                     .back("g", {})
-                     .headline(Severity::Critical, sentence)
-                     .place(Place::Nodes, {"g"}));
+        const auto message = base::phrase("2 members are dead");
+        applyStatus(StatusBuilder()
+                        .recovered("g", {})
+                        .headline(Severity::Critical, message)
+                        .headlineTarget(Place::Nodes, {"g"}));
         QVERIFY(!button.isVisible());
-        conclude(StatusBuilder()
-                     .forgotten({"g", "h"})
-                     .headline(Severity::Critical, sentence)
-                     .place(Place::Nodes, {"g", "h", "a"}));
+        applyStatus(StatusBuilder()
+                        .reaped({"g", "h"})
+                        .headline(Severity::Critical, message)
+                        .headlineTarget(Place::Nodes, {"g", "h", "a"}));
         QVERIFY(button.isVisible());
         QVERIFY(m_bar->rect().contains(button.geometry()));
         QSignalSpy pressed(m_bar, &QAbstractButton::clicked);
-        QSignalSpy wanted(m_bar, &HeadlineBar::acknowledgeRequested);
+        QSignalSpy requested(m_bar, &HeadlineBar::acknowledgeRequested);
         QTest::mouseClick(m_bar->findChild<QPushButton*>("headlineAcknowledge"), Qt::LeftButton);
-        QCOMPARE(wanted.at(0).at(0).toStringList(), (QStringList{"g", "h"}));
+        QCOMPARE(requested.at(0).at(0).toStringList(), (QStringList{"g", "h"}));
         QCOMPARE(pressed.count(), 0);
     }
 
-    void takesASecondLineForALongSentence() {
-        conclude(StatusBuilder().headline(Severity::Critical, base::sentence("split in two")));
-        const int one = m_bar->height();
+    void wrapsLongHeadline() {
+        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("split in two")));
+        const int singleLine = m_bar->height();
         std::string names = "db-1";
         for (int i = 2; i < 60; ++i) {
             names += ", db-" + std::to_string(i);
         }
-        conclude(StatusBuilder().headline(Severity::Critical,
-                                          base::sentence("split in two: {0}", names)));
-        QVERIFY(m_bar->height() > one);
+        applyStatus(
+            StatusBuilder().headline(Severity::Critical, base::phrase("split in two: {0}", names)));
+        QVERIFY(m_bar->height() > singleLine);
         QCOMPARE(m_bar->lines().size(), 2);
         QVERIFY(m_bar->lines().last().endsWith(QStringLiteral("…")));
         QVERIFY(m_bar->accessibleName().contains("db-59"));
     }
 
-    void isPressedByKeys() {
-        conclude(StatusBuilder().healthy());
+    void activatesFromKeyboard() {
+        applyStatus(StatusBuilder().healthy());
         QSignalSpy pressed(m_bar, &QAbstractButton::clicked);
         QTest::keyClick(m_bar, Qt::Key_Space);
         QCOMPARE(pressed.count(), 1);

@@ -22,12 +22,12 @@ class IconsTest : public QObject {
         return result;
     }
     /// Every pixel that is fully covered has the asked colour.
-    static int pureInk(const QImage& image, const QColor& colour) {
+    static int countOpaquePixels(const QImage& image, const QColor& color) {
         int count = 0;
         for (int y = 0; y < image.height(); ++y) {
             for (int x = 0; x < image.width(); ++x) {
                 const QColor pixel = image.pixelColor(x, y);
-                if (pixel.alpha() == 255 && pixel.rgb() == colour.rgb()) {
+                if (pixel.alpha() == 255 && pixel.rgb() == color.rgb()) {
                     ++count;
                 }
             }
@@ -38,49 +38,49 @@ class IconsTest : public QObject {
 private Q_SLOTS:
     void cleanup() { ThemeNotifier::instance().apply(ThemeChoice::Light); }
 
-    void drawsEveryIconInTheAskedColour_data() {
+    void drawsIconsInRequestedColor_data() {
         QTest::addColumn<double>("ratio");
         QTest::newRow("plain screen") << 1.0;
         QTest::newRow("dense screen") << 2.0;
     }
-    void drawsEveryIconInTheAskedColour() {
+    void drawsIconsInRequestedColor() {
         QFETCH(double, ratio);
         QVERIFY(names().size() > 20);
-        const QColor colour(200, 30, 60);
+        const QColor color(200, 30, 60);
         for (const QString& name : names()) {
-            const QPixmap pixmap = iconPixmap(name, colour, 32, ratio);
+            const QPixmap pixmap = iconPixmap(name, color, 32, ratio);
             QCOMPARE(pixmap.devicePixelRatio(), ratio);
             QCOMPARE(pixmap.width(), int(32 * ratio));
-            QVERIFY2(pureInk(pixmap.toImage(), colour) > 0, qPrintable(name));
+            QVERIFY2(countOpaquePixels(pixmap.toImage(), color) > 0, qPrintable(name));
         }
     }
 
     void isBlankForAnUnknownName() {
         const QImage image = iconPixmap("no-such-icon", Qt::black, 16, 1).toImage();
-        QCOMPARE(inkIn(image, Qt::transparent), 0);
+        QCOMPARE(countPaintedPixels(image, Qt::transparent), 0);
     }
 
-    void followsTheThemeByItself() {
+    void followsThemeChanges() {
         const QIcon send = icon("send");
         ThemeNotifier::instance().apply(ThemeChoice::Light);
-        QVERIFY(pureInk(send.pixmap(48, 48).toImage(), Theme::light().text) > 0);
+        QVERIFY(countOpaquePixels(send.pixmap(48, 48).toImage(), Theme::light().text) > 0);
         ThemeNotifier::instance().apply(ThemeChoice::Dark);
-        QVERIFY(pureInk(send.pixmap(48, 48).toImage(), Theme::dark().text) > 0);
-        QVERIFY(pureInk(send.pixmap(QSize(48, 48), QIcon::Disabled).toImage(),
-                        Theme::dark().disabled) > 0);
+        QVERIFY(countOpaquePixels(send.pixmap(48, 48).toImage(), Theme::dark().text) > 0);
+        QVERIFY(countOpaquePixels(send.pixmap(QSize(48, 48), QIcon::Disabled).toImage(),
+                                  Theme::dark().disabled) > 0);
     }
 
-    void takesATonesColour() {
-        QCOMPARE(iconColour(IconTone::Accent), theme().link);
-        QCOMPARE(iconColour(IconTone::OnAccent), theme().onAccent);
-        QCOMPARE(iconColour(IconTone::Secondary), theme().text2);
+    void mapsTonesToThemeColors() {
+        QCOMPARE(iconColor(IconTone::Accent), theme().link);
+        QCOMPARE(iconColor(IconTone::OnAccent), theme().onAccent);
+        QCOMPARE(iconColor(IconTone::Secondary), theme().text2);
     }
 
-    void hasAMarkInAllUsualSizes() {
+    void appIconHasStandardSizes() {
         const QIcon mark = applicationIcon();
         QVERIFY(mark.availableSizes().contains(QSize(16, 16)));
         QVERIFY(mark.availableSizes().contains(QSize(256, 256)));
-        QVERIFY(inkIn(mark.pixmap(64, 64).toImage(), Qt::transparent) > 100);
+        QVERIFY(countPaintedPixels(mark.pixmap(64, 64).toImage(), Qt::transparent) > 100);
     }
 };
 

@@ -9,32 +9,32 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class LinksMatrixTest : public QObject {
+class ConnectivityMatrixTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void showsWhatWorksAndWhatDoesNot() {
-        LinksModel model;
-        Story story;
+    void showsReachableAndUnreachableLinks() {
+        ConnectivityModel model;
+        EventBuilder builder;
         watch::LinkProbed probed;
         probed.from = "a";
         probed.to = "b";
-        probed.verdict = watch::LinkProbed::Verdict::Reaches;
+        probed.verdict = watch::LinkProbed::Verdict::Reachable;
         probed.rtt = std::chrono::milliseconds(3);
-        story.add(watch::Event{probed});
+        builder.add(watch::PollerEvent{probed});
         std::swap(probed.from, probed.to);
         probed.rtt.reset();
-        probed.verdict = watch::LinkProbed::Verdict::DoesNot;
-        model.apply(story.add(watch::Event{probed}).take());
-        LinksMatrix matrix(model);
+        probed.verdict = watch::LinkProbed::Verdict::Unreachable;
+        model.apply(builder.add(watch::PollerEvent{probed}).take());
+        ConnectivityMatrix matrix(model);
         matrix.resize(500, 300);
-        matrix.follow();
-        QVERIFY(pixelsOf(grabbed(matrix), theme().errorB) > 50);
+        matrix.syncWithModel();
+        QVERIFY(countPixels(grabImage(matrix), theme().errorB) > 50);
         QCOMPARE(matrix.cellText(0, 1), QStringLiteral("a to b: reaches it in 3.0 ms"));
         QCOMPARE(matrix.cellText(1, 0), QStringLiteral("b to a: does not reach it"));
-        QCOMPARE(matrix.linkWords(1, 0), QStringLiteral("does not reach it"));
+        QCOMPARE(matrix.describeLink(1, 0), QStringLiteral("does not reach it"));
     }
 };
 
-SWIMSCOPE_GUI_TEST(LinksMatrixTest)
+SWIMSCOPE_GUI_TEST(ConnectivityMatrixTest)
 #include "links_matrix_test.moc"

@@ -11,15 +11,15 @@ using namespace swimscope::gui;
 
 namespace {
 
-class SpokenMatrix final : public MatrixView {
+class AccessibleTestMatrix final : public MatrixView {
 public:
-    explicit SpokenMatrix(int edge) : m_edge(edge) {
+    explicit AccessibleTestMatrix(int edge) : m_edge(edge) {
         resize(600, 400);
         rebuild();
         show();
     }
-    QAccessibleInterface* spoken() { return QAccessible::queryAccessibleInterface(this); }
-    QAccessibleTableInterface* table() { return spoken()->tableInterface(); }
+    QAccessibleInterface* accessible() { return QAccessible::queryAccessibleInterface(this); }
+    QAccessibleTableInterface* table() { return accessible()->tableInterface(); }
 
 protected:
     int rows() const override { return m_edge; }
@@ -41,9 +41,9 @@ class MatrixAccessibleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void isATableWithNamesAndTexts() {
-        SpokenMatrix matrix(3);
-        QCOMPARE(matrix.spoken()->role(), QAccessible::Table);
+    void exposesTableInterface() {
+        AccessibleTestMatrix matrix(3);
+        QCOMPARE(matrix.accessible()->role(), QAccessible::Table);
         QVERIFY(matrix.table() != nullptr);
         QCOMPARE(matrix.table()->rowCount(), 3);
         QCOMPARE(matrix.table()->columnCount(), 3);
@@ -54,38 +54,38 @@ private Q_SLOTS:
         QCOMPARE(cell->role(), QAccessible::Cell);
         QCOMPARE(cell->tableCellInterface()->rowIndex(), 2);
         QCOMPARE(cell->tableCellInterface()->columnIndex(), 1);
-        QCOMPARE(cell->parent(), matrix.spoken());
+        QCOMPARE(cell->parent(), matrix.accessible());
         QVERIFY(matrix.table()->cellAt(3, 0) == nullptr);
         QVERIFY(matrix.table()->cellAt(0, -1) == nullptr);
     }
 
-    void tellsTheChosenCell() {
-        SpokenMatrix matrix(3);
+    void reportsSelectedCell() {
+        AccessibleTestMatrix matrix(3);
         QCOMPARE(matrix.table()->selectedCellCount(), 0);
         matrix.setSelected(1, 2);
         QCOMPARE(matrix.table()->selectedCellCount(), 1);
-        QAccessibleInterface* chosen = matrix.table()->selectedCells().value(0);
-        QCOMPARE(chosen->text(QAccessible::Name), QStringLiteral("2 about 1"));
-        QVERIFY(chosen->state().selected);
+        QAccessibleInterface* selected = matrix.table()->selectedCells().value(0);
+        QCOMPARE(selected->text(QAccessible::Name), QStringLiteral("2 about 1"));
+        QVERIFY(selected->state().selected);
         QVERIFY(!matrix.table()->cellAt(0, 0)->state().selected);
     }
 
-    void hasTheCellsInSightForChildren() {
-        SpokenMatrix matrix(5000);
-        const int children = matrix.spoken()->childCount();
+    void exposesVisibleCellsAsChildren() {
+        AccessibleTestMatrix matrix(5000);
+        const int children = matrix.accessible()->childCount();
         QVERIFY2(children > 50 && children < 2000, qPrintable(QString::number(children)));
         matrix.verticalScrollBar()->setValue(matrix.verticalScrollBar()->maximum() / 2);
-        QAccessibleInterface* first = matrix.spoken()->child(0);
+        QAccessibleInterface* first = matrix.accessible()->child(0);
         QVERIFY(first->tableCellInterface()->rowIndex() > 1000);
         for (int i = 0; i < children; ++i) {
-            QCOMPARE(matrix.spoken()->indexOfChild(matrix.spoken()->child(i)), i);
+            QCOMPARE(matrix.accessible()->indexOfChild(matrix.accessible()->child(i)), i);
         }
         const QPoint middle = first->rect().center();
-        QCOMPARE(matrix.spoken()->childAt(middle.x(), middle.y()), first);
+        QCOMPARE(matrix.accessible()->childAt(middle.x(), middle.y()), first);
     }
 
-    void keepsNoMoreCellsThanItMay() {
-        SpokenMatrix matrix(200);
+    void boundsCellCache() {
+        AccessibleTestMatrix matrix(200);
         QList<QAccessible::Id> ids;
         for (int row = 0; row < 200; ++row) {
             for (int column = 0; column < 200; ++column) {

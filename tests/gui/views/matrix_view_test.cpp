@@ -54,12 +54,12 @@ class MatrixViewTest : public QObject {
     }
 
 private Q_SLOTS:
-    void choosesTheCellUnderThePointer() {
+    void selectsClickedCell() {
         NumberMatrix matrix(5);
         show(matrix);
-        QSignalSpy chosen(&matrix, &MatrixView::cellSelected);
+        QSignalSpy selected(&matrix, &MatrixView::cellSelected);
         QTest::mouseClick(matrix.viewport(), Qt::LeftButton, {}, matrix.cellRect(3, 1).center());
-        QCOMPARE(chosen.count(), 1);
+        QCOMPARE(selected.count(), 1);
         QCOMPARE(matrix.selectedRow(), 3);
         QCOMPARE(matrix.selectedColumn(), 1);
         QCOMPARE(matrix.accessibleDescription(), QStringLiteral("1 of 3"));
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(matrix.selectedColumn(), 4);
     }
 
-    void movesByKeys() {
+    void movesSelectionWithKeys() {
         NumberMatrix matrix(5);
         show(matrix);
         QTest::keyClick(&matrix, Qt::Key_Down);
@@ -95,13 +95,13 @@ private Q_SLOTS:
         QCOMPARE(matrix.inputMethodQuery(Qt::ImCursorRectangle).toRect(), matrix.cellRect(0, 4));
     }
 
-    void paintsOnlyWhatIsInSight() {
+    void paintsOnlyVisibleCells() {
         NumberMatrix matrix(5000);
         show(matrix);
         matrix.painted.clear();
         QElapsedTimer timer;
         timer.start();
-        grabbed(matrix);
+        grabImage(matrix);
         qInfo("5,000 by 5,000 cells: %.2f ms a picture, %zu cells painted",
               static_cast<double>(timer.nsecsElapsed()) / 1e6, matrix.painted.size());
         QVERIFY(!matrix.painted.empty());
@@ -109,17 +109,17 @@ private Q_SLOTS:
         matrix.setSelected(0, 0);
         QTest::keyClick(&matrix, Qt::Key_End);
         matrix.painted.clear();
-        grabbed(matrix);
+        grabImage(matrix);
         QVERIFY(matrix.painted.count({0, 4999}) == 1);
         QVERIFY(matrix.viewport()->rect().contains(matrix.cellRect(0, 4999)));
     }
 
-    void showsABandUnderThePointer() {
+    void highlightsHoveredRowAndColumn() {
         NumberMatrix matrix(5);
         show(matrix);
-        const QImage before = grabbed(matrix);
+        const QImage before = grabImage(matrix);
         QTest::mouseMove(matrix.viewport(), matrix.cellRect(2, 2).center());
-        QTRY_VERIFY(grabbed(matrix) != before);
+        QTRY_VERIFY(grabImage(matrix) != before);
     }
 };
 

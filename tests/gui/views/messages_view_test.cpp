@@ -15,35 +15,35 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class MessagesViewTest : public QObject {
+class MessagesPageTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<MessageLogModel> m_model;
-    std::unique_ptr<MessagesView> m_view;
+    std::unique_ptr<MessagesPage> m_view;
 
     QTableView& table() { return *m_view->findChild<QTableView*>("messageTable"); }
-    bool saysEmpty() { return !m_view->findChild<QLabel*>("messagesEmpty")->isHidden(); }
+    bool showsPlaceholder() { return !m_view->findChild<QLabel*>("messagesEmpty")->isHidden(); }
 
 private Q_SLOTS:
     void init() {
         m_view.reset();
         m_model = std::make_unique<MessageLogModel>();
-        m_view = std::make_unique<MessagesView>(*m_model);
+        m_view = std::make_unique<MessagesPage>(*m_model);
         m_view->composer().setNodes({"db-1", "web-1"});
         m_view->resize(900, 600);
         m_view->show();
     }
 
-    void saysSoWhenThereIsNoHistory() {
-        QVERIFY(saysEmpty());
-        m_model->sent(1, "web-1", true, "hello");
-        QVERIFY(!saysEmpty());
+    void explainsEmptyHistory() {
+        QVERIFY(showsPlaceholder());
+        m_model->addSentMessage(1, "web-1", true, "hello");
+        QVERIFY(!showsPlaceholder());
         m_view->findChild<QLineEdit*>("historyFilter")->setText("nothing like it");
-        QVERIFY(saysEmpty());
+        QVERIFY(showsPlaceholder());
     }
 
-    void editsAnOldMessageAsANewOne() {
-        m_model->sent(1, "web-1", true, "hello");
+    void editsMessageAsNew() {
+        m_model->addSentMessage(1, "web-1", true, "hello");
         auto* edit = m_view->findChild<QPushButton*>("editAsNewButton");
         QVERIFY(!edit->isEnabled());
         table().selectRow(0);
@@ -54,33 +54,34 @@ private Q_SLOTS:
     }
 
     void paintsItsRows() {
-        const QImage before = grabbed(table());
-        m_model->sent(1, "web-1", true, "hello");
-        Story story;
-        m_model->apply(
-            story.message("db-1", "hi").outcome(1, false, "the node does not answer").take());
+        const QImage before = grabImage(table());
+        m_model->addSentMessage(1, "web-1", true, "hello");
+        EventBuilder builder;
+        m_model->apply(builder.message("db-1", "hi")
+                           .commandResult(1, false, "the node does not answer")
+                           .take());
         QCOMPARE(m_model->rowCount(), 2);
-        QVERIFY(grabbed(table()) != before);
+        QVERIFY(grabImage(table()) != before);
     }
 
-    void saysThatAnOldMessageOfOursIsGone() {
+    void indicatesTruncatedHistory() {
         const auto& older = *m_view->findChild<QLabel*>("historyOlder");
-        m_model->sent(1, "web-1", true, "hello");
-        Story story;
+        m_model->addSentMessage(1, "web-1", true, "hello");
+        EventBuilder builder;
         for (int i = 1; i < MessageLogModel::kMaxRows; ++i) {
-            story.message("db-1", "hi");
+            builder.message("db-1", "hi");
         }
-        m_model->apply(story.take());
+        m_model->apply(builder.take());
         QVERIFY(older.isHidden());
-        m_model->apply(story.message("db-1", "one too many").take());
+        m_model->apply(builder.message("db-1", "one too many").take());
         QVERIFY(!older.isHidden());
         QVERIFY(!older.text().isEmpty());
         m_model->clear();
         QVERIFY(older.isHidden());
     }
 
-    void hasNames() { QCOMPARE(nameless(*m_view).join('\n'), QString()); }
+    void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString()); }
 };
 
-SWIMSCOPE_GUI_TEST(MessagesViewTest)
+SWIMSCOPE_GUI_TEST(MessagesPageTest)
 #include "messages_view_test.moc"

@@ -7,47 +7,50 @@
 
 namespace {
 
-using swimscope::gui::Motion;
+using swimscope::gui::MotionSettings;
 using swimscope::gui::reducedMotion;
 
-class MotionTest : public QObject {
+class MotionSettingsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void init() {
-        Motion::instance().choose(Motion::Choice::System);
-        Motion::instance().setDesktop(false);
+        MotionSettings::instance().setPreference(MotionSettings::Preference::System);
+        MotionSettings::instance().setSystemReduced(false);
     }
 
-    void followsTheDesktopUntilSomebodyChooses() {
+    void preferenceOverridesSystemSetting() {
         QVERIFY(!reducedMotion());
-        Motion::instance().setDesktop(true);
+        MotionSettings::instance().setSystemReduced(true);
         QVERIFY(reducedMotion());
-        Motion::instance().choose(Motion::Choice::Full);
+        MotionSettings::instance().setPreference(MotionSettings::Preference::Full);
         QVERIFY(!reducedMotion());
-        Motion::instance().setDesktop(false);
-        Motion::instance().choose(Motion::Choice::Reduced);
+        MotionSettings::instance().setSystemReduced(false);
+        MotionSettings::instance().setPreference(MotionSettings::Preference::Reduced);
         QVERIFY(reducedMotion());
     }
 
-    void saysSoOnlyWhenItChanges() {
-        QSignalSpy changed(&Motion::instance(), &Motion::changed);
-        Motion::instance().choose(Motion::Choice::Full);
+    void emitsOnlyOnChange() {
+        QSignalSpy changed(&MotionSettings::instance(), &MotionSettings::changed);
+        MotionSettings::instance().setPreference(MotionSettings::Preference::Full);
         QCOMPARE(changed.size(), 0);
-        Motion::instance().choose(Motion::Choice::Reduced);
+        MotionSettings::instance().setPreference(MotionSettings::Preference::Reduced);
         QCOMPARE(changed.size(), 1);
     }
 
-    void wordsGoThereAndBack() {
+    void preferenceNamesRoundTrip() {
         for (const auto choice :
-             {Motion::Choice::System, Motion::Choice::Full, Motion::Choice::Reduced}) {
-            QCOMPARE(Motion::choiceOf(Motion::wordOf(choice)), choice);
+             {MotionSettings::Preference::System, MotionSettings::Preference::Full,
+              MotionSettings::Preference::Reduced}) {
+            QCOMPARE(MotionSettings::parsePreference(MotionSettings::preferenceName(choice)),
+                     choice);
         }
-        QCOMPARE(Motion::choiceOf(QStringLiteral("?")), Motion::Choice::System);
+        QCOMPARE(MotionSettings::parsePreference(QStringLiteral("?")),
+                 MotionSettings::Preference::System);
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(MotionTest)
+SWIMSCOPE_GUI_TEST(MotionSettingsTest)
 #include "motion_test.moc"

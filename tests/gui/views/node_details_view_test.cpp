@@ -21,12 +21,12 @@ class NodeDetailsViewTest : public QObject {
 
     std::unique_ptr<NodeTableModel> m_model;
     std::unique_ptr<NodeDetailsView> m_view;
-    Story m_story;
+    EventBuilder m_builder;
 
-    void tell(Story& story) { m_model->apply(story.take()); }
+    void applyEvents(EventBuilder& builder) { m_model->apply(builder.take()); }
     QString text(const char* name) { return m_view->findChild<QLabel*>(name)->text(); }
     QPushButton& button(const char* name) { return *m_view->findChild<QPushButton*>(name); }
-    QString sentence() {
+    QString bannerText() {
         const auto* banner = m_view->findChild<QWidget*>("nodeBanner");
         return banner->isHidden() ? QString() : text("nodeSentence");
     }
@@ -34,15 +34,15 @@ class NodeDetailsViewTest : public QObject {
 private Q_SLOTS:
     void init() {
         m_view.reset();
-        m_story = Story();
+        m_builder = EventBuilder();
         m_model = std::make_unique<NodeTableModel>();
         m_view = std::make_unique<NodeDetailsView>(*m_model);
         m_view->resize(332, 700);
         m_view->setVisible(true);
-        tell(m_story.started("us").joined("us").joined("web-1", 4, "hello"));
+        applyEvents(m_builder.started("us").joined("us").joined("web-1", 4, "hello"));
     }
 
-    void asksForANodeFirst() {
+    void showsHintWithoutNode() {
         QVERIFY(!m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
         m_view->setNode("web-1");
         QVERIFY(m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
@@ -50,139 +50,147 @@ private Q_SLOTS:
         QVERIFY(!m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
     }
 
-    void isQuietAboutAHealthyNode() {
+    void showsNoBannerForHealthyNode() {
         m_view->setNode("web-1");
         QCOMPARE(text("nodeName"), QStringLiteral("web-1"));
         QVERIFY(text("nodeSummary").contains("incarnation 4"));
         QVERIFY(text("nodeSummary").contains("10.0.0.1:7946"));
-        QCOMPARE(sentence(), QString());
+        QCOMPARE(bannerText(), QString());
         QCOMPARE(text("metaValue"), QStringLiteral("hello"));
     }
 
-    void saysWhoSuspectsAndUntilWhen() {
+    void showsSuspecterAndDeadline() {
         m_view->setNode("web-1");
-        tell(m_story.suspected("web-1", "db-7", 5000).after(2000));
-        m_view->tick(m_story.now());
-        QVERIFY2(sentence().contains("Suspect for 2.0 s"), qPrintable(sentence()));
-        QVERIFY2(sentence().contains("dead in 3.0 s"), qPrintable(sentence()));
-        QVERIFY(sentence().contains("db-7"));
+        applyEvents(m_builder.suspected("web-1", "db-7", 5000).after(2000));
+        m_view->tick(m_builder.now());
+        QVERIFY2(bannerText().contains("Suspect for 2.0 s"), qPrintable(bannerText()));
+        QVERIFY2(bannerText().contains("dead in 3.0 s"), qPrintable(bannerText()));
+        QVERIFY(bannerText().contains("db-7"));
         QCOMPARE(text("accusersValue"), QStringLiteral("db-7 suspects it (by gossip)"));
         QVERIFY(text("historyNumbers").contains("1"));
     }
 
-    void listsWhatNobodyReadsOfAMembersState() {
+    void listsUndecodedState() {
         m_model->clear();
-        tell(answered(m_story, {Table("am-1").holds("am-1")}));
+        applyEvents(addPollRound(m_builder, {MemberViewBuilder("am-1").add("am-1")}));
         m_view->setNode("am-1");
         QVERIFY(m_view->findChild<QLabel*>("unreadTitle")->isHidden());
         namespace diagnosis = swimscope::diagnosis;
-        auto status = std::make_shared<diagnosis::ClusterStatus>(*m_story.concluded);
-        diagnosis::Assessment member = *status->members[0].assessment();
-        member.unreadParts = {{"nfl:2", 5400}, {"", 12}};
+        auto status = std::make_shared<diagnosis::ClusterStatus>(*m_builder.lastStatus);
+        diagnosis::NodeEvaluation member = *status->members[0].evaluation();
+        member.undecodedParts = {{"nfl:2", 5400}, {"", 12}};
         status->members.edit(0) = {status->members[0].identity(), member};
-        tell(m_story.add(swimscope::observe::Concluded{status}));
+        applyEvents(m_builder.add(swimscope::observe::StatusUpdated{status}));
         m_view->setNode("am-1");
         QCOMPARE(text("unreadValue"), QStringLiteral("nfl:2, 5.4 kB\n12 B"));
         QVERIFY(!m_view->findChild<QLabel*>("unreadTitle")->isHidden());
     }
 
-    void showsAPlaceInTheRings() {
+    void showsRingMembership() {
         m_model->clear();
-        tell(answered(m_story, {Table("loki-1").holds("loki-1")}));
+        applyEvents(addPollRound(m_builder, {MemberViewBuilder("loki-1").add("loki-1")}));
         m_view->setNode("loki-1");
         QVERIFY(text("metaTitle").contains("0 B"));
         namespace diagnosis = swimscope::diagnosis;
-        auto status = std::make_shared<diagnosis::ClusterStatus>(*m_story.concluded);
-        diagnosis::Assessment member = *status->members[0].assessment();
+        auto status = std::make_shared<diagnosis::ClusterStatus>(*m_builder.lastStatus);
+        diagnosis::NodeEvaluation member = *status->members[0].evaluation();
         member.ring = swimscope::dialect::Tags{{"collectors/ring", "ACTIVE"}, {"zone", "z1"}};
         status->members.edit(0) = {status->members[0].identity(), member};
-        tell(m_story.add(swimscope::observe::Concluded{status}));
+        applyEvents(m_builder.add(swimscope::observe::StatusUpdated{status}));
         m_view->setNode("loki-1");
         QVERIFY2(text("metaValue").contains("collectors/ring <b>ACTIVE</b>"),
                  qPrintable(text("metaValue")));
         QVERIFY(!text("metaTitle").contains("0 B"));
     }
 
-    void listsWhoSaysWhatAndLeadsThere() {
+    void listsReportedStatesAndOpensCell() {
         m_model->clear();
         m_view->setNode("x");
         QVERIFY(!m_view->findChild<QWidget*>("whoSays")->isVisible());
         namespace watch = swimscope::watch;
-        tell(answered(m_story, {Table("a").holds("x"), Table("b").holds("x"),
-                                Table("c").holds("x", watch::Belief::Suspect)}));
-        m_view->tick(m_story.now());
+        applyEvents(addPollRound(m_builder,
+                                 {MemberViewBuilder("a").add("x"), MemberViewBuilder("b").add("x"),
+                                  MemberViewBuilder("c").add("x", watch::ReportedState::Suspect)}));
+        m_view->tick(m_builder.now());
         auto* list = m_view->findChild<QListView*>("whoSaysList");
         QCOMPARE(list->model()->rowCount(), 3);
         QCOMPARE(list->model()->index(0, 0).data().toString(), QStringLiteral("c"));
         QVERIFY(text("accusersValue").contains("c suspects it (by its table)"));
         // Nothing was measured, so there is nothing to show of round trips.
         QVERIFY(m_view->findChild<QWidget*>("rttSection")->isHidden());
-        QSignalSpy wanted(m_view.get(), &NodeDetailsView::beliefRequested);
+        QSignalSpy requested(m_view.get(), &NodeDetailsView::memberViewRequested);
         list->setCurrentIndex(list->model()->index(0, 0));
         QTest::keyClick(list, Qt::Key_Return);
-        QCOMPARE(wanted.takeFirst(), (QVariantList{QStringLiteral("x"), QStringLiteral("c")}));
+        QCOMPARE(requested.takeFirst(), (QVariantList{QStringLiteral("x"), QStringLiteral("c")}));
     }
 
-    void doesNotCallItAgreementWhenAllHaveForgottenANode() {
+    void omitsAgreementForReapedNode() {
         m_model->clear();
         m_view->setNode("x");
-        tell(answered(m_story, {Table("a").holds("a").holds("x"), Table("b").holds("b")}));
+        applyEvents(addPollRound(m_builder, {MemberViewBuilder("a").add("a").add("x"),
+                                             MemberViewBuilder("b").add("b")}));
         QVERIFY2(text("nodeSummary").contains("of 2 observers agree"),
                  qPrintable(text("nodeSummary")));
-        m_story.after(60000);
-        tell(answered(m_story, {Table("a").holds("a"), Table("b").holds("b")}));
+        m_builder.after(60000);
+        applyEvents(addPollRound(
+            m_builder, {MemberViewBuilder("a").add("a"), MemberViewBuilder("b").add("b")}));
         QVERIFY2(text("nodeSummary").contains("no observer lists it any more"),
                  qPrintable(text("nodeSummary")));
     }
 
-    void saysWhoDeclaredANodeDead() {
+    void namesNodesThatDeclaredDeath() {
         namespace watch = swimscope::watch;
         for (int i = 0; i < 7; ++i) {
-            tell(answered(m_story,
-                          {Table("o" + std::to_string(i)).holds("x", watch::Belief::Dead)}));
+            applyEvents(addPollRound(
+                m_builder,
+                {MemberViewBuilder("o" + std::to_string(i)).add("x", watch::ReportedState::Dead)}));
         }
         m_view->setNode("x");
-        m_view->tick(m_story.now());
-        QVERIFY2(sentence().contains("Declared dead by o0, o1, o2, o3, o4 and 2 more"),
-                 qPrintable(sentence()));
+        m_view->tick(m_builder.now());
+        QVERIFY2(bannerText().contains("Declared dead by o0, o1, o2, o3, o4 and 2 more"),
+                 qPrintable(bannerText()));
     }
 
-    void saysSinceWhenTheClusterHasForgottenANode() {
+    void showsWhenNodeWasReaped() {
         namespace watch = swimscope::watch;
-        tell(answered(m_story, {Table("a").holds("a").holds("x", watch::Belief::Dead)}));
-        tell(answered(m_story.after(60000), {Table("a").holds("a")}));
-        const QString said = nodeSentence(*m_model->record("x"), m_story.now());
-        QVERIFY2(said.contains("Dead since ") && said.contains("Forgotten by the cluster since "),
-                 qPrintable(said));
+        applyEvents(addPollRound(
+            m_builder, {MemberViewBuilder("a").add("a").add("x", watch::ReportedState::Dead)}));
+        applyEvents(addPollRound(m_builder.after(60000), {MemberViewBuilder("a").add("a")}));
+        const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
+        QVERIFY2(
+            status.contains("Dead since ") && status.contains("Forgotten by the cluster since "),
+            qPrintable(status));
     }
 
-    void saysWhereObserversDiffer() {
+    void describesDisagreement() {
         namespace watch = swimscope::watch;
-        tell(answered(m_story, {Table("x").holds("x"), Table("a").holds("x", watch::Belief::Dead),
-                                Table("b").holds("x", watch::Belief::Dead)}));
-        const QString said = nodeSentence(*m_model->record("x"), m_story.now());
-        QVERIFY2(said.contains("2 of 3 observers do not hold it alive"), qPrintable(said));
+        applyEvents(
+            addPollRound(m_builder, {MemberViewBuilder("x").add("x"),
+                                     MemberViewBuilder("a").add("x", watch::ReportedState::Dead),
+                                     MemberViewBuilder("b").add("x", watch::ReportedState::Dead)}));
+        const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
+        QVERIFY2(status.contains("2 of 3 observers do not hold it alive"), qPrintable(status));
     }
 
-    void saysHowADeadNodeDied() {
+    void describesCauseOfDeath() {
         m_view->setNode("web-1");
-        tell(m_story.suspected("web-1", "db-7").died("web-1").after(4000));
-        m_view->tick(m_story.now());
-        QVERIFY2(sentence().contains("Dead for 4.0 s"), qPrintable(sentence()));
-        QVERIFY(sentence().contains("answered no probe"));
+        applyEvents(m_builder.suspected("web-1", "db-7").died("web-1").after(4000));
+        m_view->tick(m_builder.now());
+        QVERIFY2(bannerText().contains("Dead for 4.0 s"), qPrintable(bannerText()));
+        QVERIFY(bannerText().contains("answered no probe"));
     }
 
-    void tellsLeavingFromDying() {
-        tell(m_story.left("web-1"));
+    void distinguishesLeftFromDead() {
+        applyEvents(m_builder.left("web-1"));
         const NodeRecord* record = m_model->record("web-1");
-        QVERIFY(nodeSentence(*record, m_story.now()).contains("goodbye"));
+        QVERIFY(nodeStatusText(*record, m_builder.now()).contains("goodbye"));
     }
 
-    void neverTakesAPeersNameForMarkup() {
-        tell(m_story.suspected("web-1", "<img src=x>"));
+    void escapesMarkupInNodeNames() {
+        applyEvents(m_builder.suspected("web-1", "<img src=x>"));
         m_view->setNode("web-1");
-        QVERIFY2(!sentence().contains("<img"), qPrintable(sentence()));
-        tell(m_story.joined("<img src=y>"));
+        QVERIFY2(!bannerText().contains("<img"), qPrintable(bannerText()));
+        applyEvents(m_builder.joined("<img src=y>"));
         m_view->setNode("<img src=y>");
         const QString tip = m_view->findChild<QLabel*>("nodeName")->toolTip();
         QVERIFY2(!tip.isEmpty() && !tip.contains("<img"), qPrintable(tip));
@@ -203,18 +211,18 @@ private Q_SLOTS:
         QVERIFY(button("killButton").isHidden());
         QSignalSpy killed(m_view.get(), &NodeDetailsView::killRequested);
         QSignalSpy restarted(m_view.get(), &NodeDetailsView::restartRequested);
-        tell(m_story.demoNode("web-1", true));
+        applyEvents(m_builder.demoNode("web-1", true));
         QVERIFY(!button("killButton").isHidden());
         button("killButton").click();
         QCOMPARE(killed.count(), 1);
-        tell(m_story.demoNode("web-1", false));
+        applyEvents(m_builder.demoNode("web-1", false));
         button("killButton").click();
         QCOMPARE(restarted.count(), 1);
         QCOMPARE(killed.count(), 1);
     }
 
-    void saysWhyNothingCanBePinged() {
-        m_view->setWhyNot(QStringLiteral("No pings here."), QString());
+    void explainsWhyPingIsDisabled() {
+        m_view->setUnavailableReasons(QStringLiteral("No pings here."), QString());
         m_view->setNode("web-1");
         QVERIFY(!button("pingButton").isEnabled());
         QCOMPARE(button("pingButton").toolTip(), QStringLiteral("No pings here."));
@@ -222,7 +230,7 @@ private Q_SLOTS:
     }
 
     void sendsNothingWithoutASession() {
-        m_view->setWhyNot(QString(), QStringLiteral("There is no session."));
+        m_view->setUnavailableReasons(QString(), QStringLiteral("There is no session."));
         m_view->setNode("web-1");
         for (const char* name : {"pingButton", "messageButton"}) {
             QVERIFY(!button(name).isEnabled());
@@ -230,7 +238,7 @@ private Q_SLOTS:
         }
     }
 
-    void offersNoPingOfOurselves() {
+    void disablesActionsForLocalNode() {
         m_view->setNode("us");
         QVERIFY(!button("pingButton").isEnabled());
         QVERIFY(!button("messageButton").isEnabled());
@@ -239,15 +247,15 @@ private Q_SLOTS:
     void showsRoundTrips() {
         m_view->setNode("web-1");
         QVERIFY(text("rttNumbers").contains("no samples"));
-        tell(m_story.unanswered("web-1"));
+        applyEvents(m_builder.probeFailed("web-1"));
         QVERIFY2(text("rttNumbers").contains("min –"), qPrintable(text("rttNumbers")));
-        tell(m_story.answered("web-1", 2).answered("web-1", 4));
+        applyEvents(m_builder.probeAcked("web-1", 2).probeAcked("web-1", 4));
         QVERIFY2(text("rttNumbers").contains("min 2"), qPrintable(text("rttNumbers")));
     }
 
-    void hasNames() {
+    void hasAccessibleNames() {
         m_view->setNode("web-1");
-        QCOMPARE(nameless(*m_view).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
     }
 };
 

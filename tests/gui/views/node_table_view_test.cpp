@@ -24,7 +24,7 @@ class NodeTableViewTest : public QObject {
     std::unique_ptr<NodeTableModel> m_model;
     std::unique_ptr<NodeTableView> m_view;
 
-    void tell(Story& story) { m_model->apply(story.take()); }
+    void applyEvents(EventBuilder& builder) { m_model->apply(builder.take()); }
     static std::string consulTags() {
         const base::Bytes meta = swimscope::dialect::encodeTagMap(
             {{"role", "consul"}, {"dc", "dc1"}, {"build", "1.17.2:48f3e1e5"}, {"id", "a-b-c"}});
@@ -51,104 +51,105 @@ private Q_SLOTS:
         m_model = std::make_unique<NodeTableModel>();
         m_view = std::make_unique<NodeTableView>();
         m_view->setNodeModel(m_model.get());
-        Story story;
-        tell(story.joined("a").joined("b").joined("c"));
+        EventBuilder builder;
+        applyEvents(builder.joined("a").joined("b").joined("c"));
         m_view->resize(900, 300);
         m_view->show();
     }
 
-    void eachContactLevelHasItsOwnColumns() {
+    void storesColumnsPerMode() {
         using Model = NodeTableModel;
-        QVERIFY(m_view->isColumnHidden(Model::Agree) && !m_view->isColumnHidden(Model::Rtt));
-        m_view->setContact(ContactLevel::Peek);
-        QVERIFY(!m_view->isColumnHidden(Model::Agree) && m_view->isColumnHidden(Model::Rtt));
-        QVERIFY(!m_view->isColumnHidden(Model::Accusers));
-        QVERIFY(!m_view->isColumnHidden(Model::LastHeard));
-        m_view->setColumnHidden(Model::Agree, true);
-        m_view->setContact(ContactLevel::Tap);
-        QVERIFY(!m_view->isColumnHidden(Model::Agree) && !m_view->isColumnHidden(Model::Rtt));
-        m_view->setContact(ContactLevel::Peek);
-        QVERIFY(m_view->isColumnHidden(Model::Agree));
+        QVERIFY(m_view->isColumnHidden(Model::Agreement) && !m_view->isColumnHidden(Model::Rtt));
+        m_view->setMode(AccessMode::ObserveTcp);
+        QVERIFY(!m_view->isColumnHidden(Model::Agreement) && m_view->isColumnHidden(Model::Rtt));
+        QVERIFY(!m_view->isColumnHidden(Model::SuspectedBy));
+        QVERIFY(!m_view->isColumnHidden(Model::LastSeen));
+        m_view->setColumnHidden(Model::Agreement, true);
+        m_view->setMode(AccessMode::Observe);
+        QVERIFY(!m_view->isColumnHidden(Model::Agreement) && !m_view->isColumnHidden(Model::Rtt));
+        m_view->setMode(AccessMode::ObserveTcp);
+        QVERIFY(m_view->isColumnHidden(Model::Agreement));
     }
 
-    void theLastColumnYieldsBeforeTheTableScrolls() {
+    void shrinksLastColumnBeforeScrolling() {
         const int last = NodeTableModel::Tags;
-        const int others = m_view->horizontalHeader()->length() - m_view->columnWidth(last);
+        const int otherWidth = m_view->horizontalHeader()->length() - m_view->columnWidth(last);
         NodeTableView view;
         view.setNodeModel(m_model.get());
-        view.setContact(ContactLevel::Tap);
-        view.resize(others + 50, 300);
+        view.setMode(AccessMode::Observe);
+        view.resize(otherWidth + 50, 300);
         view.show();
-        view.setContact(ContactLevel::Join);
+        view.setMode(AccessMode::Join);
         QCOMPARE(view.columnWidth(last), 50);
         QCOMPARE(view.horizontalScrollBar()->maximum(), 0);
     }
 
-    void accusersUseTheWidthThereIs() {
-        m_view->setContact(ContactLevel::Peek);
-        const int narrow = m_view->columnWidth(NodeTableModel::Accusers);
+    void suspectedByColumnUsesSpareWidth() {
+        m_view->setMode(AccessMode::ObserveTcp);
+        const int narrow = m_view->columnWidth(NodeTableModel::SuspectedBy);
         m_view->resize(1400, 300);
-        QVERIFY(m_view->columnWidth(NodeTableModel::Accusers) > 2 * narrow);
+        QVERIFY(m_view->columnWidth(NodeTableModel::SuspectedBy) > 2 * narrow);
         QCOMPARE(m_view->horizontalScrollBar()->maximum(), 0);
         m_view->resize(900, 300);
-        QCOMPARE(m_view->columnWidth(NodeTableModel::Accusers), narrow);
+        QCOMPARE(m_view->columnWidth(NodeTableModel::SuspectedBy), narrow);
     }
 
-    void aWidthThatWasChosenByHandHolds() {
-        constexpr int kAccusers = NodeTableModel::Accusers;
-        m_view->setContact(ContactLevel::Peek);
+    void keepsUserColumnWidth() {
+        constexpr int kSuspectedBy = NodeTableModel::SuspectedBy;
+        m_view->setMode(AccessMode::ObserveTcp);
         const QHeaderView& header = *m_view->horizontalHeader();
         const auto edge = [&] {
             const int right =
-                header.sectionViewportPosition(kAccusers) + header.sectionSize(kAccusers);
+                header.sectionViewportPosition(kSuspectedBy) + header.sectionSize(kSuspectedBy);
             return header.viewport()->mapTo(m_view.get(), QPoint(right - 1, header.height() / 2));
         };
         // Through the window, as a hand does it.
         QWindow* window = m_view->windowHandle();
         const QPoint from = edge();
-        const int given = m_view->columnWidth(kAccusers);
+        const int given = m_view->columnWidth(kSuspectedBy);
         QTest::mousePress(window, Qt::LeftButton, {}, from);
         QTest::mouseMove(window, from + QPoint(30, 0));
         QTest::mouseMove(window, from + QPoint(60, 0));
         QTest::mouseRelease(window, Qt::LeftButton, {}, from + QPoint(60, 0));
-        const int chosen = m_view->columnWidth(kAccusers);
-        QCOMPARE(chosen, given + 60);
+        const int resized = m_view->columnWidth(kSuspectedBy);
+        QCOMPARE(resized, given + 60);
         m_view->resize(1400, 300);
-        QCOMPARE(m_view->columnWidth(kAccusers), chosen);
+        QCOMPARE(m_view->columnWidth(kSuspectedBy), resized);
 
         NodeTableView next;
         next.setNodeModel(m_model.get());
         next.setColumnStates(m_view->columnStates());
-        next.setContact(ContactLevel::Peek);
+        next.setMode(AccessMode::ObserveTcp);
         next.resize(1400, 300);
         next.show();
-        QCOMPARE(next.columnWidth(kAccusers), chosen);
-        next.setColumnHidden(kAccusers, true);
+        QCOMPARE(next.columnWidth(kSuspectedBy), resized);
+        next.setColumnHidden(kSuspectedBy, true);
         next.resize(1300, 300);
-        next.setColumnHidden(kAccusers, false);
+        next.setColumnHidden(kSuspectedBy, false);
         next.resize(1400, 300);
-        QCOMPARE(next.columnWidth(kAccusers), chosen);
+        QCOMPARE(next.columnWidth(kSuspectedBy), resized);
     }
 
-    void columnsAreRememberedBeyondTheView() {
-        m_view->setContact(ContactLevel::Peek);
+    void savesAndRestoresColumns() {
+        m_view->setMode(AccessMode::ObserveTcp);
         m_view->setColumnHidden(NodeTableModel::Tags, true);
         const QVariantMap states = m_view->columnStates();
         NodeTableView other;
         other.setNodeModel(m_model.get());
         other.setColumnStates(states);
         QVERIFY(!other.isColumnHidden(NodeTableModel::Tags));
-        other.setContact(ContactLevel::Peek);
+        other.setMode(AccessMode::ObserveTcp);
         QVERIFY(other.isColumnHidden(NodeTableModel::Tags));
     }
 
-    void consulsColumnsComeByThemselvesUnlessSomebodyHidThem() {
+    void showsConsulColumnsUnlessHidden() {
         using Model = NodeTableModel;
         const auto show = [&](const std::string& meta) {
-            Story story;
+            EventBuilder builder;
             m_model->clear();
-            tell(
-                answered(story, {Table("a").holds("a", swimscope::watch::Belief::Alive, 1, meta)}));
+            applyEvents(
+                addPollRound(builder, {MemberViewBuilder("a").add(
+                                          "a", swimscope::watch::ReportedState::Alive, 1, meta)}));
         };
         show({});
         QVERIFY(m_view->isColumnHidden(Model::Type) && !m_view->isColumnHidden(Model::Tags));
@@ -162,7 +163,7 @@ private Q_SLOTS:
         QVERIFY(!m_view->isColumnHidden(Model::Type) && m_view->isColumnHidden(Model::Build));
     }
 
-    void aNodeThatGoesHandsItsSelectionToNobody() {
+    void clearsSelectionWhenRowIsRemoved() {
         m_view->selectNode(QStringLiteral("b"));
         QSignalSpy selected(m_view.get(), &NodeTableView::nodeSelected);
         m_model->setFilter("name:a | name:c");
@@ -190,13 +191,13 @@ private Q_SLOTS:
         });
     }
 
-    void tellsTheSelectionAndKeepsItOnItsNode() {
+    void selectionFollowsNode() {
         QSignalSpy selected(m_view.get(), &NodeTableView::nodeSelected);
         m_view->setCurrentIndex(m_model->index(m_model->rowOf("c"), 0));
         QCOMPARE(selected.count(), 1);
         QCOMPARE(m_view->selectedNode(), QStringLiteral("c"));
-        Story story;
-        tell(story.suspected("c", "a"));
+        EventBuilder builder;
+        applyEvents(builder.suspected("c", "a"));
         QCOMPARE(m_model->rowOf("c"), 0);
         QCOMPARE(m_view->selectedNode(), QStringLiteral("c"));
         QCOMPARE(m_view->selectionModel()->selectedRows().at(0).row(), 0);
@@ -211,7 +212,7 @@ private Q_SLOTS:
         QCOMPARE(details.at(0).at(0).toString(), QStringLiteral("a"));
     }
 
-    void walksRowsByArrows() {
+    void arrowKeysMoveSelection() {
         m_view->selectNode("a");
         QTest::keyClick(m_view.get(), Qt::Key_Down);
         QCOMPARE(m_view->selectedNode(), QStringLiteral("b"));
@@ -222,9 +223,9 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowOf("c"), 0);
     }
 
-    void hasNames() {
+    void hasAccessibleNames() {
         QVERIFY(!m_view->accessibleName().isEmpty());
-        QCOMPARE(nameless(*m_view).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
     }
 };
 

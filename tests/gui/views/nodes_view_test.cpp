@@ -14,41 +14,41 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class NodesViewTest : public QObject {
+class NodesPageTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<NodeTableModel> m_model;
-    std::unique_ptr<NodesView> m_view;
+    std::unique_ptr<NodesPage> m_view;
 
     QLineEdit& field() { return *m_view->findChild<QLineEdit*>("filterField"); }
     QString count() { return m_view->findChild<QLabel*>("filterCount")->text(); }
-    bool saysEmpty() { return !m_view->findChild<QWidget*>("nodesEmpty")->isHidden(); }
+    bool showsPlaceholder() { return !m_view->findChild<QWidget*>("nodesEmpty")->isHidden(); }
     void fill() {
-        Story story;
-        m_model->apply(story.joined("a").joined("b").suspected("b", "a").take());
+        EventBuilder builder;
+        m_model->apply(builder.joined("a").joined("b").suspected("b", "a").take());
     }
 
 private Q_SLOTS:
     void init() {
         m_view.reset();
         m_model = std::make_unique<NodeTableModel>();
-        m_view = std::make_unique<NodesView>(*m_model);
+        m_view = std::make_unique<NodesPage>(*m_model);
         m_view->resize(900, 400);
         m_view->show();
     }
 
-    void saysWhyItIsEmpty() {
-        QVERIFY(saysEmpty());
+    void explainsEmptyState() {
+        QVERIFY(showsPlaceholder());
         fill();
-        QVERIFY(!saysEmpty());
+        QVERIFY(!showsPlaceholder());
         field().setText("name:nobody");
-        QVERIFY(saysEmpty());
+        QVERIFY(showsPlaceholder());
         m_view->findChild<QPushButton*>("clearFilterButton")->click();
-        QVERIFY(!saysEmpty());
+        QVERIFY(!showsPlaceholder());
         QCOMPARE(m_model->filterText(), QString());
     }
 
-    void countsWhatIsShown() {
+    void countsVisibleRows() {
         fill();
         QVERIFY(count().startsWith("2 "));
         m_view->setFilter("state:suspect");
@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY2(count().startsWith("1 of 2"), qPrintable(count()));
     }
 
-    void showsEveryRowUnderAWrongFilter() {
+    void showsAllRowsForInvalidFilter() {
         fill();
         field().setText("state:suspect");
         field().setText("colour:red");
@@ -65,7 +65,7 @@ private Q_SLOTS:
         QVERIFY2(count().startsWith("2 "), qPrintable(count()));
     }
 
-    void hintsAtWhatAHalfTypedFilterMaySay() {
+    void showsHintForIncompleteFilter() {
         fill();
         field().setText("state:suspect");
         field().setText("state:");
@@ -95,8 +95,8 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 2);
     }
 
-    void hasNames() { QCOMPARE(nameless(*m_view).join('\n'), QString()); }
+    void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString()); }
 };
 
-SWIMSCOPE_GUI_TEST(NodesViewTest)
+SWIMSCOPE_GUI_TEST(NodesPageTest)
 #include "nodes_view_test.moc"

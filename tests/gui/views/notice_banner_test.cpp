@@ -11,20 +11,20 @@
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
-using Notice = swimscope::observe::Notice;
+using Notice = swimscope::observe::SessionNotice;
 
 class NoticeBannerTest : public QObject {
     Q_OBJECT
 
     SessionStatus m_status;
-    Story m_story;
+    EventBuilder m_builder;
 
     void notice(Notice::Severity severity, const std::string& text) {
-        m_status.apply(m_story.notice(severity, text).take());
+        m_status.apply(m_builder.notice(severity, text).take());
     }
 
 private Q_SLOTS:
-    void comesWithANoticeAndGoesWhenDismissed() {
+    void showsNoticeUntilDismissed() {
         NoticeBanner banner(m_status);
         QVERIFY(banner.isHidden());
         notice(Notice::Severity::Warning, "Nobody answers.");
@@ -39,16 +39,16 @@ private Q_SLOTS:
         notice(Notice::Severity::Error, "The port is taken.");
         QVERIFY(!banner.isHidden());
         QCOMPARE(banner.property("banner").toString(), QStringLiteral("error"));
-        QCOMPARE(nameless(banner).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(banner).join('\n'), QString());
     }
 
-    void leavesAFailureToTheDoctorsWords() {
+    void hidesWarningDuringFailure() {
         SessionStatus status;
         NoticeBanner banner(status);
-        Story story;
-        status.apply(story.notice(Notice::Severity::Warning, "No seed could be joined.").take());
+        EventBuilder builder;
+        status.apply(builder.notice(Notice::Severity::Warning, "No seed could be joined.").take());
         QVERIFY(!banner.isHidden());
-        status.setFailure(swimscope::test::foundAt(
+        status.setFailure(swimscope::test::makeEndpointDiagnosis(
             "10.0.0.1:7946", swimscope::diagnosis::CauseCode::NothingListens, "Nothing."));
         QVERIFY(banner.isHidden());
         status.clearFailures();

@@ -11,38 +11,38 @@
 
 namespace {
 
-using swimscope::gui::exportPicture;
+using swimscope::gui::exportImage;
 
-class PictureExportTest : public QObject {
+class ImageExportTest : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_directory;
 
 private Q_SLOTS:
-    void writesBothKinds() {
+    void writesPngAndSvg() {
         QLabel label(QStringLiteral("n-07 suspect"));
         label.resize(200, 80);
         const QString png = m_directory.filePath("a.png");
-        QCOMPARE(exportPicture(label, png), QString());
+        QCOMPARE(exportImage(label, png), QString());
         QCOMPARE(QImage(png).size(), QSize(400, 160));
         const QString svg = m_directory.filePath("a.SVG");
-        QCOMPARE(exportPicture(label, svg), QString());
+        QCOMPARE(exportImage(label, svg), QString());
         const QSvgRenderer read(svg);
         QVERIFY(read.isValid());
         QCOMPARE(read.viewBox(), QRect(0, 0, 200, 80));
     }
 
-    void saysWhyNot() {
+    void reportsErrors() {
         QLabel label;
         label.resize(20, 20);
-        QVERIFY(exportPicture(label, m_directory.filePath("a.txt")).contains(".svg"));
+        QVERIFY(exportImage(label, m_directory.filePath("a.txt")).contains(".svg"));
         const QString nowhere = m_directory.filePath("absent/a.png");
-        QVERIFY(exportPicture(label, nowhere).contains(nowhere));
+        QVERIFY(exportImage(label, nowhere).contains(nowhere));
         QVERIFY(!QFile::exists(nowhere));
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(PictureExportTest)
+SWIMSCOPE_GUI_TEST(ImageExportTest)
 #include "picture_export_test.moc"

@@ -13,7 +13,7 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::nameless;
+using swimscope::gui::test::findUnnamedWidgets;
 
 class ProfileListTest : public QObject {
     Q_OBJECT
@@ -47,33 +47,33 @@ private Q_SLOTS:
                  QStringLiteral("prod-eu, production"));
         QVERIFY(!list.findChild<QLabel*>("profilesEmpty")->isVisible());
         QCOMPARE(list.findChildren<QLabel*>("profileBadge").size(), 1);
-        QCOMPARE(nameless(list).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(list).join('\n'), QString());
     }
 
-    void choosesByClickAndByCode() {
+    void selectsByClickAndProgrammatically() {
         const QString a = add("a");
         const QString b = add("b");
         ProfileList list(*m_store);
-        QSignalSpy chosen(&list, &ProfileList::profileChosen);
-        list.setChosen(a);
-        QVERIFY(chosen.isEmpty());
+        QSignalSpy selected(&list, &ProfileList::profileSelected);
+        list.setSelectedId(a);
+        QVERIFY(selected.isEmpty());
         list.findChild<QListWidget*>("profileList")->setCurrentRow(2);
-        QCOMPARE(chosen.count(), 1);
-        QCOMPARE(chosen.first().first().toString(), b);
-        QCOMPARE(list.chosen(), b);
+        QCOMPARE(selected.count(), 1);
+        QCOMPARE(selected.first().first().toString(), b);
+        QCOMPARE(list.selectedId(), b);
         list.findChild<QListWidget*>("profileList")->setCurrentRow(0);
-        QCOMPARE(chosen.last().first().toString(), QString());
+        QCOMPARE(selected.last().first().toString(), QString());
     }
 
-    void offersOnlyWhatCanBeDoneAndSaysWhy() {
+    void disablesUnavailableActionsWithReason() {
         const QString a = add("a");
         ProfileList list(*m_store);
         auto* copy = list.findChild<QToolButton*>("copyProfile");
         QVERIFY(!copy->isEnabled());
         QVERIFY(!copy->toolTip().isEmpty() && !copy->accessibleDescription().isEmpty());
-        list.setChosen(a);
+        list.setSelectedId(a);
         QVERIFY(copy->isEnabled());
-        QSignalSpy wanted(&list, &ProfileList::copyRequested);
+        QSignalSpy requested(&list, &ProfileList::copyRequested);
         QSignalSpy removed(&list, &ProfileList::deleteRequested);
         QSignalSpy imported(&list, &ProfileList::importRequested);
         QSignalSpy exported(&list, &ProfileList::exportRequested);
@@ -81,10 +81,10 @@ private Q_SLOTS:
         list.findChild<QToolButton*>("deleteProfile")->click();
         list.findChild<QPushButton*>("importProfile")->click();
         list.findChild<QPushButton*>("exportProfile")->click();
-        QCOMPARE(wanted.count() + removed.count() + imported.count() + exported.count(), 4);
+        QCOMPARE(requested.count() + removed.count() + imported.count() + exported.count(), 4);
     }
 
-    void saysWhichFileIsNoProfile() {
+    void reportsInvalidProfileFile() {
         QFile file(m_directory->filePath("bad.json"));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write("{");

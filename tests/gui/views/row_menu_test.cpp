@@ -37,36 +37,36 @@ class RowMenuTest : public QObject {
 
     struct Window {
         NodeTableModel nodes;
-        BeliefsModel beliefs;
-        LinksModel links;
+        MemberViewsModel memberViews;
+        ConnectivityModel links;
         FindingsModel findings;
         EventLogModel events;
         MessageLogModel messages;
         SessionStatus status;
-        SessionPages pages{{nodes, beliefs, links, findings, events, messages, status}};
+        SessionPages pages{{nodes, memberViews, links, findings, events, messages, status}};
     };
-    std::unique_ptr<Window> m_it;
-    Story m_story;
+    std::unique_ptr<Window> m_window;
+    EventBuilder m_builder;
 
-    void tell(Story& story) {
-        const auto reports = story.take();
-        m_it->nodes.apply(reports);
-        m_it->beliefs.apply(reports);
-        m_it->beliefs.refresh();
-        m_it->findings.apply(reports);
-        m_it->events.apply(reports);
+    void applyEvents(EventBuilder& builder) {
+        const auto reports = builder.take();
+        m_window->nodes.apply(reports);
+        m_window->memberViews.apply(reports);
+        m_window->memberViews.refresh();
+        m_window->findings.apply(reports);
+        m_window->events.apply(reports);
     }
     /// Not selectRow(), which a key of another test turns into something else.
-    static void choose(QTableView& table, int row) {
+    static void selectRow(QTableView& table, int row) {
         table.selectionModel()->setCurrentIndex(
             table.model()->index(row, 0),
             QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     }
-    static QAction* actionOf(const QMenu& menu, const QString& text) {
+    static QAction* findAction(const QMenu& menu, const QString& text) {
         for (QAction* action : menu.actions()) {
-            QString said = action->text();
-            const bool isPeers = said.contains("&&");
-            if ((isPeers ? said : said.remove('&')).startsWith(text)) {
+            QString label = action->text();
+            const bool isEscaped = label.contains("&&");
+            if ((isEscaped ? label : label.remove('&')).startsWith(text)) {
                 return action;
             }
         }
@@ -76,16 +76,16 @@ class RowMenuTest : public QObject {
     static bool withMenu(const std::function<void()>& open,
                          const std::function<void(QMenu&)>& act) {
         bool opened = false;
-        QTimer look;
-        connect(&look, &QTimer::timeout, &look, [&] {
+        QTimer timer;
+        connect(&timer, &QTimer::timeout, &timer, [&] {
             if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
                 opened = true;
-                look.stop();
+                timer.stop();
                 act(*menu);
                 menu->close();
             }
         });
-        look.start(1);
+        timer.start(1);
         open();
         return opened;
     }
@@ -99,50 +99,52 @@ class RowMenuTest : public QObject {
 
 private Q_SLOTS:
     void init() {
-        m_it = std::make_unique<Window>();
-        m_story = Story();
-        m_it->status.apply(m_story.started("me").take());
-        m_it->pages.resize(1100, 500);
-        m_it->pages.show();
-        m_it->pages.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&m_it->pages));
+        m_window = std::make_unique<Window>();
+        m_builder = EventBuilder();
+        m_window->status.apply(m_builder.started("me").take());
+        m_window->pages.resize(1100, 500);
+        m_window->pages.show();
+        m_window->pages.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&m_window->pages));
     }
-    void cleanup() { m_it.reset(); }
+    void cleanup() { m_window.reset(); }
 
-    void offersWhatCanBeDoneWithANode() {
-        tell(m_story.joined("a").joined("b").demoNode("b", true));
-        NodeTableView& table = m_it->pages.nodes().table();
+    void offersNodeActions() {
+        applyEvents(m_builder.joined("a").joined("b").demoNode("b", true));
+        NodeTableView& table = m_window->pages.nodes().table();
         table.selectNode("b");
-        QSignalSpy killed(&m_it->pages.rowMenu(), &RowMenu::killRequested);
+        QSignalSpy killed(&m_window->pages.rowMenu(), &RowMenu::killRequested);
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
-            QVERIFY(actionOf(menu, "Show details") != nullptr);
-            QVERIFY(actionOf(menu, "Show in Nodes") == nullptr);
-            actionOf(menu, "Copy address")->trigger();
-            actionOf(menu, "Kill")->trigger();
+            QVERIFY(findAction(menu, "Show details") != nullptr);
+            QVERIFY(findAction(menu, "Show in Nodes") == nullptr);
+            findAction(menu, "Copy address")->trigger();
+            findAction(menu, "Kill")->trigger();
         }));
         QCOMPARE(killed.at(0).at(0).toString(), QStringLiteral("b"));
         QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("10.0.0.1:7946"));
     }
 
     void acknowledgesAllSelectedDeadNodes() {
-        tell(answered(m_story, {Table("a").holds("a").holds("x").holds("y").holds("z")}));
-        tell(answered(m_story.after(1000), {Table("a").holds("a").holds("z")}));
-        NodeTableView& table = m_it->pages.nodes().table();
+        applyEvents(
+            addPollRound(m_builder, {MemberViewBuilder("a").add("a").add("x").add("y").add("z")}));
+        applyEvents(
+            addPollRound(m_builder.after(1000), {MemberViewBuilder("a").add("a").add("z")}));
+        NodeTableView& table = m_window->pages.nodes().table();
         table.selectAll();
-        QSignalSpy requested(&m_it->pages.rowMenu(), &RowMenu::acknowledgeRequested);
+        QSignalSpy requested(&m_window->pages.rowMenu(), &RowMenu::acknowledgeRequested);
         QVERIFY(withMenu(rightClick(table),
-                         [](QMenu& menu) { actionOf(menu, "Acknowledge")->trigger(); }));
+                         [](QMenu& menu) { findAction(menu, "Acknowledge")->trigger(); }));
         QStringList names = requested.at(0).at(0).toStringList();
         names.sort();
         QCOMPARE(names, (QStringList{"x", "y"}));
         table.selectNode("z");
         QVERIFY(withMenu(rightClick(table),
-                         [](QMenu& menu) { QVERIFY(actionOf(menu, "Acknowledge") == nullptr); }));
+                         [](QMenu& menu) { QVERIFY(findAction(menu, "Acknowledge") == nullptr); }));
     }
 
-    void eachThingHasItsKey() {
-        tell(m_story.joined("a").joined("b").demoNode("b", true));
-        NodeTableView& table = m_it->pages.nodes().table();
+    void actionsHaveUniqueMnemonics() {
+        applyEvents(m_builder.joined("a").joined("b").demoNode("b", true));
+        NodeTableView& table = m_window->pages.nodes().table();
         table.selectNode("b");
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
             QSet<QKeySequence> keys;
@@ -156,8 +158,8 @@ private Q_SLOTS:
     }
 
     void opensAndCopiesByKeys() {
-        tell(m_story.joined("a").joined("b"));
-        NodeTableView& table = m_it->pages.nodes().table();
+        applyEvents(m_builder.joined("a").joined("b"));
+        NodeTableView& table = m_window->pages.nodes().table();
         table.selectNode("b");
         table.setFocus();
         QTest::keyClick(&table, Qt::Key_C, Qt::ControlModifier);
@@ -165,92 +167,94 @@ private Q_SLOTS:
         QCOMPARE(lines.size(), 2);
         QVERIFY(lines[0].startsWith("node\taddress\t") && lines[1].startsWith("b\t10.0.0.1:7946"));
         QVERIFY(withMenu([&] { QTest::keyClick(&table, Qt::Key_F10, Qt::ShiftModifier); },
-                         [](QMenu& menu) { actionOf(menu, "Copy rows as JSON")->trigger(); }));
+                         [](QMenu& menu) { findAction(menu, "Copy rows as JSON")->trigger(); }));
         QVERIFY(QApplication::clipboard()->text().startsWith("[\n{"));
     }
 
-    void filtersByTheCellBesidesWhatIsFilteredAlready() {
-        tell(m_story.joined("a").joined("b").suspected("b", "a"));
-        NodeTableView& table = m_it->pages.nodes().table();
-        m_it->pages.nodes().setFilter("7946");
+    void addsCellTermToExistingFilter() {
+        applyEvents(m_builder.joined("a").joined("b").suspected("b", "a"));
+        NodeTableView& table = m_window->pages.nodes().table();
+        m_window->pages.nodes().setFilter("7946");
         table.setCurrentIndex(
-            m_it->nodes.index(m_it->nodes.rowOf("b"), NodeTableModel::StateColumn));
+            m_window->nodes.index(m_window->nodes.rowOf("b"), NodeTableModel::StateColumn));
         QVERIFY(withMenu(rightClick(table),
-                         [](QMenu& menu) { actionOf(menu, "Filter by this")->trigger(); }));
-        QCOMPARE(m_it->nodes.filterText(), QStringLiteral("7946 state:suspect"));
-        QCOMPARE(m_it->nodes.rowCount(), 1);
-        table.setCurrentIndex(m_it->nodes.index(0, NodeTableModel::StateFor));
+                         [](QMenu& menu) { findAction(menu, "Filter by this")->trigger(); }));
+        QCOMPARE(m_window->nodes.filterText(), QStringLiteral("7946 state:suspect"));
+        QCOMPARE(m_window->nodes.rowCount(), 1);
+        table.setCurrentIndex(m_window->nodes.index(0, NodeTableModel::TimeInState));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
-            const QAction* filter = actionOf(menu, "Filter by this");
+            const QAction* filter = findAction(menu, "Filter by this");
             QVERIFY(!filter->isEnabled() && !filter->toolTip().isEmpty());
         }));
     }
 
-    void anEventHasTheMenuOfItsMember() {
-        tell(m_story.joined("a").notice(observe::Notice::Severity::Info, "all is well"));
-        m_it->pages.setView(ViewRail::Events);
-        QTableView& table = m_it->pages.events().table();
-        choose(table, 0);
-        QSignalSpy shown(&m_it->pages.rowMenu(), &RowMenu::nodeRequested);
+    void eventOffersActionsOfItsNode() {
+        applyEvents(
+            m_builder.joined("a").notice(observe::SessionNotice::Severity::Info, "all is well"));
+        m_window->pages.setView(SideBar::Events);
+        QTableView& table = m_window->pages.events().table();
+        selectRow(table, 0);
+        QSignalSpy nodeRequests(&m_window->pages.rowMenu(), &RowMenu::nodeRequested);
         QVERIFY(withMenu(rightClick(table),
-                         [](QMenu& menu) { actionOf(menu, "Show in Nodes")->trigger(); }));
-        QCOMPARE(shown.at(0).at(0).toString(), QStringLiteral("a"));
+                         [](QMenu& menu) { findAction(menu, "Show in Nodes")->trigger(); }));
+        QCOMPARE(nodeRequests.at(0).at(0).toString(), QStringLiteral("a"));
         // One that is about nobody says so.
-        choose(table, 1);
+        selectRow(table, 1);
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
             for (const char* text : {"Show in Nodes", "Peek from here", "Copy address"}) {
-                const QAction* action = actionOf(menu, text);
+                const QAction* action = findAction(menu, text);
                 QVERIFY2(!action->isEnabled() && !action->toolTip().isEmpty(), text);
             }
-            QVERIFY(actionOf(menu, "Copy rows")->isEnabled());
+            QVERIFY(findAction(menu, "Copy rows")->isEnabled());
         }));
     }
 
-    void nothingIsNoFilter() {
-        m_it->messages.apply(m_story.message("a", "hello").take());
-        m_it->pages.setView(ViewRail::Messages);
-        QTableView& table = m_it->pages.messages().table();
-        table.setCurrentIndex(m_it->messages.index(0, MessageLogModel::Result));
+    void disablesFilterForEmptyCell() {
+        m_window->messages.apply(m_builder.message("a", "hello").take());
+        m_window->pages.setView(SideBar::Messages);
+        QTableView& table = m_window->pages.messages().table();
+        table.setCurrentIndex(m_window->messages.index(0, MessageLogModel::Result));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
-            const QAction* filter = actionOf(menu, "Filter by this");
+            const QAction* filter = findAction(menu, "Filter by this");
             QCOMPARE(filter->text(), QStringLiteral("&Filter by this"));
             QVERIFY(!filter->isEnabled());
         }));
     }
 
-    void aCellHasAMenuForBothOfItsMembers() {
-        tell(answered(m_story, splitCluster()));
-        m_it->pages.setView(ViewRail::Beliefs);
-        m_it->pages.beliefs().selectCell("d", "a");
-        QSignalSpy peeked(&m_it->pages.rowMenu(), &RowMenu::peekRequested);
-        QVERIFY(withMenu(rightClick(m_it->pages.beliefs().matrix()), [](QMenu& menu) {
-            QVERIFY(actionOf(menu, "d")->menu() != nullptr);
-            const QMenu& observer = *actionOf(menu, "a")->menu();
-            QVERIFY(actionOf(observer, "Show in Beliefs") == nullptr);
-            actionOf(observer, "Peek from here")->trigger();
+    void cellHasSubmenusForBothNodes() {
+        applyEvents(addPollRound(m_builder, partitionedCluster()));
+        m_window->pages.setView(SideBar::MemberViews);
+        m_window->pages.memberViews().selectCell("d", "a");
+        QSignalSpy fetched(&m_window->pages.rowMenu(), &RowMenu::fetchRequested);
+        QVERIFY(withMenu(rightClick(m_window->pages.memberViews().matrix()), [](QMenu& menu) {
+            QVERIFY(findAction(menu, "d")->menu() != nullptr);
+            const QMenu& observer = *findAction(menu, "a")->menu();
+            QVERIFY(findAction(observer, "Show in Beliefs") == nullptr);
+            findAction(observer, "Peek from here")->trigger();
         }));
-        QCOMPARE(peeked.at(0).at(0).toString(), QStringLiteral("a"));
+        QCOMPARE(fetched.at(0).at(0).toString(), QStringLiteral("a"));
     }
 
-    void aFindingHasTheMenusOfItsMembers() {
-        tell(m_story.joined("a").joined("g").add(
-            observe::Concluded{StatusBuilder().dead("g", m_story.instant())}));
-        m_it->pages.setView(ViewRail::Findings);
-        QVERIFY(withMenu(rightClick(m_it->pages.findings().list()), [](QMenu& menu) {
-            QVERIFY(actionOf(menu, "g")->menu() != nullptr);
-            QVERIFY(actionOf(menu, "a")->menu() != nullptr);
-            actionOf(menu, "Copy rows")->trigger();
+    void findingHasSubmenusForItsNodes() {
+        applyEvents(m_builder.joined("a").joined("g").add(
+            observe::StatusUpdated{StatusBuilder().dead("g", m_builder.instant())}));
+        m_window->pages.setView(SideBar::Findings);
+        QVERIFY(withMenu(rightClick(m_window->pages.findings().list()), [](QMenu& menu) {
+            QVERIFY(findAction(menu, "g")->menu() != nullptr);
+            QVERIFY(findAction(menu, "a")->menu() != nullptr);
+            findAction(menu, "Copy rows")->trigger();
         }));
         QVERIFY(QApplication::clipboard()->text().contains("The member g is gone") ||
                 QApplication::clipboard()->text().contains("since 2026"));
     }
 
-    void aPeersWordsAreNoMnemonics() {
-        tell(answered(m_story, {Table("a&b").holds("a&b"), Table("c").holds("a&b")}));
-        m_it->pages.setView(ViewRail::Beliefs);
-        m_it->pages.beliefs().selectCell("a&b", "c");
-        QVERIFY(withMenu(rightClick(m_it->pages.beliefs().matrix()),
-                         [](QMenu& menu) { QVERIFY(actionOf(menu, "a&&b") != nullptr); }));
+    void escapesAmpersandsInNodeNames() {
+        applyEvents(addPollRound(
+            m_builder, {MemberViewBuilder("a&b").add("a&b"), MemberViewBuilder("c").add("a&b")}));
+        m_window->pages.setView(SideBar::MemberViews);
+        m_window->pages.memberViews().selectCell("a&b", "c");
+        QVERIFY(withMenu(rightClick(m_window->pages.memberViews().matrix()),
+                         [](QMenu& menu) { QVERIFY(findAction(menu, "a&&b") != nullptr); }));
     }
 };
 

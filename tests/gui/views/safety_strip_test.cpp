@@ -19,207 +19,208 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class SafetyStripTest : public QObject {
+class ConnectionBannerTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<SessionStatus> m_status;
-    std::unique_ptr<SafetyStrip> m_strip;
+    std::unique_ptr<ConnectionBanner> m_banner;
 
-    QString word() { return m_strip->findChild<QLabel*>("stripWord")->text(); }
-    QString clause() { return m_strip->findChild<QLabel*>("stripClause")->text(); }
-    QToolButton& pill() { return *m_strip->findChild<QToolButton*>("sendingPill"); }
+    QString modeLabel() { return m_banner->findChild<QLabel*>("stripWord")->text(); }
+    QString description() { return m_banner->findChild<QLabel*>("stripClause")->text(); }
+    QToolButton& sendToggle() { return *m_banner->findChild<QToolButton*>("sendingPill"); }
     void join() {
-        Story story;
-        m_status->apply(story.started("scope").take());
+        EventBuilder builder;
+        m_status->apply(builder.started("scope").take());
     }
     void becomeMember(std::uint32_t listedBy, std::uint32_t of) {
-        observe::ContactState state;
-        state.level = ContactLevel::Join;
-        state.kind = observe::ContactState::Kind::Joined;
+        observe::ConnectionState state;
+        state.mode = AccessMode::Join;
+        state.kind = observe::ConnectionState::Kind::Joined;
         state.listedBy = listedBy;
-        state.of = of;
+        state.observerCount = of;
         // Just now, so that no date makes it longer.
-        Story story;
-        state.since = story.instant() +
+        EventBuilder builder;
+        state.since = builder.instant() +
                       std::chrono::milliseconds(QDateTime::currentMSecsSinceEpoch() - kStart);
-        m_status->apply(story.add(state).take());
+        m_status->apply(builder.add(state).take());
     }
 
 private Q_SLOTS:
     void init() {
-        m_strip.reset();
+        m_banner.reset();
         m_status = std::make_unique<SessionStatus>();
-        m_strip = std::make_unique<SafetyStrip>(*m_status);
-        m_strip->resize(800, m_strip->height());
-        m_strip->show();
+        m_banner = std::make_unique<ConnectionBanner>(*m_status);
+        m_banner->resize(800, m_banner->height());
+        m_banner->show();
     }
 
-    void saysWhatWeAreToTheCluster() {
-        QCOMPARE(word(), QStringLiteral("OFFLINE"));
-        QVERIFY(pill().isHidden());
-        m_status->starting("scope", false);
-        QCOMPARE(word(), QStringLiteral("JOINING"));
-        QVERIFY(clause().contains("scope"));
+    void showsConnectionState() {
+        QCOMPARE(modeLabel(), QStringLiteral("OFFLINE"));
+        QVERIFY(sendToggle().isHidden());
+        m_status->setStarting("scope", false);
+        QCOMPARE(modeLabel(), QStringLiteral("JOINING"));
+        QVERIFY(description().contains("scope"));
         join();
-        QCOMPARE(word(), QStringLiteral("JOINING"));
+        QCOMPARE(modeLabel(), QStringLiteral("JOINING"));
         becomeMember(4, 4);
-        QCOMPARE(word(), QStringLiteral("JOINED"));
-        m_status->leaving();
-        QCOMPARE(word(), QStringLiteral("LEAVING"));
-        m_status->ended({});
-        QCOMPARE(word(), QStringLiteral("ENDED"));
-        QVERIFY(pill().isHidden());
-        QVERIFY(m_strip->accessibleName().contains("ENDED"));
+        QCOMPARE(modeLabel(), QStringLiteral("JOINED"));
+        m_status->setLeaving();
+        QCOMPARE(modeLabel(), QStringLiteral("LEAVING"));
+        m_status->setEnded({});
+        QCOMPARE(modeLabel(), QStringLiteral("ENDED"));
+        QVERIFY(sendToggle().isHidden());
+        QVERIFY(m_banner->accessibleName().contains("ENDED"));
     }
 
-    void saysThatItOnlyReadsAndWhoAnswered() {
-        m_status->starting({}, false, ContactLevel::Peek);
-        QCOMPARE(word(), QStringLiteral("PEEK"));
-        QVERIFY(clause().contains("announces nothing"));
-        QVERIFY(pill().isHidden());
-        auto* answers = m_strip->findChild<QLabel*>("stripHealth");
+    void showsObserveModeAndResponses() {
+        m_status->setStarting({}, false, AccessMode::ObserveTcp);
+        QCOMPARE(modeLabel(), QStringLiteral("PEEK"));
+        QVERIFY(description().contains("announces nothing"));
+        QVERIFY(sendToggle().isHidden());
+        auto* answers = m_banner->findChild<QLabel*>("stripHealth");
         QCOMPARE(answers->text(), QStringLiteral("no answer yet"));
-        Story story;
-        m_status->apply(answered(story, {Table("a").holds("a")}).take());
+        EventBuilder builder;
+        m_status->apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
         QVERIFY2(answers->text().contains("answered"), qPrintable(answers->text()));
-        QVERIFY(pill().isHidden());
-        StatusBuilder blind;
-        blind.blind(story.instant());
-        m_status->apply(story.after(1000).add(observe::Concluded{blind}).take());
+        QVERIFY(sendToggle().isHidden());
+        StatusBuilder lost;
+        lost.connectionLost(builder.instant());
+        m_status->apply(builder.after(1000).add(observe::StatusUpdated{lost}).take());
         QVERIFY2(answers->text().startsWith("nobody answers since"), qPrintable(answers->text()));
-        m_status->starting({}, false, ContactLevel::Tap);
-        QCOMPARE(word(), QStringLiteral("TAP"));
+        m_status->setStarting({}, false, AccessMode::Observe);
+        QCOMPARE(modeLabel(), QStringLiteral("TAP"));
     }
 
-    void saysWhatIsSentWhileLinksAreMeasured() {
-        m_status->starting({}, false, ContactLevel::Peek);
-        const QString reads = clause();
-        Story story;
-        observe::ContactState state;
-        state.measured = 6;
-        m_status->apply(story.add(state).take());
-        QVERIFY2(clause().contains("pings 6 member"), qPrintable(clause()));
-        state.measured = 0;
-        m_status->apply(story.add(state).take());
-        QCOMPARE(clause(), reads);
+    void describesTrafficWhileMeasuringLinks() {
+        m_status->setStarting({}, false, AccessMode::ObserveTcp);
+        const QString reads = description();
+        EventBuilder builder;
+        observe::ConnectionState state;
+        state.measuredNodes = 6;
+        m_status->apply(builder.add(state).take());
+        QVERIFY2(description().contains("pings 6 member"), qPrintable(description()));
+        state.measuredNodes = 0;
+        m_status->apply(builder.add(state).take());
+        QCOMPARE(description(), reads);
     }
 
     void locksAndAllowsSending() {
-        m_status->starting("scope", false);
-        QVERIFY(!m_strip->isSendingAllowed());
-        QSignalSpy changed(m_strip.get(), &SafetyStrip::sendingAllowedChanged);
-        const QString locked = pill().text();
-        pill().click();
-        QVERIFY(m_strip->isSendingAllowed());
+        m_status->setStarting("scope", false);
+        QVERIFY(!m_banner->isSendingAllowed());
+        QSignalSpy changed(m_banner.get(), &ConnectionBanner::sendingAllowedChanged);
+        const QString locked = sendToggle().text();
+        sendToggle().click();
+        QVERIFY(m_banner->isSendingAllowed());
         QCOMPARE(changed.count(), 1);
-        QVERIFY(pill().text() != locked);
-        QCOMPARE(pill().accessibleName(), pill().text());
-        m_strip->setSendingAllowed(false);
-        QCOMPARE(pill().text(), locked);
+        QVERIFY(sendToggle().text() != locked);
+        QCOMPARE(sendToggle().accessibleName(), sendToggle().text());
+        m_banner->setSendingAllowed(false);
+        QCOMPARE(sendToggle().text(), locked);
     }
 
-    void paintsContactAsAnotherGround() {
-        const QImage offline = grabbed(*m_strip);
+    void changesBackgroundWhenJoined() {
+        const QImage offline = grabImage(*m_banner);
         join();
         becomeMember(1, 1);
-        QVERIFY(grabbed(*m_strip).pixelColor(700, 3) != offline.pixelColor(700, 3));
+        QVERIFY(grabImage(*m_banner).pixelColor(700, 3) != offline.pixelColor(700, 3));
     }
 
-    void isReadableWhileNobodyHasLetUsIn() {
-        m_strip->setStyleSheet(styleSheet(theme()));
-        m_strip->setCluster({}, /*production=*/true);
-        m_status->starting("scope", false);
-        observe::ContactState state;
-        state.level = ContactLevel::Join;
-        state.kind = observe::ContactState::Kind::Looking;
-        Story story;
-        m_status->apply(story.add(state).take());
-        const QImage strip = grabbed(*m_strip);
-        const auto& part = *m_strip->findChild<QWidget*>("stripProduction");
+    void isReadableWhileJoining() {
+        m_banner->setStyleSheet(styleSheet(theme()));
+        m_banner->setCluster({}, /*production=*/true);
+        m_status->setStarting("scope", false);
+        observe::ConnectionState state;
+        state.mode = AccessMode::Join;
+        state.kind = observe::ConnectionState::Kind::Connecting;
+        EventBuilder builder;
+        m_status->apply(builder.add(state).take());
+        const QImage image = grabImage(*m_banner);
+        const auto& part = *m_banner->findChild<QWidget*>("stripProduction");
         QVERIFY(part.isVisible());
-        const QColor ground = strip.pixelColor(part.x() - 3, strip.height() / 2);
+        const QColor background = image.pixelColor(part.x() - 3, image.height() / 2);
         double best = 1;
         for (int y = part.y() + 4; y < part.geometry().bottom() - 3; ++y) {
             for (int x = part.x() + 4; x < part.geometry().right() - 3; ++x) {
-                best = qMax(best, contrast(strip.pixelColor(x, y), ground));
+                best = qMax(best, contrast(image.pixelColor(x, y), background));
             }
         }
         QVERIFY(best > 3.5);
-        QVERIFY2(!pill().isVisible(), "nobody would hear it");
+        QVERIFY2(!sendToggle().isVisible(), "nobody would hear it");
     }
 
-    void givesTheReasonWhyWeAreOutsideRoom() {
-        m_strip->resize(1024, m_strip->height());
+    void growsToShowRefusalReason() {
+        m_banner->resize(1024, m_banner->height());
         becomeMember(4, 4);
-        const int row = m_strip->height();
-        observe::ContactState state;
-        state.level = ContactLevel::Join;
-        state.kind = observe::ContactState::Kind::Refused;
-        state.text = swimscope::base::sentence(
+        const int row = m_banner->height();
+        observe::ConnectionState state;
+        state.mode = AccessMode::Join;
+        state.kind = observe::ConnectionState::Kind::Refused;
+        state.text = swimscope::base::phrase(
             "Members cannot ping this computer by UDP and would accuse us all the time, so we only "
             "read. We join by ourselves once they can; joining once more joins all the same.");
-        Story story;
-        m_status->apply(story.add(state).take());
-        QTRY_VERIFY(m_strip->height() > row);
-        QVERIFY2(clause().contains("all the same"), qPrintable(clause()));
+        EventBuilder builder;
+        m_status->apply(builder.add(state).take());
+        QTRY_VERIFY(m_banner->height() > row);
+        QVERIFY2(description().contains("all the same"), qPrintable(description()));
         becomeMember(4, 4);
-        QTRY_COMPARE(m_strip->height(), row);
+        QTRY_COMPARE(m_banner->height(), row);
     }
 
-    void saysProductionAndBearsTheClustersColour() {
-        m_status->starting("scope", false);
-        auto* mark = m_strip->findChild<QLabel*>("stripProduction");
+    void showsProductionBadgeAndClusterColor() {
+        m_status->setStarting("scope", false);
+        auto* mark = m_banner->findChild<QLabel*>("stripProduction");
         QVERIFY(mark->isHidden());
-        const QImage plain = grabbed(*m_strip);
-        m_strip->setCluster(clusterColours()[2], true);
+        const QImage plain = grabImage(*m_banner);
+        m_banner->setCluster(clusterColors()[2], true);
         QVERIFY(!mark->isHidden());
-        QVERIFY(grabbed(*m_strip).pixelColor(2, 15) != plain.pixelColor(2, 15));
-        QCOMPARE(nameless(*m_strip).join('\n'), QString());
+        QVERIFY(grabImage(*m_banner).pixelColor(2, 15) != plain.pixelColor(2, 15));
+        QCOMPARE(findUnnamedWidgets(*m_banner).join('\n'), QString());
     }
 
-    void saysHowManyListUs() {
-        m_strip->resize(1024, m_strip->height());
-        m_strip->setCluster({}, /*production=*/true);
-        Story story;
-        m_status->apply(story.started("laptop-7f3a").take());
+    void showsHowManyPeersListLocalNode() {
+        m_banner->resize(1024, m_banner->height());
+        m_banner->setCluster({}, /*production=*/true);
+        EventBuilder builder;
+        m_status->apply(builder.started("laptop-7f3a").take());
         becomeMember(3, 4);
-        const QString said = clause().remove("<b>").remove("</b>");
-        QVERIFY2(said.startsWith("as laptop-7f3a since "), qPrintable(said));
-        QVERIFY2(said.endsWith("listed by 3 of 4: they probe you and see you go"),
-                 qPrintable(said));
+        const QString text = description().remove("<b>").remove("</b>");
+        QVERIFY2(text.startsWith("as laptop-7f3a since "), qPrintable(text));
+        QVERIFY2(text.endsWith("listed by 3 of 4: they probe you and see you go"),
+                 qPrintable(text));
         // Where nobody could be read there is no number to tell.
         becomeMember(0, 0);
-        QVERIFY2(!clause().contains("listed"), qPrintable(clause()));
+        QVERIFY2(!description().contains("listed"), qPrintable(description()));
     }
 
-    void aLongNameIsShortenedAndNotTheSentence() {
+    void elidesLongNameBeforeText() {
         const QString name =
             "operator-laptop-of-the-night-shift-in-the-data-center-at-frankfurt-04";
-        m_strip->resize(1024, m_strip->height());
-        Story story;
-        m_status->apply(story.started(name.toStdString()).take());
+        m_banner->resize(1024, m_banner->height());
+        EventBuilder builder;
+        m_status->apply(builder.started(name.toStdString()).take());
         becomeMember(4, 4);
-        QVERIFY2(clause().endsWith("see you go"), qPrintable(clause()));
-        QVERIFY2(clause().contains("04</b>") && !clause().contains(name), qPrintable(clause()));
-        QVERIFY(m_strip->findChild<QLabel*>("stripClause")->toolTip().contains(name));
+        QVERIFY2(description().endsWith("see you go"), qPrintable(description()));
+        QVERIFY2(description().contains("04</b>") && !description().contains(name),
+                 qPrintable(description()));
+        QVERIFY(m_banner->findChild<QLabel*>("stripClause")->toolTip().contains(name));
         // Where not even that is enough no word is cut.
-        m_strip->resize(520, m_strip->height());
-        const QString last = clause().chopped(1).section(' ', -1);
-        QVERIFY2(clause().endsWith(QChar(0x2026)), qPrintable(clause()));
-        const QString whole = m_strip->findChild<QLabel*>("stripClause")->toolTip();
-        QVERIFY2(whole.contains(last + ' ') || whole.contains(last + '<'), qPrintable(last));
+        m_banner->resize(520, m_banner->height());
+        const QString last = description().chopped(1).section(' ', -1);
+        QVERIFY2(description().endsWith(QChar(0x2026)), qPrintable(description()));
+        const QString full = m_banner->findChild<QLabel*>("stripClause")->toolTip();
+        QVERIFY2(full.contains(last + ' ') || full.contains(last + '<'), qPrintable(last));
     }
 
-    void neverTakesANameForMarkup() {
-        m_status->starting("<img src=x>", false);
-        QVERIFY(!clause().contains("<img"));
+    void escapesMarkupInName() {
+        m_status->setStarting("<img src=x>", false);
+        QVERIFY(!description().contains("<img"));
     }
 
-    void hasNames() {
-        m_status->starting("scope", false);
-        QCOMPARE(nameless(*m_strip).join('\n'), QString());
+    void hasAccessibleNames() {
+        m_status->setStarting("scope", false);
+        QCOMPARE(findUnnamedWidgets(*m_banner).join('\n'), QString());
     }
 };
 
-SWIMSCOPE_GUI_TEST(SafetyStripTest)
+SWIMSCOPE_GUI_TEST(ConnectionBannerTest)
 #include "safety_strip_test.moc"

@@ -33,8 +33,8 @@ private Q_SLOTS:
         m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
         new SelectionKeeper(*m_table, EventLogModel::NumberRole,
                             [this](quint64 number) { return m_model->rowOf(number); });
-        Story story;
-        m_model->apply(story.joined("a").joined("b").left("c").left("b").take());
+        EventBuilder builder;
+        m_model->apply(builder.joined("a").joined("b").left("c").left("b").take());
     }
     void cleanup() {
         m_table.reset();
@@ -62,11 +62,11 @@ private Q_SLOTS:
         QCOMPARE(m_table->currentIndex().row(), 3);
     }
 
-    void forgetsWithTheLog() {
+    void dropsSelectionWhenLogIsCleared() {
         m_table->selectRow(1);
         m_model->clear();
-        Story story;
-        m_model->apply(story.joined("x").joined("y").take());
+        EventBuilder builder;
+        m_model->apply(builder.joined("x").joined("y").take());
         m_model->setFilter("join");
         QCOMPARE(selected(), QStringList());
     }

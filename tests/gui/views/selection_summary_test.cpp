@@ -16,11 +16,11 @@ class SelectionSummaryTest : public QObject {
     Q_OBJECT
 
     NodeTableModel m_model;
-    Story m_story;
+    EventBuilder m_builder;
 
 private Q_SLOTS:
     void initTestCase() {
-        m_model.apply(m_story.joined("web-1").joined("db-1").suspected("db-1", "web-1").take());
+        m_model.apply(m_builder.joined("web-1").joined("db-1").suspected("db-1", "web-1").take());
     }
 
     void showsOnlyWhileTheDetailsAreClosed() {
@@ -33,16 +33,16 @@ private Q_SLOTS:
         QVERIFY(summary.isHidden());
     }
 
-    void saysOneLineAboutTheNode() {
+    void summarizesSelectedNode() {
         SelectionSummary summary(m_model);
         summary.setDetailsOpen(false);
         summary.setNode("web-1");
-        const auto* sentence = summary.findChild<QLabel*>("summarySentence");
-        QVERIFY(sentence->text().contains("10.0.0.1:7946"));
+        const auto* message = summary.findChild<QLabel*>("summarySentence");
+        QVERIFY(message->text().contains("10.0.0.1:7946"));
         summary.setNode("db-1");
-        summary.tick(m_story.now() + 1000);
+        summary.tick(m_builder.now() + 1000);
         QCOMPARE(summary.findChild<QLabel*>("summaryName")->text(), QStringLiteral("db-1"));
-        QVERIFY2(sentence->text().contains("Suspect for"), qPrintable(sentence->text()));
+        QVERIFY2(message->text().contains("Suspect for"), qPrintable(message->text()));
         QCOMPARE(summary.property("banner").toString(), QStringLiteral("suspect"));
     }
 
@@ -50,10 +50,10 @@ private Q_SLOTS:
         SelectionSummary summary(m_model);
         summary.setDetailsOpen(false);
         summary.setNode("web-1");
-        QSignalSpy wanted(&summary, &SelectionSummary::detailsRequested);
+        QSignalSpy requested(&summary, &SelectionSummary::detailsRequested);
         summary.findChild<QPushButton*>("summaryDetails")->click();
-        QCOMPARE(wanted.count(), 1);
-        QCOMPARE(nameless(summary).join('\n'), QString());
+        QCOMPARE(requested.count(), 1);
+        QCOMPARE(findUnnamedWidgets(summary).join('\n'), QString());
     }
 };
 

@@ -21,45 +21,45 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::nameless;
+using swimscope::gui::test::findUnnamedWidgets;
 
 class SessionPagesTest : public QObject {
     Q_OBJECT
 
     NodeTableModel m_nodes;
-    BeliefsModel m_beliefs;
-    LinksModel m_links;
+    MemberViewsModel m_memberViews;
+    ConnectivityModel m_links;
     FindingsModel m_findings;
     EventLogModel m_events;
     MessageLogModel m_messages;
     SessionStatus m_status;
 
 private Q_SLOTS:
-    void showsTheChosenView() {
+    void showsSelectedPage() {
         SessionPages pages(
-            {m_nodes, m_beliefs, m_links, m_findings, m_events, m_messages, m_status});
+            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status});
         pages.show();
         QVERIFY(pages.nodes().isVisible());
-        pages.setView(ViewRail::Events);
+        pages.setView(SideBar::Events);
         QVERIFY(pages.events().isVisible());
         QVERIFY(!pages.nodes().isVisible());
-        pages.setView(ViewRail::Beliefs);
-        QVERIFY(pages.beliefs().isVisible());
-        pages.setView(ViewRail::Links);
-        QVERIFY(pages.links().isVisible());
-        pages.setView(ViewRail::Findings);
+        pages.setView(SideBar::MemberViews);
+        QVERIFY(pages.memberViews().isVisible());
+        pages.setView(SideBar::Connectivity);
+        QVERIFY(pages.connectivity().isVisible());
+        pages.setView(SideBar::Findings);
         QVERIFY(pages.findings().isVisible());
-        pages.setView(ViewRail::Messages);
-        QCOMPARE(pages.view(), int(ViewRail::Messages));
+        pages.setView(SideBar::Messages);
+        QCOMPARE(pages.view(), int(SideBar::Messages));
         QVERIFY(pages.messages().isVisible());
     }
 
     void offersTheConsoleWhileItIsClosed() {
         SessionPages pages(
-            {m_nodes, m_beliefs, m_links, m_findings, m_events, m_messages, m_status});
-        QSignalSpy wanted(&pages, &SessionPages::consoleRequested);
+            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status});
+        QSignalSpy requested(&pages, &SessionPages::consoleRequested);
         pages.findChild<QPushButton*>("openConsole")->click();
-        QCOMPARE(wanted.count(), 1);
+        QCOMPARE(requested.count(), 1);
         auto* bar = pages.findChild<QWidget*>("consoleBar");
         pages.setConsoleOpen(true);
         QVERIFY(bar->isHidden());
@@ -67,10 +67,10 @@ private Q_SLOTS:
         QVERIFY(!bar->isHidden());
     }
 
-    void hasNames() {
+    void hasAccessibleNames() {
         SessionPages pages(
-            {m_nodes, m_beliefs, m_links, m_findings, m_events, m_messages, m_status});
-        QCOMPARE(nameless(pages).join('\n'), QString());
+            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status});
+        QCOMPARE(findUnnamedWidgets(pages).join('\n'), QString());
     }
 };
 

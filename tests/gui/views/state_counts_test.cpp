@@ -14,54 +14,55 @@ class StateCountsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void saysTheCountsInWords() {
+    void summarizesCounts() {
         NodeTableModel model;
         StateCounts counts(model);
-        Story story;
-        model.apply(story.joined("a").joined("b").joined("c").joined("d").take());
-        model.apply(story.suspected("b", "a").died("c").left("d").take());
-        QCOMPARE(counts.sentence(), QStringLiteral("1 alive, 1 suspect, 1 dead, 1 left"));
-        QCOMPARE(counts.accessibleName(), counts.sentence());
-        QCOMPARE(counts.toolTip(), counts.sentence());
+        EventBuilder builder;
+        model.apply(builder.joined("a").joined("b").joined("c").joined("d").take());
+        model.apply(builder.suspected("b", "a").died("c").left("d").take());
+        QCOMPARE(counts.summaryText(), QStringLiteral("1 alive, 1 suspect, 1 dead, 1 left"));
+        QCOMPARE(counts.accessibleName(), counts.summaryText());
+        QCOMPARE(counts.toolTip(), counts.summaryText());
     }
 
-    void countsWhatIsRareWhereThereIsAny() {
+    void showsRareStatesOnlyIfPresent() {
         namespace watch = swimscope::watch;
         NodeTableModel model;
         StateCounts counts(model);
-        Story story;
-        model.apply(answered(story, {Table("a").holds("a").holds("x"),
-                                     Table("b").holds("a").holds("x", watch::Belief::Dead)})
+        EventBuilder builder;
+        model.apply(addPollRound(builder, {MemberViewBuilder("a").add("a").add("x"),
+                                           MemberViewBuilder("b").add("a").add(
+                                               "x", watch::ReportedState::Dead)})
                         .take());
-        QCOMPARE(counts.sentence(),
+        QCOMPARE(counts.summaryText(),
                  QStringLiteral("1 alive, 0 suspect, 0 dead, 0 left, 1 disputed"));
     }
 
-    void isNeverGreenWhileNobodyAnswers() {
+    void graysOutWhenConnectionIsLost() {
         NodeTableModel model;
         StateCounts counts(model);
         counts.resize(600, 28);
-        Story story;
-        model.apply(answered(story, {Table("a").holds("a")}).take());
-        QVERIFY(pixelsOf(grabbed(counts), theme().aliveF) > 10);
-        auto blind = std::make_shared<diagnosis::ClusterStatus>(*story.concluded);
-        blind->blindSince = story.instant();
-        model.apply(story.add(observe::Concluded{blind}).take());
-        QCOMPARE(pixelsOf(grabbed(counts), theme().aliveF), 0);
-        QVERIFY2(counts.sentence().contains("as of "), qPrintable(counts.sentence()));
+        EventBuilder builder;
+        model.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
+        QVERIFY(countPixels(grabImage(counts), theme().aliveF) > 10);
+        auto lost = std::make_shared<diagnosis::ClusterStatus>(*builder.lastStatus);
+        lost->connectionLostSince = builder.instant();
+        model.apply(builder.add(observe::StatusUpdated{lost}).take());
+        QCOMPARE(countPixels(grabImage(counts), theme().aliveF), 0);
+        QVERIFY2(counts.summaryText().contains("as of "), qPrintable(counts.summaryText()));
     }
 
-    void dropsTheWordsWhereItIsNarrow() {
+    void omitsStateNamesWhenCompact() {
         NodeTableModel model;
         StateCounts counts(model);
         const int wide = counts.sizeHint().width();
         counts.setCompact(true);
         QVERIFY(counts.sizeHint().width() < wide);
         counts.resize(counts.sizeHint());
-        const QImage before = grabbed(counts);
-        Story story;
-        model.apply(story.joined("a").take());
-        QVERIFY(grabbed(counts) != before);
+        const QImage before = grabImage(counts);
+        EventBuilder builder;
+        model.apply(builder.joined("a").take());
+        QVERIFY(grabImage(counts) != before);
     }
 };
 

@@ -12,14 +12,14 @@ class StateGlyphTest : public QObject {
     Q_OBJECT
 
     /// The mark's form with no trace of its colour: every pixel that is not the ground.
-    static QImage form(Glyph glyph) {
-        const QColor ground = theme().surface;
-        const QImage image = painted({28, 28}, ground, [&](QPainter& painter) {
+    static QImage renderGrayscale(Glyph glyph) {
+        const QColor background = theme().surface;
+        const QImage image = renderImage({28, 28}, background, [&](QPainter& painter) {
             paintGlyph(painter, QRectF(2, 2, 24, 24), glyph);
         });
         return image.convertToFormat(QImage::Format_Grayscale8);
     }
-    static int differing(const QImage& a, const QImage& b) {
+    static int countDifferingPixels(const QImage& a, const QImage& b) {
         int count = 0;
         for (int y = 0; y < a.height(); ++y) {
             for (int x = 0; x < a.width(); ++x) {
@@ -36,18 +36,19 @@ class StateGlyphTest : public QObject {
 private Q_SLOTS:
     void cleanup() { ThemeNotifier::instance().apply(ThemeChoice::Light); }
 
-    void tellsStatesApartWithoutColour_data() {
+    void statesDifferInGrayscale_data() {
         QTest::addColumn<QString>("choice");
         QTest::newRow("light") << "light";
         QTest::newRow("dark") << "dark";
     }
-    void tellsStatesApartWithoutColour() {
+    void statesDifferInGrayscale() {
         QFETCH(QString, choice);
-        ThemeNotifier::instance().apply(themeChoiceOf(choice));
+        ThemeNotifier::instance().apply(parseThemeChoice(choice));
         const QList<Glyph> all = states();
         for (int i = 0; i < all.size(); ++i) {
             for (int j = i + 1; j < all.size(); ++j) {
-                const int pixels = differing(form(all[i]), form(all[j]));
+                const int pixels =
+                    countDifferingPixels(renderGrayscale(all[i]), renderGrayscale(all[j]));
                 QVERIFY2(
                     pixels > 20,
                     qPrintable(QString("%1 and %2 differ in %3 pixels").arg(i).arg(j).arg(pixels)));
@@ -57,23 +58,24 @@ private Q_SLOTS:
 
     void paintsEveryGlyph() {
         for (int glyph = 0; glyph <= int(Glyph::Ok); ++glyph) {
-            const QImage image = painted({20, 20}, theme().surface, [&](QPainter& painter) {
+            const QImage image = renderImage({20, 20}, theme().surface, [&](QPainter& painter) {
                 paintGlyph(painter, QRectF(0, 0, 20, 20), Glyph(glyph));
             });
-            QVERIFY2(inkIn(image, theme().surface) > 10, qPrintable(QString::number(glyph)));
+            QVERIFY2(countPaintedPixels(image, theme().surface) > 10,
+                     qPrintable(QString::number(glyph)));
         }
     }
 
-    void namesStatesAndTheirColours() {
+    void mapsStatesToGlyphsAndColors() {
         QCOMPARE(glyphOf(swim::State::Suspect), Glyph::Suspect);
         QCOMPARE(glyphOf(swim::State::Left), Glyph::Left);
-        QCOMPARE(coloursOf(MemberState::Suspect).text, theme().suspT);
-        QCOMPARE(coloursOf(MemberState::Dead).fill, theme().deadF);
-        QCOMPARE(coloursOf(MemberState::Disputed).outline, theme().confO);
-        QCOMPARE(coloursOf(MemberState::Left).tint, theme().leftB);
+        QCOMPARE(stateColors(MemberState::Suspect).text, theme().suspT);
+        QCOMPARE(stateColors(MemberState::Dead).fill, theme().deadF);
+        QCOMPARE(stateColors(MemberState::Disputed).outline, theme().confO);
+        QCOMPARE(stateColors(MemberState::Left).tint, theme().leftB);
     }
 
-    void isAWidgetOfTheAskedSize() {
+    void labelHasRequestedSize() {
         GlyphLabel label(Glyph::Alive, 18);
         QCOMPARE(label.sizeHint(), QSize(18, 18));
         label.setGlyph(Glyph::Dead);

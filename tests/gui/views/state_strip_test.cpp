@@ -7,10 +7,10 @@ using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 using swimscope::diagnosis::Verdict;
 
-class StateStripTest : public QObject {
+class StateHistoryBarTest : public QObject {
     Q_OBJECT
 
-    static std::vector<StateSpan> troubled() {
+    static std::vector<StateSpan> unhealthyHistory() {
         return {{0, {Verdict::Alive}, 1},
                 {100'000, {Verdict::Suspect}, 1},
                 {150'000, {Verdict::Alive}, 2},
@@ -20,28 +20,28 @@ class StateStripTest : public QObject {
 
 private Q_SLOTS:
     void paintsWithoutHistory() {
-        StateStrip strip;
+        StateHistoryBar strip;
         strip.resize(300, strip.height());
-        QVERIFY(!grabbed(strip).isNull());
-        QCOMPARE(strip.suspicions(), 0);
+        QVERIFY(!grabImage(strip).isNull());
+        QCOMPARE(strip.suspicionCount(), 0);
     }
 
-    void countsSuspicionsAndSaysSo() {
-        StateStrip strip;
-        strip.setHistory(troubled(), 200'000);
-        QCOMPARE(strip.suspicions(), 2);
+    void countsSuspicions() {
+        StateHistoryBar strip;
+        strip.setHistory(unhealthyHistory(), 200'000);
+        QCOMPARE(strip.suspicionCount(), 2);
         QVERIFY(strip.accessibleDescription().contains("2"));
         QVERIFY(!strip.accessibleName().isEmpty());
     }
 
-    void readsTheNewestStatesOut() {
-        StateStrip strip;
-        strip.setHistory(troubled(), 200'000);
-        const QString spoken = strip.accessibleDescription();
-        QVERIFY2(spoken.indexOf("dead from") > 0 &&
-                     spoken.indexOf("dead from") < spoken.indexOf("suspect from"),
-                 qPrintable(spoken));
-        QVERIFY(spoken.contains("incarnation 2"));
+    void describesRecentSpansForScreenReader() {
+        StateHistoryBar strip;
+        strip.setHistory(unhealthyHistory(), 200'000);
+        const QString description = strip.accessibleDescription();
+        QVERIFY2(description.indexOf("dead from") > 0 &&
+                     description.indexOf("dead from") < description.indexOf("suspect from"),
+                 qPrintable(description));
+        QVERIFY(description.contains("incarnation 2"));
         std::vector<StateSpan> years;
         for (int i = 0; i < 150; ++i) {
             years.push_back({i * 1000, {Verdict::Suspect}, 1});
@@ -50,32 +50,32 @@ private Q_SLOTS:
         QCOMPARE(strip.accessibleDescription().count("suspect from"), 10);
     }
 
-    void drawsTroubleTaller() {
-        StateStrip strip;
+    void drawsUnhealthySpansThicker() {
+        StateHistoryBar strip;
         strip.resize(300, strip.height());
         strip.setHistory({{0, {Verdict::Alive}, 1}}, 200'000);
-        const QImage calm = grabbed(strip);
-        strip.setHistory(troubled(), 200'000);
-        const QImage image = grabbed(strip);
-        const QColor ground = calm.pixelColor(0, 0);
-        QVERIFY(inkIn(image, ground) > inkIn(calm, ground));
+        const QImage baseline = grabImage(strip);
+        strip.setHistory(unhealthyHistory(), 200'000);
+        const QImage image = grabImage(strip);
+        const QColor background = baseline.pixelColor(0, 0);
+        QVERIFY(countPaintedPixels(image, background) > countPaintedPixels(baseline, background));
     }
 
     void zoomsByKeyAndWheel() {
-        StateStrip strip;
+        StateHistoryBar strip;
         strip.resize(300, strip.height());
-        strip.setHistory(troubled(), 200'000);
-        const QImage whole = grabbed(strip);
+        strip.setHistory(unhealthyHistory(), 200'000);
+        const QImage full = grabImage(strip);
         QTest::keyClick(&strip, Qt::Key_Plus);
-        QVERIFY(grabbed(strip) != whole);
+        QVERIFY(grabImage(strip) != full);
         QTest::keyClick(&strip, Qt::Key_Minus);
-        QCOMPARE(grabbed(strip), whole);
+        QCOMPARE(grabImage(strip), full);
         QWheelEvent wheel(QPointF(10, 10), QPointF(10, 10), {}, {0, 120}, Qt::NoButton,
                           Qt::NoModifier, Qt::NoScrollPhase, false);
         QCoreApplication::sendEvent(&strip, &wheel);
-        QVERIFY(grabbed(strip) != whole);
+        QVERIFY(grabImage(strip) != full);
     }
 };
 
-SWIMSCOPE_GUI_TEST(StateStripTest)
+SWIMSCOPE_GUI_TEST(StateHistoryBarTest)
 #include "state_strip_test.moc"

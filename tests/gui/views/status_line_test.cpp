@@ -21,12 +21,12 @@ class StatusLineTest : public QObject {
     std::unique_ptr<StatusLine> m_line;
 
     QLabel& label(const char* name) { return *m_line->findChild<QLabel*>(name); }
-    QString whoAs(observe::ContactState::Kind kind) {
-        observe::ContactState state;
-        state.level = ContactLevel::Join;
+    QString connectionTextFor(observe::ConnectionState::Kind kind) {
+        observe::ConnectionState state;
+        state.mode = AccessMode::Join;
         state.kind = kind;
-        Story story;
-        m_status.apply(story.add(state).take());
+        EventBuilder builder;
+        m_status.apply(builder.add(state).take());
         return label("statusWho").text();
     }
 
@@ -38,13 +38,13 @@ private Q_SLOTS:
         QVERIFY(label("statusFlow").isHidden());
     }
 
-    void saysWhoWeAreAndWhatFlows() {
-        m_status.starting("scope", false);
+    void showsLocalNodeAndTraffic() {
+        m_status.setStarting("scope", false);
         QVERIFY(label("statusWho").text().contains("scope"));
-        Story story;
-        m_status.apply(story.started("scope").take());
-        whoAs(observe::ContactState::Kind::Joined);
-        m_nodes.apply(story.joined("a").joined("b").take());
+        EventBuilder builder;
+        m_status.apply(builder.started("scope").take());
+        connectionTextFor(observe::ConnectionState::Kind::Joined);
+        m_nodes.apply(builder.joined("a").joined("b").take());
         QVERIFY(label("statusCount").text().startsWith("2"));
         QVERIFY(!label("statusFlow").isHidden());
         QVERIFY(label("statusCluster").text().contains("plain memberlist"));
@@ -53,35 +53,35 @@ private Q_SLOTS:
         QCOMPARE(label("statusLost").accessibleName(), label("statusLost").text());
     }
 
-    void onlyWhomTheOthersListIsCalledAMember() {
-        using Kind = observe::ContactState::Kind;
-        m_status.starting("scope", false);
-        Story story;
-        m_status.apply(story.started("scope").take());
+    void showsMemberOnlyAfterJoin() {
+        using Kind = observe::ConnectionState::Kind;
+        m_status.setStarting("scope", false);
+        EventBuilder builder;
+        m_status.apply(builder.started("scope").take());
         const QString member = QStringLiteral("member scope at 127.0.0.1:7946");
         QCOMPARE(label("statusWho").text(), QStringLiteral("joining as scope"));
-        QCOMPARE(whoAs(Kind::Joined), member);
-        QCOMPARE(whoAs(Kind::Alone), member);
-        QCOMPARE(whoAs(Kind::Joining), QStringLiteral("joining as scope"));
-        QCOMPARE(whoAs(Kind::Refused), QStringLiteral("not a member"));
+        QCOMPARE(connectionTextFor(Kind::Joined), member);
+        QCOMPARE(connectionTextFor(Kind::Alone), member);
+        QCOMPARE(connectionTextFor(Kind::Joining), QStringLiteral("joining as scope"));
+        QCOMPARE(connectionTextFor(Kind::Refused), QStringLiteral("not a member"));
         // Whom nobody takes in reads the cluster, and is still no member.
-        m_status.apply(answered(story, {Table("a").holds("a")}).take());
+        m_status.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
         QCOMPARE(label("statusWho").text(), QStringLiteral("not a member"));
-        QCOMPARE(whoAs(Kind::Offline), QStringLiteral("no network"));
+        QCOMPARE(connectionTextFor(Kind::Offline), QStringLiteral("no network"));
     }
 
-    void saysWhenNobodyAnswersAnyMore() {
-        m_status.starting({}, false, ContactLevel::Peek);
-        Story story;
-        m_status.apply(answered(story, {Table("a").holds("a")}).take());
+    void showsConnectionLost() {
+        m_status.setStarting({}, false, AccessMode::ObserveTcp);
+        EventBuilder builder;
+        m_status.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
         QVERIFY(label("statusWho").text().startsWith("reading from 1"));
-        StatusBuilder blind;
-        blind.blind(story.instant());
-        m_status.apply(story.after(1000).add(observe::Concluded{blind}).take());
+        StatusBuilder lost;
+        lost.connectionLost(builder.instant());
+        m_status.apply(builder.after(1000).add(observe::StatusUpdated{lost}).take());
         QCOMPARE(label("statusWho").text(), QStringLiteral("no member answers"));
     }
 
-    void letsProgressTakeTheFirstPlace() {
+    void progressReplacesConnectionState() {
         m_line->setProgress("Leaving the cluster, 3 s");
         QCOMPARE(label("statusWho").text(), QStringLiteral("Leaving the cluster, 3 s"));
         m_line->setProgress({});

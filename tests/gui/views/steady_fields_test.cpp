@@ -19,7 +19,7 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class SteadyFieldsTest : public QObject {
+class WheelGuardTest : public QObject {
     Q_OBJECT
 
     /// As a mouse does it over the middle of the widget: one notch down.
@@ -34,15 +34,15 @@ class SteadyFieldsTest : public QObject {
     }
 
 private Q_SLOTS:
-    void initTestCase() { keepFieldsSteady(); }
+    void initTestCase() { installWheelGuard(); }
 
-    void theConnectionFormScrollsAndKeepsItsChoices() {
+    void wheelScrollsFormWithoutChangingComboBoxes() {
         QTemporaryDir directory;
         ProfileStore store(directory.path());
-        Shelf shelf;
-        KeyVault vault(std::make_unique<FakeKeyring>(shelf));
+        FakeKeyringStore keyring;
+        KeyStore vault(std::make_unique<FakeKeyring>(keyring));
         ConnectionDialog dialog(store, vault);
-        dialog.edit({});
+        dialog.editProfile({});
         dialog.resize(dialog.width(), 300);
         dialog.show();
         dialog.activateWindow();
@@ -67,7 +67,7 @@ private Q_SLOTS:
         }
     }
 
-    void aNumberTurnsOnlyWithTheFocus() {
+    void wheelChangesSpinBoxOnlyWhenFocused() {
         QScrollArea scroll;
         auto* form = new QWidget;
         auto* column = new QVBoxLayout(form);
@@ -103,5 +103,5 @@ private Q_SLOTS:
     }
 };
 
-SWIMSCOPE_GUI_TEST(SteadyFieldsTest)
+SWIMSCOPE_GUI_TEST(WheelGuardTest)
 #include "steady_fields_test.moc"

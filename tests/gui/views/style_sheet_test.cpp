@@ -11,7 +11,7 @@ class StyleSheetTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void leavesNoTokenOpen() {
+    void expandsAllTokens() {
         static const QRegularExpression token("@[A-Za-z0-9]+@");
         for (const Theme* theme : {&Theme::light(), &Theme::dark()}) {
             const QString sheet = styleSheet(*theme);
@@ -20,16 +20,16 @@ private Q_SLOTS:
         }
     }
 
-    void fillsColoursAndMode() {
-        const QString filled = fillTokens("a: @text@; b: url(arrow-@mode@.svg);", Theme::dark());
+    void expandsColorsAndMode() {
+        const QString filled = expandTokens("a: @text@; b: url(arrow-@mode@.svg);", Theme::dark());
         QCOMPARE(filled, QString("a: %1; b: url(arrow-dark.svg);").arg(Theme::dark().text.name()));
     }
 
-    void keepsWhatItDoesNotKnow() {
-        QCOMPARE(fillTokens("@nonsense@", Theme::light()), QStringLiteral("@nonsense@"));
+    void keepsUnknownTokens() {
+        QCOMPARE(expandTokens("@nonsense@", Theme::light()), QStringLiteral("@nonsense@"));
     }
 
-    void namesOnlyPicturesThatExist() {
+    void referencesOnlyExistingImages() {
         static const QRegularExpression url("url\\(([^)]+)\\)");
         for (const Theme* theme : {&Theme::light(), &Theme::dark()}) {
             auto found = url.globalMatch(styleSheet(*theme));

@@ -10,16 +10,17 @@ using namespace swimscope::gui;
 using swimscope::gui::test::contrast;
 
 /// What ordinary text needs to be read by tired eyes.
-constexpr double kReadable = 4.5;
+constexpr double kMinContrast = 4.5;
 
 class ThemeTest : public QObject {
     Q_OBJECT
 
-    static void readable(const Theme& theme, const char* ink, QColor Theme::*text,
-                         const char* ground, QColor Theme::*on) {
+    static void verifyContrast(const Theme& theme, const char* foreground, QColor Theme::*text,
+                               const char* background, QColor Theme::*on) {
         const double ratio = contrast(theme.*text, theme.*on);
-        QVERIFY2(ratio >= kReadable,
-                 qPrintable(QString("%1 on %2 has %3").arg(ink, ground).arg(ratio, 0, 'f', 2)));
+        QVERIFY2(ratio >= kMinContrast,
+                 qPrintable(
+                     QString("%1 on %2 has %3").arg(foreground, background).arg(ratio, 0, 'f', 2)));
     }
 
 private Q_SLOTS:
@@ -34,48 +35,48 @@ private Q_SLOTS:
         QFETCH(bool, dark);
         const Theme& t = dark ? Theme::dark() : Theme::light();
         QCOMPARE(t.isDark, dark);
-        for (const auto ground :
+        for (const auto background :
              {&Theme::window, &Theme::surface, &Theme::sunken, &Theme::raised}) {
-            readable(t, "text", &Theme::text, "a ground", ground);
-            readable(t, "text2", &Theme::text2, "a ground", ground);
+            verifyContrast(t, "text", &Theme::text, "a ground", background);
+            verifyContrast(t, "text2", &Theme::text2, "a ground", background);
         }
-        readable(t, "text3", &Theme::text3, "surface", &Theme::surface);
-        readable(t, "text3", &Theme::text3, "window", &Theme::window);
-        readable(t, "text", &Theme::text, "sel", &Theme::sel);
-        readable(t, "text2", &Theme::text2, "sel", &Theme::sel);
-        readable(t, "selText", &Theme::selText, "sel", &Theme::sel);
-        readable(t, "text", &Theme::text, "selIdle", &Theme::selIdle);
-        readable(t, "onAccent", &Theme::onAccent, "accent", &Theme::accent);
-        readable(t, "link", &Theme::link, "surface", &Theme::surface);
-        readable(t, "error", &Theme::error, "surface", &Theme::surface);
-        readable(t, "tooltipText", &Theme::tooltipText, "tooltip", &Theme::tooltip);
-        readable(t, "joinT", &Theme::joinT, "joinB", &Theme::joinB);
-        readable(t, "repT", &Theme::repT, "repB", &Theme::repB);
+        verifyContrast(t, "text3", &Theme::text3, "surface", &Theme::surface);
+        verifyContrast(t, "text3", &Theme::text3, "window", &Theme::window);
+        verifyContrast(t, "text", &Theme::text, "sel", &Theme::sel);
+        verifyContrast(t, "text2", &Theme::text2, "sel", &Theme::sel);
+        verifyContrast(t, "selText", &Theme::selText, "sel", &Theme::sel);
+        verifyContrast(t, "text", &Theme::text, "selIdle", &Theme::selIdle);
+        verifyContrast(t, "onAccent", &Theme::onAccent, "accent", &Theme::accent);
+        verifyContrast(t, "link", &Theme::link, "surface", &Theme::surface);
+        verifyContrast(t, "error", &Theme::error, "surface", &Theme::surface);
+        verifyContrast(t, "tooltipText", &Theme::tooltipText, "tooltip", &Theme::tooltip);
+        verifyContrast(t, "joinT", &Theme::joinT, "joinB", &Theme::joinB);
+        verifyContrast(t, "repT", &Theme::repT, "repB", &Theme::repB);
     }
 
-    void keepsStateWordsReadable_data() { keepsTextReadable_data(); }
-    void keepsStateWordsReadable() {
+    void keepsStateLabelsReadable_data() { keepsTextReadable_data(); }
+    void keepsStateLabelsReadable() {
         QFETCH(bool, dark);
         const Theme& t = dark ? Theme::dark() : Theme::light();
-        for (const auto ground : {&Theme::surface, &Theme::sel}) {
-            readable(t, "aliveT", &Theme::aliveT, "surface or sel", ground);
-            readable(t, "suspT", &Theme::suspT, "surface or sel", ground);
-            readable(t, "deadT", &Theme::deadT, "surface or sel", ground);
-            readable(t, "leftT", &Theme::leftT, "surface or sel", ground);
+        for (const auto background : {&Theme::surface, &Theme::sel}) {
+            verifyContrast(t, "aliveT", &Theme::aliveT, "surface or sel", background);
+            verifyContrast(t, "suspT", &Theme::suspT, "surface or sel", background);
+            verifyContrast(t, "deadT", &Theme::deadT, "surface or sel", background);
+            verifyContrast(t, "leftT", &Theme::leftT, "surface or sel", background);
         }
-        readable(t, "suspT", &Theme::suspT, "suspB", &Theme::suspB);
-        readable(t, "deadT", &Theme::deadT, "deadB", &Theme::deadB);
-        readable(t, "leftT", &Theme::leftT, "leftB", &Theme::leftB);
+        verifyContrast(t, "suspT", &Theme::suspT, "suspB", &Theme::suspB);
+        verifyContrast(t, "deadT", &Theme::deadT, "deadB", &Theme::deadB);
+        verifyContrast(t, "leftT", &Theme::leftT, "leftB", &Theme::leftB);
     }
 
-    void namesEveryTokenOnceWithAColour() {
+    void tokensAreUniqueAndValid() {
         QStringList names;
         for (const Theme::Token& token : Theme::tokens()) {
             const QString name = QString::fromLatin1(token.name);
             QVERIFY2(!names.contains(name), token.name);
             names << name;
-            QVERIFY2((Theme::light().*token.colour).isValid(), token.name);
-            QVERIFY2((Theme::dark().*token.colour).isValid(), token.name);
+            QVERIFY2((Theme::light().*token.color).isValid(), token.name);
+            QVERIFY2((Theme::dark().*token.color).isValid(), token.name);
         }
         QVERIFY(names.contains("text"));
         QVERIFY(names.contains("suspB"));
@@ -98,22 +99,22 @@ private Q_SLOTS:
                  Theme::light().disabled);
     }
 
-    void isStrongForAProjectorAndTakesItBack() {
+    void togglesHighContrast() {
         ThemeNotifier::instance().apply(ThemeChoice::Light);
-        ThemeNotifier::instance().setStrong(true);
+        ThemeNotifier::instance().setHighContrast(true);
         QCOMPARE(theme().text3, Theme::light().text);
         ThemeNotifier::instance().apply(ThemeChoice::Dark);
         QCOMPARE(theme().axis, Theme::dark().text);
-        ThemeNotifier::instance().setStrong(false);
+        ThemeNotifier::instance().setHighContrast(false);
         QCOMPARE(theme().text3, Theme::dark().text3);
         ThemeNotifier::instance().apply(ThemeChoice::Light);
     }
 
-    void readsAndWritesItsWords() {
-        for (const char* word : {"system", "light", "dark"}) {
-            QCOMPARE(themeChoiceWord(themeChoiceOf(word)), QString(word));
+    void choiceNamesRoundTrip() {
+        for (const char* name : {"system", "light", "dark"}) {
+            QCOMPARE(themeChoiceName(parseThemeChoice(name)), QString(name));
         }
-        QCOMPARE(themeChoiceOf("purple"), ThemeChoice::System);
+        QCOMPARE(parseThemeChoice("purple"), ThemeChoice::System);
     }
 };
 

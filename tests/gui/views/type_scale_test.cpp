@@ -26,7 +26,7 @@ private Q_SLOTS:
         QVERIFY(typeFont(TypeRole::Mono).pointSizeF() > 18);
     }
 
-    void ranksItsRoles() {
+    void ordersRolesBySize() {
         const auto size = [](TypeRole role) { return typeFont(role).pointSizeF(); };
         QVERIFY(size(TypeRole::Tiny) < size(TypeRole::Small));
         QVERIFY(size(TypeRole::Small) < size(TypeRole::Body));
@@ -36,7 +36,7 @@ private Q_SLOTS:
         QVERIFY(typeFont(TypeRole::Heading).weight() > typeFont(TypeRole::Body).weight());
     }
 
-    void liftsATooSmallBodyFont() {
+    void raisesSmallBodyFont() {
         QFont font = m_before;
         font.setPointSizeF(7);
         QApplication::setFont(font);
@@ -48,7 +48,7 @@ private Q_SLOTS:
         QCOMPARE(QApplication::font().pointSizeF(), 14.0);
     }
 
-    void cutsNamesInTheMiddle() {
+    void elidesNamesInTheMiddle() {
         const QString name = "web-frontend-production-eu-west-0017";
         const QFont font = typeFont(TypeRole::Body);
         const QString cut = elideMiddle(name, font, 120);
@@ -58,7 +58,7 @@ private Q_SLOTS:
         QCOMPARE(elideMiddle("web-1", font, 500), QStringLiteral("web-1"));
     }
 
-    void keepsNumbersBehindADotApart() {
+    void keepsTrailingNumberOfDottedName() {
         const QFont font = typeFont(TypeRole::Body);
         const QString name = "prod.eu-west.a-rather-long-node-name-0001";
         for (const int width : {60, 100}) {
@@ -66,36 +66,36 @@ private Q_SLOTS:
         }
     }
 
-    void sentencesLoseTheMiddleOfTheirNamesFirst() {
+    void elidesNamesBeforeEndOfSentence() {
         const QFont font = typeFont(TypeRole::Body);
         const QFontMetrics metrics(font);
         const auto cut = [&](const QString& text, double share) {
-            const int room = static_cast<int>(metrics.horizontalAdvance(text) * share);
-            const QString shown = elideText(text, font, room);
-            return metrics.horizontalAdvance(shown) <= room ? shown : QString();
+            const int available = static_cast<int>(metrics.horizontalAdvance(text) * share);
+            const QString elided = elideText(text, font, available);
+            return metrics.horizontalAdvance(elided) <= available ? elided : QString();
         };
         const QString name = "01MAMXSVCDQ8Y2TK5W7ZQGN6";
         for (const QString& text : {"heard from " + name, "由 " + name, "听自" + name}) {
-            const QString shown = cut(text, 0.7);
-            QVERIFY2(shown.endsWith("GN6") && shown.startsWith(text.left(3)), qPrintable(shown));
+            const QString elided = cut(text, 0.7);
+            QVERIFY2(elided.endsWith("GN6") && elided.startsWith(text.left(3)), qPrintable(elided));
         }
         const QString both = cut(name + " suspects web-production-0017; it refutes", 0.7);
         QVERIFY2(both.contains("GN6 suspects we") && both.contains("17; it refutes"),
                  qPrintable(both));
-        const QString words = cut("nobody knows the configuration of the others", 0.7);
-        QVERIFY2(words.startsWith("nobody knows the conf") && words.endsWith(QChar(0x2026)),
-                 qPrintable(words));
+        const QString prose = cut("nobody knows the configuration of the others", 0.7);
+        QVERIFY2(prose.startsWith("nobody knows the conf") && prose.endsWith(QChar(0x2026)),
+                 qPrintable(prose));
         QVERIFY(cut(name, 0.5).endsWith("N6"));
         QCOMPARE(elideText("web-1 is alive", font, 500), QStringLiteral("web-1 is alive"));
     }
 
-    void keepsHostsOfOneDomainApart() {
+    void keepsHostsInSameDomainDistinct() {
         const QFont font = typeFont(TypeRole::Body);
         const QString domain = ".store-headless.production.svc.cluster.local";
         for (const int width : {100, 200}) {
-            const QString one = elideMiddle("store-gateway-zone-a-11" + domain, font, width);
-            QVERIFY2(one.contains("11"), qPrintable(one));
-            QVERIFY(QFontMetrics(font).horizontalAdvance(one) <= width);
+            const QString elided = elideMiddle("store-gateway-zone-a-11" + domain, font, width);
+            QVERIFY2(elided.contains("11"), qPrintable(elided));
+            QVERIFY(QFontMetrics(font).horizontalAdvance(elided) <= width);
         }
     }
 };

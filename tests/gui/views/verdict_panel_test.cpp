@@ -10,17 +10,18 @@
 
 using namespace swimscope::gui;
 using swimscope::diagnosis::CauseCode;
-using swimscope::gui::test::nameless;
-using swimscope::test::foundAt;
+using swimscope::gui::test::findUnnamedWidgets;
+using swimscope::test::makeEndpointDiagnosis;
 
-class VerdictPanelTest : public QObject {
+class DiagnosisPanelTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void saysTheSentenceThenTheFixThenTheEvidence() {
-        VerdictPanel panel;
+    void showsSummaryAdviceAndEvidence() {
+        DiagnosisPanel panel;
         panel.show();
-        panel.showFinding(foundAt("10.0.0.1:7946", CauseCode::NoKey, "It is <b>encrypted</b>."));
+        panel.showFinding(
+            makeEndpointDiagnosis("10.0.0.1:7946", CauseCode::NoKey, "It is <b>encrypted</b>."));
         const auto text = [&](const char* name) { return panel.findChild<QLabel*>(name)->text(); };
         QCOMPARE(text("verdictSentence"), QStringLiteral("It is <b>encrypted</b>."));
         QCOMPARE(panel.findChild<QLabel*>("verdictSentence")->textFormat(), Qt::PlainText);
@@ -32,16 +33,17 @@ private Q_SLOTS:
         QVERIFY(bytes->textInteractionFlags().testFlag(Qt::TextSelectableByKeyboard));
         QCOMPARE(panel.findChild<QFrame*>("verdictHead")->property("banner").toString(),
                  QStringLiteral("error"));
-        QCOMPARE(nameless(panel).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(panel).join('\n'), QString());
     }
 
-    void hidesItsEvidenceOnARequest() {
-        VerdictPanel panel;
+    void togglesEvidence() {
+        DiagnosisPanel panel;
         panel.show();
         auto* toggle = panel.findChild<QPushButton*>("verdictToggle");
         panel.showProgress("Testing");
         QVERIFY(toggle->isHidden());
-        auto blocked = foundAt("10.0.0.1:7946", CauseCode::UdpBlocked, "UDP is blocked.");
+        auto blocked =
+            makeEndpointDiagnosis("10.0.0.1:7946", CauseCode::UdpBlocked, "UDP is blocked.");
         blocked.bytes.clear();
         panel.showFinding(blocked);
         QVERIFY(panel.findChild<QLabel*>("verdictEvidence")->isVisible());
@@ -53,5 +55,5 @@ private Q_SLOTS:
     }
 };
 
-SWIMSCOPE_GUI_TEST(VerdictPanelTest)
+SWIMSCOPE_GUI_TEST(DiagnosisPanelTest)
 #include "verdict_panel_test.moc"

@@ -8,64 +8,64 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class ViewRailTest : public QObject {
+class SideBarTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<ViewRail> m_rail;
+    std::unique_ptr<SideBar> m_sideBar;
 
-    RailItem& item(const char* name) { return *m_rail->findChild<RailItem*>(name); }
+    SideBarItem& item(const char* name) { return *m_sideBar->findChild<SideBarItem*>(name); }
 
 private Q_SLOTS:
     void init() {
-        m_rail = std::make_unique<ViewRail>();
-        m_rail->resize(m_rail->width(), 400);
-        m_rail->show();
+        m_sideBar = std::make_unique<SideBar>();
+        m_sideBar->resize(m_sideBar->width(), 400);
+        m_sideBar->show();
     }
 
-    void choosesAViewByMouse() {
-        QSignalSpy chosen(m_rail.get(), &ViewRail::viewChosen);
+    void selectsPageByMouse() {
+        QSignalSpy selected(m_sideBar.get(), &SideBar::viewSelected);
         QTest::mouseClick(&item("railEvents"), Qt::LeftButton);
-        QCOMPARE(chosen.at(0).at(0).toInt(), int(ViewRail::Events));
-        QCOMPARE(m_rail->view(), int(ViewRail::Events));
+        QCOMPARE(selected.at(0).at(0).toInt(), int(SideBar::Events));
+        QCOMPARE(m_sideBar->view(), int(SideBar::Events));
     }
 
-    void choosesAViewByKey() {
-        QSignalSpy chosen(m_rail.get(), &ViewRail::viewChosen);
+    void selectsPageByKeyboard() {
+        QSignalSpy selected(m_sideBar.get(), &SideBar::viewSelected);
         for (const char* name : {"railNodes", "railBeliefs", "railLinks", "railFindings",
                                  "railEvents", "railMessages"}) {
             QVERIFY(item(name).focusPolicy() & Qt::TabFocus);
         }
         QTest::keyClick(&item("railMessages"), Qt::Key_Space);
-        QCOMPARE(chosen.at(0).at(0).toInt(), int(ViewRail::Messages));
-        QCOMPARE(m_rail->view(), int(ViewRail::Messages));
+        QCOMPARE(selected.at(0).at(0).toInt(), int(SideBar::Messages));
+        QCOMPARE(m_sideBar->view(), int(SideBar::Messages));
     }
 
-    void holdsOneViewAtATime() {
-        m_rail->setView(ViewRail::Messages);
+    void selectionIsExclusive() {
+        m_sideBar->setView(SideBar::Messages);
         QVERIFY(!item("railNodes").isChecked());
         QVERIFY(item("railMessages").isChecked());
         QVERIFY(item("railMessages").toolTip().contains("Ctrl+6"));
     }
 
     void showsBadges() {
-        const QImage without = grabbed(*m_rail);
-        m_rail->setBadge(ViewRail::Messages, 12);
+        const QImage without = grabImage(*m_sideBar);
+        m_sideBar->setBadge(SideBar::Messages, 12);
         QCOMPARE(item("railMessages").badge(), 12);
-        const QImage plain = grabbed(*m_rail);
+        const QImage plain = grabImage(*m_sideBar);
         QVERIFY(plain != without);
-        m_rail->setBadge(ViewRail::Messages, 12, Glyph::Error);
-        QVERIFY(grabbed(*m_rail) != plain);
+        m_sideBar->setBadge(SideBar::Messages, 12, Glyph::Error);
+        QVERIFY(grabImage(*m_sideBar) != plain);
     }
 
     void shrinksToIconsButKeepsNames() {
-        const int wide = m_rail->width();
-        m_rail->setCompact(true);
-        QVERIFY(m_rail->isCompact());
-        QVERIFY(m_rail->maximumWidth() < wide);
+        const int wide = m_sideBar->width();
+        m_sideBar->setCompact(true);
+        QVERIFY(m_sideBar->isCompact());
+        QVERIFY(m_sideBar->maximumWidth() < wide);
         QVERIFY(!item("railNodes").toolTip().isEmpty());
-        QCOMPARE(nameless(*m_rail).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(*m_sideBar).join('\n'), QString());
     }
 };
 
-SWIMSCOPE_GUI_TEST(ViewRailTest)
+SWIMSCOPE_GUI_TEST(SideBarTest)
 #include "view_rail_test.moc"

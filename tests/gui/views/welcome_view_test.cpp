@@ -15,68 +15,68 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class WelcomeViewTest : public QObject {
+class WelcomePageTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<WelcomeView> m_view;
+    std::unique_ptr<WelcomePage> m_view;
 
 private Q_SLOTS:
     void init() {
-        m_view = std::make_unique<WelcomeView>();
+        m_view = std::make_unique<WelcomePage>();
         m_view->resize(1000, 600);
         m_view->show();
     }
 
-    void readsAtTheTypedAddress() {
-        QSignalSpy wanted(m_view.get(), &WelcomeView::peekRequested);
-        QSignalSpy dialog(m_view.get(), &WelcomeView::connectRequested);
+    void observesEnteredAddress() {
+        QSignalSpy requested(m_view.get(), &WelcomePage::observeRequested);
+        QSignalSpy dialog(m_view.get(), &WelcomePage::connectRequested);
         auto* seed = m_view->findChild<QLineEdit*>("welcomeSeed");
         auto* problem = m_view->findChild<QLabel*>("welcomeProblem");
         QTest::keyClick(seed, Qt::Key_Return);
-        QVERIFY(wanted.isEmpty());
+        QVERIFY(requested.isEmpty());
         QVERIFY(problem->isVisible());
         QTest::keyClicks(seed, " 10.0.0.1:7946 ");
         QVERIFY(!problem->isVisible());
         QTest::keyClick(seed, Qt::Key_Return);
-        QCOMPARE(wanted.count(), 1);
-        QCOMPARE(wanted.at(0).at(0).toString(), QStringLiteral("10.0.0.1:7946"));
+        QCOMPARE(requested.count(), 1);
+        QCOMPARE(requested.at(0).at(0).toString(), QStringLiteral("10.0.0.1:7946"));
         m_view->findChild<QPushButton*>("welcomeMore")->click();
         QCOMPARE(dialog.count(), 1);
     }
 
-    void goesBackToWhereOneWas() {
+    void reopensRecentCluster() {
         auto* list = m_view->findChild<QListWidget*>("recentList");
         QVERIFY(!list->isVisible());
         QVERIFY(m_view->findChild<QLabel*>("noRecent")->isVisible());
         RecentCluster recent;
         recent.profile = "id";
         recent.name = "prod-eu";
-        recent.settings.contact = ContactLevel::Tap;
-        recent.at = 1;
+        recent.settings.mode = AccessMode::Observe;
+        recent.lastUsedAt = 1;
         m_view->setRecent({recent, recent}, 120'001);
         QVERIFY(list->isVisible());
         QCOMPARE(list->count(), 2);
         QCOMPARE(list->item(0)->data(Qt::AccessibleTextRole).toString(),
                  QStringLiteral("prod-eu, Tap, 2 min ago"));
-        QSignalSpy wanted(m_view.get(), &WelcomeView::recentRequested);
+        QSignalSpy requested(m_view.get(), &WelcomePage::recentRequested);
         QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
                           list->visualItemRect(list->item(1)).center());
-        QCOMPARE(wanted.count(), 1);
-        QCOMPARE(wanted.at(0).at(0).value<RecentCluster>().profile, QStringLiteral("id"));
+        QCOMPARE(requested.count(), 1);
+        QCOMPARE(requested.at(0).at(0).value<RecentCluster>().profile, QStringLiteral("id"));
         auto* title = m_view->findChild<QLabel*>("recentTitle");
         QCOMPARE(title->text(), QStringLiteral("Recent"));
-        recent.at = 0;
+        recent.lastUsedAt = 0;
         m_view->setRecent({recent}, 120'001);
         QCOMPARE(title->text(), QStringLiteral("Recent and saved"));
-        QCOMPARE(nameless(*m_view).join('\n'), QString());
+        QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
     }
 
-    void showsRecentClustersWholeInAnyWindow() {
+    void fitsRecentClustersAtAnyWindowSize() {
         RecentCluster recent;
         recent.name = "consul-server-3.node.eu-west.cluster.local";
         recent.production = true;
         recent.settings.seeds = QStringList{"10.0.0.1:7946"};
-        recent.at = 1;
+        recent.lastUsedAt = 1;
         m_view->setStyleSheet(styleSheet(Theme::light()));
         m_view->setLessons(QStringList(9, "The probe and the indirect probe"));
         m_view->setRecent(QList<RecentCluster>(5, recent), 120'001);
@@ -91,11 +91,12 @@ private Q_SLOTS:
             const QWidget* row = list->itemWidget(list->item(0));
             QTRY_VERIFY_WITH_TIMEOUT(list->viewport()->rect().contains(row->geometry()), 30'000);
             QVERIFY(more->parentWidget()->rect().contains(more->geometry()));
-            QCOMPARE(cutOff(*m_view, Tooltips::DoNotHelp).filter("is cut").join('\n'), QString());
+            QCOMPARE(findTruncatedText(*m_view, Tooltips::NotAllowed).filter("is cut").join('\n'),
+                     QString());
         }
     }
 
-    void theKeyboardShowsWhereItIsInTheRecentClusters() {
+    void showsFocusInRecentList() {
         m_view->setStyleSheet(styleSheet(Theme::light()));
         RecentCluster recent;
         recent.name = "prod-eu";
@@ -103,22 +104,22 @@ private Q_SLOTS:
         auto* list = m_view->findChild<QListWidget*>("recentList");
         m_view->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_view.get()));
-        const QImage before = grabbed(*list);
+        const QImage before = grabImage(*list);
         list->setFocus(Qt::TabFocusReason);
         QTRY_VERIFY(list->hasFocus());
-        QVERIFY(grabbed(*list) != before);
+        QVERIFY(grabImage(*list) != before);
     }
 
     void opensDemosOfSeveralSizes() {
-        QSignalSpy wanted(m_view.get(), &WelcomeView::demoRequested);
+        QSignalSpy requested(m_view.get(), &WelcomePage::demoRequested);
         for (const char* name : {"demo3", "demo5", "demo20"}) {
             m_view->findChild<QPushButton*>(name)->click();
         }
-        QCOMPARE(wanted.count(), 3);
-        QCOMPARE(wanted.at(2).at(0).toInt(), 20);
+        QCOMPARE(requested.count(), 3);
+        QCOMPARE(requested.at(2).at(0).toInt(), 20);
     }
 
-    void showsTitlesOfLessonsWhole() {
+    void showsFullLessonTitles() {
         m_view->setLessons({"The probe and the indirect probe", "The slow member and Lifeguard"});
         m_view->resize(1280, 700);
         QCoreApplication::processEvents();
@@ -133,8 +134,8 @@ private Q_SLOTS:
                  qPrintable(QString::number(m_view->minimumSizeHint().width())));
     }
 
-    void hasNames() { QCOMPARE(nameless(*m_view).join('\n'), QString()); }
+    void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString()); }
 };
 
-SWIMSCOPE_GUI_TEST(WelcomeViewTest)
+SWIMSCOPE_GUI_TEST(WelcomePageTest)
 #include "welcome_view_test.moc"

@@ -12,71 +12,71 @@
 using namespace swimscope::gui;
 namespace watch = swimscope::watch;
 
-class WhoSaysListTest : public QObject {
+class ReportedStatesViewTest : public QObject {
     Q_OBJECT
 
-    static std::vector<WhoSays> words(int count) {
-        std::vector<WhoSays> all;
+    static std::vector<ReportedStateRow> makeReports(int count) {
+        std::vector<ReportedStateRow> all;
         for (int i = 0; i < count; ++i) {
-            WhoSays word;
-            word.observer = QStringLiteral("db-%1").arg(i);
-            word.listed = true;
-            word.belief = i == 0 ? watch::Belief::Suspect : watch::Belief::Alive;
-            word.dissents = i == 0;
-            word.incarnation = 14;
-            all.push_back(word);
+            ReportedStateRow report;
+            report.observer = QStringLiteral("db-%1").arg(i);
+            report.listed = true;
+            report.state = i == 0 ? watch::ReportedState::Suspect : watch::ReportedState::Alive;
+            report.dissents = i == 0;
+            report.incarnation = 14;
+            all.push_back(report);
         }
         return all;
     }
 
 private Q_SLOTS:
-    void hidesWhenNobodySaysAnything() {
-        WhoSaysList list;
-        list.setWords({}, 0);
+    void isHiddenWithoutReports() {
+        ReportedStatesView list;
+        list.setReports({}, 0);
         QVERIFY(list.isHidden());
-        list.setWords(words(3), 0);
+        list.setReports(makeReports(3), 0);
         QVERIFY(!list.isHidden());
         QCOMPARE(list.findChild<QLabel*>("whoSaysCount")->text(),
                  QStringLiteral("1 of 3 observer(s) differ from most"));
     }
 
-    void showsAFewAndScrollsThroughTheRest() {
-        WhoSaysList list;
-        list.setWords(words(4), 0);
+    void limitsVisibleRows() {
+        ReportedStatesView list;
+        list.setReports(makeReports(4), 0);
         const auto* view = list.findChild<QListView*>("whoSaysList");
         const int four = view->height();
-        list.setWords(words(200), 0);
+        list.setReports(makeReports(200), 0);
         QCOMPARE(view->height(), four * 2);
         QCOMPARE(view->model()->rowCount(), 200);
     }
 
-    void aRowLeadsToItsCell() {
-        WhoSaysList list;
+    void activatingRowSelectsObserver() {
+        ReportedStatesView list;
         list.resize(300, 260);
         list.setVisible(true);
-        list.setWords(words(3), 0);
-        QSignalSpy chosen(&list, &WhoSaysList::observerChosen);
+        list.setReports(makeReports(3), 0);
+        QSignalSpy selected(&list, &ReportedStatesView::observerSelected);
         auto* view = list.findChild<QListView*>("whoSaysList");
         const QRect second = view->visualRect(view->model()->index(1, 0));
         QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, second.center());
-        QCOMPARE(chosen.takeFirst().at(0).toString(), QStringLiteral("db-1"));
+        QCOMPARE(selected.takeFirst().at(0).toString(), QStringLiteral("db-1"));
         view->setCurrentIndex(view->model()->index(2, 0));
         QTest::keyClick(view, Qt::Key_Return);
-        QCOMPARE(chosen.takeFirst().at(0).toString(), QStringLiteral("db-2"));
+        QCOMPARE(selected.takeFirst().at(0).toString(), QStringLiteral("db-2"));
         list.findChild<QPushButton*>("whoSaysAll")->click();
-        QCOMPARE(chosen.takeFirst().at(0).toString(), QString());
+        QCOMPARE(selected.takeFirst().at(0).toString(), QString());
     }
 
     void paintsItsRows() {
-        WhoSaysList list;
+        ReportedStatesView list;
         list.resize(300, 260);
-        std::vector<WhoSays> some = words(3);
+        std::vector<ReportedStateRow> some = makeReports(3);
         some[1].listed = false;
-        some[2].otherMeta = true;
-        list.setWords(some, 5000);
+        some[2].metadataDiffers = true;
+        list.setReports(some, 5000);
         QVERIFY(!list.grab().isNull());
     }
 };
 
-SWIMSCOPE_GUI_TEST(WhoSaysListTest)
+SWIMSCOPE_GUI_TEST(ReportedStatesViewTest)
 #include "who_says_list_test.moc"

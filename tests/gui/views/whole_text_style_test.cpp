@@ -12,33 +12,33 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class WholeTextStyleTest : public QObject {
+class ElidingProxyStyleTest : public QObject {
     Q_OBJECT
 
     const QString m_text = QStringLiteral("what all the others say of it");
 
     template <typename Widget>
-    void shortensAndTells() {
+    void verifyElidedWithTooltip() {
         Widget widget;
         widget.setText(m_text);
         widget.setFixedWidth(100);
         widget.show();
-        const QString shown = paintedTexts(widget).value(0).text;
-        QVERIFY2(shown.endsWith(QChar(0x2026)), qPrintable(shown));
-        QCOMPARE(tipAt(widget, widget.rect().center()), m_text);
+        const QString elided = paintedTexts(widget).value(0).text;
+        QVERIFY2(elided.endsWith(QChar(0x2026)), qPrintable(elided));
+        QCOMPARE(tooltipAt(widget, widget.rect().center()), m_text);
         widget.setToolTip(QStringLiteral("said just now"));
-        QVERIFY(tipAt(widget, widget.rect().center()).contains(m_text));
+        QVERIFY(tooltipAt(widget, widget.rect().center()).contains(m_text));
         widget.setToolTip({});
         widget.setFixedWidth(600);
         QCOMPARE(paintedTexts(widget).value(0).text, m_text);
-        QCOMPARE(tipAt(widget, widget.rect().center()), QString());
+        QCOMPARE(tooltipAt(widget, widget.rect().center()), QString());
     }
 
 private Q_SLOTS:
-    void initTestCase() { WholeTextStyle::install(QStringLiteral("Fusion")); }
+    void initTestCase() { ElidingProxyStyle::install(QStringLiteral("Fusion")); }
 
-    void aLabelIsShortenedWithASign() { shortensAndTells<QLabel>(); }
-    void soIsAButton() { shortensAndTells<QPushButton>(); }
+    void elidesLabel() { verifyElidedWithTooltip<QLabel>(); }
+    void elidesButton() { verifyElidedWithTooltip<QPushButton>(); }
 
     void namesKeepBothEnds() {
         const QString name = QStringLiteral("eu-central-payments-and-orders-0123");
@@ -51,23 +51,23 @@ private Q_SLOTS:
         table.setColumnWidth(0, 120);
         table.show();
         for (QWidget* widget : QList<QWidget*>{&label, table.viewport()}) {
-            const QString shown = paintedTexts(*widget).value(0).text;
-            QVERIFY2(shown.startsWith("eu") && shown.endsWith("23"), qPrintable(shown));
+            const QString elided = paintedTexts(*widget).value(0).text;
+            QVERIFY2(elided.startsWith("eu") && elided.endsWith("23"), qPrintable(elided));
         }
     }
 
-    void cellsAndHeadsAreToldWhole() {
+    void tooltipsShowFullCellAndHeaderText() {
         QTableWidget table(1, 1);
         table.setItem(0, 0, new QTableWidgetItem(m_text));
         table.setHorizontalHeaderLabels({m_text});
         table.setColumnWidth(0, 60);
         table.show();
         const QPoint inside(20, 8);
-        QCOMPARE(tipAt(*table.viewport(), inside), m_text);
-        QCOMPARE(tipAt(*table.horizontalHeader()->viewport(), inside), m_text);
-        QCOMPARE(cutOff(table), QStringList());
+        QCOMPARE(tooltipAt(*table.viewport(), inside), m_text);
+        QCOMPARE(tooltipAt(*table.horizontalHeader()->viewport(), inside), m_text);
+        QCOMPARE(findTruncatedText(table), QStringList());
     }
 };
 
-SWIMSCOPE_GUI_TEST(WholeTextStyleTest)
+SWIMSCOPE_GUI_TEST(ElidingProxyStyleTest)
 #include "whole_text_style_test.moc"

@@ -17,21 +17,21 @@ class WidgetKitTest : public QObject {
     QWidget m_parent;
 
 private Q_SLOTS:
-    void namesAWidgetForTestsAndReaders() {
+    void setsObjectAndAccessibleName() {
         QWidget widget;
-        nameWidget(widget, "thing", "A thing");
+        setWidgetNames(widget, "thing", "A thing");
         QCOMPARE(widget.objectName(), QStringLiteral("thing"));
         QCOMPARE(widget.accessibleName(), QStringLiteral("A thing"));
     }
 
-    void showsTextsOfPeersAsPlainText() {
+    void labelsUsePlainText() {
         QLabel* label = makeLabel(&m_parent, "label", TypeRole::Small, "hint");
         QCOMPARE(label->textFormat(), Qt::PlainText);
         QCOMPARE(label->property("tone").toString(), QStringLiteral("hint"));
         QCOMPARE(label->font(), typeFont(TypeRole::Small));
     }
 
-    void makesButtonsThatEnterDoesNotPressByAccident() {
+    void buttonsAreNotAutoDefault() {
         QPushButton* button = makeButton(&m_parent, "go", "primary", "send");
         QVERIFY(!button->autoDefault());
         QVERIFY(!button->icon().isNull());
@@ -42,7 +42,7 @@ private Q_SLOTS:
         QCOMPARE(makeIconButton(&m_parent, "close", "close")->focusPolicy(), Qt::TabFocus);
     }
 
-    void makesSegmentsThatExcludeEachOther() {
+    void segmentsAreExclusive() {
         const QList<QToolButton*> segments = makeSegments(&m_parent, "how", 3);
         QCOMPARE(segments.size(), 3);
         QVERIFY(segments[0]->isChecked());
@@ -53,15 +53,15 @@ private Q_SLOTS:
         QCOMPARE(segments[2]->property("segment").toString(), QStringLiteral("last"));
     }
 
-    void changesALook() {
+    void setsStyleProperty() {
         QFrame* panel = makePanel(&m_parent, "panel", "bar");
         QCOMPARE(panel->property("panel").toString(), QStringLiteral("bar"));
-        setLook(*panel, "panel", "chrome");
+        setStyleProperty(*panel, "panel", "chrome");
         QCOMPARE(panel->property("panel").toString(), QStringLiteral("chrome"));
         QCOMPARE(makeHairline(&m_parent)->height(), 1);
     }
 
-    void tabGoesAsOneReads() {
+    void tabOrderFollowsLayout() {
         QWidget page;
         QPushButton* last = makeButton(&page, "last");
         QWidget* bar = makePanel(&page, "bar", "bar");
@@ -72,7 +72,7 @@ private Q_SLOTS:
         auto* column = makeColumn(&page);
         column->addWidget(bar);
         column->addWidget(last);
-        orderTabs(page);
+        setTabOrderFromLayout(page);
         QStringList names;
         QWidget* stop = page.findChild<QWidget*>("left");
         for (int i = 0; i < 4; ++i) {

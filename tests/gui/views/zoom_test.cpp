@@ -23,28 +23,28 @@ class ZoomTest : public QObject {
 
 private Q_SLOTS:
     void cleanup() {
-        Zoom::instance().set(100);
+        Zoom::instance().setPercent(100);
         ThemeNotifier::instance().apply(ThemeChoice::Light);
     }
 
-    void growsAllTextAndComesBack() {
+    void scalesAndRestoresFonts() {
         QWidget window;
         const QLabel* page = makeLabel(&window, QStringLiteral("page"), TypeRole::Page);
         const QLabel plain(QStringLiteral("text"), &window);
         const double before = page->font().pointSizeF();
         const double body = plain.font().pointSizeF();
         QSignalSpy changed(&Zoom::instance(), &Zoom::changed);
-        Zoom::instance().set(150);
+        Zoom::instance().setPercent(150);
         QCOMPARE(changed.count(), 1);
         QVERIFY(qAbs(page->font().pointSizeF() - before * 1.5) < 0.01);
         QVERIFY2(qAbs(plain.font().pointSizeF() - body * 1.5) < 0.01,
                  qPrintable(QString::number(plain.font().pointSizeF())));
         QVERIFY(qAbs(typeFont(TypeRole::Page).pointSizeF() - before * 1.5) < 0.01);
-        Zoom::instance().set(100);
+        Zoom::instance().setPercent(100);
         QVERIFY(qAbs(page->font().pointSizeF() - before) < 0.01);
     }
 
-    void growsWhatTheStyleSheetDresses() {
+    void scalesStyledWidgets() {
         ThemeNotifier::instance().apply(ThemeChoice::Light);
         QWidget window;
         const QLineEdit field(&window);
@@ -53,23 +53,23 @@ private Q_SLOTS:
         const double pageBefore = page->font().pointSizeF();
         window.show();
         const double before = field.font().pointSizeF();
-        Zoom::instance().set(150);
+        Zoom::instance().setPercent(150);
         QVERIFY(qAbs(field.font().pointSizeF() - before * 1.5) < 0.01);
         QVERIFY(qAbs(button->font().pointSizeF() - before * 1.5) < 0.01);
-        setLook(*page, "tone", QStringLiteral("error"));
+        setStyleProperty(*page, "tone", QStringLiteral("error"));
         QVERIFY(qAbs(page->font().pointSizeF() - pageBefore * 1.5) < 0.01);
         ThemeNotifier::instance().apply(ThemeChoice::Dark);
         QVERIFY(qAbs(page->font().pointSizeF() - pageBefore * 1.5) < 0.01);
-        Zoom::instance().set(100);
+        Zoom::instance().setPercent(100);
         QVERIFY(qAbs(button->font().pointSizeF() - before) < 0.01);
         QVERIFY(qAbs(page->font().pointSizeF() - pageBefore) < 0.01);
     }
 
-    void growsRadioButtonsWhetherCheckedOrNot() {
+    void scalesRadioIndicators() {
         ThemeNotifier::instance().apply(ThemeChoice::Light);
         QRadioButton button;
         for (const int percent : {100, 150, 200}) {
-            Zoom::instance().set(percent);
+            Zoom::instance().setPercent(percent);
             for (const bool checked : {false, true}) {
                 QStyleOptionButton option;
                 option.initFrom(&button);
@@ -81,29 +81,29 @@ private Q_SLOTS:
         }
     }
 
-    void growsFixedHeightsAndTables() {
+    void scalesFixedHeightsAndTables() {
         QWidget strip;
-        fixHeight(strip, 30);
+        setScaledHeight(strip, 30);
         EventLogModel model;
         QTableView table;
         setUpTable(table, QStringLiteral("table"));
         table.setModel(&model);
         table.setColumnWidth(0, 100);
         const int row = table.verticalHeader()->defaultSectionSize();
-        Zoom::instance().set(150);
+        Zoom::instance().setPercent(150);
         QCOMPARE(strip.height(), 45);
         QCOMPARE(table.verticalHeader()->defaultSectionSize(), row * 3 / 2);
         QCOMPARE(table.columnWidth(0), 150);
         QWidget later;
-        fixHeight(later, 20);
+        setScaledHeight(later, 20);
         QCOMPARE(later.height(), 30);
     }
 
-    void staysWithinItsBounds() {
-        Zoom::instance().set(1000);
-        QCOMPARE(Zoom::instance().percent(), Zoom::kMost);
-        Zoom::instance().set(1);
-        QCOMPARE(Zoom::instance().percent(), Zoom::kLeast);
+    void clampsPercent() {
+        Zoom::instance().setPercent(1000);
+        QCOMPARE(Zoom::instance().percent(), Zoom::kMaxPercent);
+        Zoom::instance().setPercent(1);
+        QCOMPARE(Zoom::instance().percent(), Zoom::kMinPercent);
     }
 };
 

@@ -7,80 +7,81 @@
 namespace swimscope::session {
 namespace {
 
-bool rivalIsThere(const LabFrame& frame) {
-    return frame.comparison != nullptr && frame.comparison->there.now.at == frame.now &&
-           frame.comparison->here.now.at == frame.now;
+bool comparisonCaughtUp(const LabFrame& frame) {
+    return frame.comparison != nullptr && frame.comparison->variant.now.at == frame.now &&
+           frame.comparison->baseline.now.at == frame.now;
 }
 
-TEST(BackgroundRuns, ARivalIsBroughtAlongAndPutAway) {
-    WatchedLab lab;
-    ASSERT_TRUE(lab.tell(InterventionRun{sim::Fault(sim::Kill{3})}).ok);
-    ASSERT_TRUE(lab.tell(Step{Step::Unit::ProbePeriod, 30}).ok);
-    ASSERT_TRUE(lab.tell(CompareWith{{{"suspicionMult", "9"}}}).ok);
-    const auto frame = lab.awaitFrame(rivalIsThere);
-    ASSERT_TRUE(rivalIsThere(*frame));
+TEST(BackgroundRuns, StartsAndStopsComparison) {
+    LabHarness lab;
+    ASSERT_TRUE(lab.control(ApplyAction{sim::Fault(sim::Kill{3})}).ok);
+    ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 30}).ok);
+    ASSERT_TRUE(lab.control(CompareWith{{{"suspicionMult", "9"}}}).ok);
+    const auto frame = lab.awaitFrame(comparisonCaughtUp);
+    ASSERT_TRUE(comparisonCaughtUp(*frame));
     EXPECT_EQ(frame->comparison->differences.size(), 1u);
-    EXPECT_EQ(frame->comparison->there.discoveries.size(), 1u);
-    ASSERT_TRUE(lab.tell(StopComparing{}).ok);
+    EXPECT_EQ(frame->comparison->variant.detections.size(), 1u);
+    ASSERT_TRUE(lab.control(StopComparing{}).ok);
     EXPECT_FALSE(lab.awaitFrame([](const LabFrame& now) { return !now.comparison; })->comparison);
 }
 
-TEST(BackgroundRuns, TheRivalRewindsWithTheRun) {
-    WatchedLab lab;
-    ASSERT_TRUE(lab.tell(Step{Step::Unit::ProbePeriod, 30}).ok);
-    ASSERT_TRUE(lab.tell(CompareWith{{{"suspicionMult", "9"}}}).ok);
-    ASSERT_TRUE(rivalIsThere(*lab.awaitFrame(rivalIsThere)));
-    ASSERT_TRUE(lab.tell(SeekTime{secondOf(5)}).ok);
+TEST(BackgroundRuns, ComparisonRewindsWithMainRun) {
+    LabHarness lab;
+    ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 30}).ok);
+    ASSERT_TRUE(lab.control(CompareWith{{{"suspicionMult", "9"}}}).ok);
+    ASSERT_TRUE(comparisonCaughtUp(*lab.awaitFrame(comparisonCaughtUp)));
+    ASSERT_TRUE(lab.control(SeekTime{atSecond(5)}).ok);
     const auto frame = lab.awaitFrame(
-        [](const LabFrame& now) { return now.now == secondOf(5) && rivalIsThere(now); });
-    EXPECT_EQ(frame->comparison->there.now.at, secondOf(5));
+        [](const LabFrame& now) { return now.now == atSecond(5) && comparisonCaughtUp(now); });
+    EXPECT_EQ(frame->comparison->variant.now.at, atSecond(5));
 }
 
-TEST(BackgroundRuns, WhatCannotBeComparedIsSaidInASentence) {
-    WatchedLab lab;
-    EXPECT_EQ(lab.tell(CompareWith{{{"nonsense", "1"}}}).text, "there is no option \"nonsense\"");
-    const auto same = lab.tell(CompareWith{{{"timing", "local"}}});
+TEST(BackgroundRuns, RejectsInvalidComparison) {
+    LabHarness lab;
+    EXPECT_EQ(lab.control(CompareWith{{{"nonsense", "1"}}}).text,
+              "there is no option \"nonsense\"");
+    const auto same = lab.control(CompareWith{{{"timing", "local"}}});
     EXPECT_FALSE(same.ok);
     EXPECT_FALSE(lab.lab->frame()->comparison);
 }
 
-TEST(BackgroundRuns, ABroadcastIsStartedAndFollowed) {
-    WatchedLab lab;
-    ASSERT_TRUE(lab.tell(StartBroadcast{2}).ok);
-    ASSERT_TRUE(lab.tell(Step{Step::Unit::ProbePeriod, 10}).ok);
+TEST(BackgroundRuns, StartsAndTracksBroadcast) {
+    LabHarness lab;
+    ASSERT_TRUE(lab.control(StartBroadcast{2}).ok);
+    ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 10}).ok);
     const auto frame = lab.awaitFrame([](const LabFrame& now) {
-        return now.dissemination != nullptr && now.dissemination->over;
+        return now.dissemination != nullptr && now.dissemination->finished;
     });
     ASSERT_TRUE(frame->dissemination);
     EXPECT_EQ(frame->dissemination->kind, sim::UpdateKind::Text);
     EXPECT_EQ(frame->dissemination->members, 8u);
-    EXPECT_GT(frame->dissemination->know, 4u);
-    EXPECT_FALSE(lab.tell(StartBroadcast{99}).ok);
-    ASSERT_TRUE(lab.tell(StopFollowing{}).ok);
+    EXPECT_GT(frame->dissemination->informed, 4u);
+    EXPECT_FALSE(lab.control(StartBroadcast{99}).ok);
+    ASSERT_TRUE(lab.control(StopTracking{}).ok);
     EXPECT_FALSE(
         lab.awaitFrame([](const LabFrame& now) { return !now.dissemination; })->dissemination);
 }
 
-TEST(BackgroundRuns, AnUpdateOfThePastIsFollowed) {
-    WatchedLab lab;
-    ASSERT_TRUE(lab.tell(InterventionRun{sim::Fault(sim::Kill{3})}).ok);
-    ASSERT_TRUE(lab.tell(Step{Step::Unit::ProbePeriod, 40}).ok);
+TEST(BackgroundRuns, TracksPastUpdate) {
+    LabHarness lab;
+    ASSERT_TRUE(lab.control(ApplyAction{sim::Fault(sim::Kill{3})}).ok);
+    ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 40}).ok);
     const auto before = lab.awaitFrame([](const LabFrame& now) { return now.marks->size() > 2; });
     for (const sim::Mark& mark : *before->marks) {
         if (mark.kind == sim::MarkKind::Suspected) {
-            ASSERT_TRUE(lab.tell(FollowDissemination{mark}).ok);
+            ASSERT_TRUE(lab.control(TrackDissemination{mark}).ok);
         }
     }
     const auto frame = lab.awaitFrame([](const LabFrame& now) {
-        return now.dissemination != nullptr && now.dissemination->over;
+        return now.dissemination != nullptr && now.dissemination->finished;
     });
     ASSERT_TRUE(frame->dissemination);
     EXPECT_EQ(frame->dissemination->kind, sim::UpdateKind::Suspect);
-    EXPECT_EQ(frame->dissemination->know, 7u);
+    EXPECT_EQ(frame->dissemination->informed, 7u);
 }
 
-TEST(BackgroundRuns, TheFrameNamesTheOptions) {
-    WatchedLab lab;
+TEST(BackgroundRuns, FrameListsNodeOptions) {
+    LabHarness lab;
     const auto frame = lab.awaitFrame([](const LabFrame& now) { return now.options != nullptr; });
     ASSERT_TRUE(frame->options);
     const auto has = [&frame](const char* name, const char* value) {
@@ -92,22 +93,22 @@ TEST(BackgroundRuns, TheFrameNamesTheOptions) {
     EXPECT_TRUE(has("probeInterval", "1s"));
 }
 
-TEST(BackgroundRuns, ATraceIsMadeWithoutDisturbingTheRun) {
-    WatchedLab lab;
-    ASSERT_TRUE(lab.tell(InterventionRun{sim::Fault(sim::Kill{3})}).ok);
-    ASSERT_TRUE(lab.tell(Step{Step::Unit::ProbePeriod, 20}).ok);
-    ASSERT_TRUE(lab.tell(SeekTime{secondOf(6)}).ok);
-    const auto before = lab.settledAt(secondOf(6));
-    ASSERT_TRUE(lab.tell(TellTrace{secondOf(0), secondOf(5), 3}).ok);
+TEST(BackgroundRuns, TraceDoesNotAffectMainRun) {
+    LabHarness lab;
+    ASSERT_TRUE(lab.control(ApplyAction{sim::Fault(sim::Kill{3})}).ok);
+    ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 20}).ok);
+    ASSERT_TRUE(lab.control(SeekTime{atSecond(6)}).ok);
+    const auto before = lab.awaitFrameAt(atSecond(6));
+    ASSERT_TRUE(lab.control(StartTrace{atSecond(0), atSecond(5), 3}).ok);
     const auto frame = lab.awaitFrame(
         [](const LabFrame& now) { return now.trace != nullptr && !now.trace->progress; });
     ASSERT_TRUE(frame->trace);
-    EXPECT_EQ(frame->trace->until, secondOf(5));
+    EXPECT_EQ(frame->trace->until, atSecond(5));
     EXPECT_FALSE(frame->trace->messages.empty());
     EXPECT_EQ(frame->hash, before->hash);
     EXPECT_EQ(frame->now, before->now);
-    EXPECT_FALSE(lab.tell(TellTrace{secondOf(0), secondOf(5), 99}).ok);
-    ASSERT_TRUE(lab.tell(StopTelling{}).ok);
+    EXPECT_FALSE(lab.control(StartTrace{atSecond(0), atSecond(5), 99}).ok);
+    ASSERT_TRUE(lab.control(StopTrace{}).ok);
     EXPECT_FALSE(lab.awaitFrame([](const LabFrame& now) { return !now.trace; })->trace);
 }
 

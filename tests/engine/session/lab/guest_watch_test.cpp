@@ -8,52 +8,55 @@
 namespace swimscope::session {
 namespace {
 
-class GuestWatchTest : public testing::Test {
+class ExternalNodeMonitorTest : public testing::Test {
 protected:
     void SetUp() override {
         ASSERT_EQ(lab.error, "");
-        ASSERT_TRUE(lab.settles(3));
-        LiveSettings settings = member("outsider");
-        settings.seeds = {lab.lab->frame()->invitation->address.toString()};
-        guest = std::make_unique<Watched>(settings);
-        ASSERT_EQ(guest->error, "");
-        ASSERT_TRUE(lab.holds([](const LabFrame& frame) {
-            return frame.guests->read.size() == 1 && frame.guests->read.contains(4);
+        ASSERT_TRUE(lab.awaitConverged(3));
+        LiveSettings settings = memberSettings("outsider");
+        settings.seeds = {lab.lab->frame()->joinInfo->address.toString()};
+        external = std::make_unique<SessionHarness>(settings);
+        ASSERT_EQ(external->error, "");
+        ASSERT_TRUE(lab.eventually([](const LabFrame& frame) {
+            return frame.externalNodes->lastPolled.size() == 1 &&
+                   frame.externalNodes->lastPolled.contains(4);
         })) << "its table is read";
     }
     /// The guest's own table says that of a host.
-    bool guestHolds(sim::HostId subject, swim::State state) {
-        return lab.holds([&](const LabFrame& frame) {
-            const auto& beliefs = frame.guests->beliefs;
-            return std::find(beliefs.begin(), beliefs.end(), LabBelief{4, subject, state}) !=
-                   beliefs.end();
+    bool externalReports(sim::HostId subject, swim::State state) {
+        return lab.eventually([&](const LabFrame& frame) {
+            const auto& states = frame.externalNodes->reportedStates;
+            return std::find(states.begin(), states.end(), LabReportedState{4, subject, state}) !=
+                   states.end();
         });
     }
 
-    WatchedLiveLab lab{liveLab(3)};
-    std::unique_ptr<Watched> guest;
+    LiveLabHarness lab{liveLabSettings(3)};
+    std::unique_ptr<SessionHarness> external;
 };
 
-TEST_F(GuestWatchTest, AGuestsTableTellsWhatItBelieves) {
-    EXPECT_TRUE(lab.holds([](const LabFrame& frame) { return frame.guests->beliefs.empty(); }));
-    ASSERT_TRUE(lab.intervene(sim::Kill{2}).ok);
-    EXPECT_TRUE(guestHolds(2, swim::State::Dead));
+TEST_F(ExternalNodeMonitorTest, ReportsMemberViewOfExternalNode) {
+    EXPECT_TRUE(lab.eventually(
+        [](const LabFrame& frame) { return frame.externalNodes->reportedStates.empty(); }));
+    ASSERT_TRUE(lab.apply(sim::Kill{2}).ok);
+    EXPECT_TRUE(externalReports(2, swim::State::Dead));
 }
 
-TEST_F(GuestWatchTest, AGuestThatIsCutOffIsStillRead) {
-    ASSERT_TRUE(lab.intervene(sim::Partition{{{4}}}).ok);
+TEST_F(ExternalNodeMonitorTest, PollsIsolatedExternalNode) {
+    ASSERT_TRUE(lab.apply(sim::Partition{{{4}}}).ok);
     // Dead, or forgotten: a member that is alone for a while begins anew.
-    EXPECT_TRUE(lab.holds([](const LabFrame& frame) {
-        const auto& beliefs = frame.guests->beliefs;
-        return std::any_of(beliefs.begin(), beliefs.end(), [](const LabBelief& belief) {
-            return belief.observer == 4 && belief.subject == 1;
+    EXPECT_TRUE(lab.eventually([](const LabFrame& frame) {
+        const auto& states = frame.externalNodes->reportedStates;
+        return std::any_of(states.begin(), states.end(), [](const LabReportedState& entry) {
+            return entry.observer == 4 && entry.subject == 1;
         });
     }));
 }
 
-TEST_F(GuestWatchTest, AGuestThatHasGoneBelievesNothing) {
-    guest.reset();
-    EXPECT_TRUE(lab.holds([](const LabFrame& frame) { return frame.guests->read.empty(); }));
+TEST_F(ExternalNodeMonitorTest, DiscardsViewOfStoppedExternalNode) {
+    external.reset();
+    EXPECT_TRUE(lab.eventually(
+        [](const LabFrame& frame) { return frame.externalNodes->lastPolled.empty(); }));
 }
 
 }  // namespace

@@ -13,44 +13,46 @@ using sim::Fault;
 
 /// A timeline that stands at two seconds, with a way to intervene and to go on.
 struct Scene {
-    explicit Scene(std::string_view script = sim::kSmallLab) : timeline(sim::labScript(script)) {
-        go(2);
+    explicit Scene(std::string_view script = sim::kSmallLab)
+        : timeline(sim::parseLabScript(script)) {
+        advanceTo(2);
     }
-    void go(double seconds) { timeline.advance({sim::second(seconds)}, sim::kNoLimit); }
-    void intervene(const Fault& fault) {
-        const auto status = timeline.intervene(fault);
+    void advanceTo(double seconds) { timeline.advance({sim::atSecond(seconds)}, sim::kNoLimit); }
+    void apply(const Fault& fault) {
+        const auto status = timeline.applyAction(fault);
         ASSERT_TRUE(status) << status.error();
     }
     std::shared_ptr<LabFrame> frame(sim::HostId viewpoint) {
         const sim::Execution& run = timeline.run();
-        return picture.frame(run.cluster(), run.notes().kept(), viewpoint);
+        return builder.build(run.cluster(), run.log().journal(), viewpoint);
     }
     std::vector<swim::Member> members(sim::HostId viewpoint) const {
-        return membersSeenBy(timeline.run().cluster(), timeline.run().notes().kept(), viewpoint);
+        return viewpointMembers(timeline.run().cluster(), timeline.run().log().journal(),
+                                viewpoint);
     }
-    LabTruth truth(sim::HostId host) { return truthOf(timeline.run().cluster(), host); }
+    HostStatus actualState(sim::HostId host) { return hostStatus(timeline.run().cluster(), host); }
 
     sim::Timeline timeline;
-    LabPicture picture;
+    LabFrameBuilder builder;
 };
 
-TEST(LabPicture, TruthIsWhatWasDone) {
+TEST(LabFrameBuilderTest, ActualStateReflectsFaults) {
     Scene scene;
-    scene.intervene(sim::Kill{2});
-    scene.intervene(sim::Pause{3});
-    scene.intervene(sim::Slow{4, sim::Latency::constant(std::chrono::milliseconds(50))});
-    scene.intervene(sim::Leave{5});
-    scene.intervene(sim::Partition{{{6}}});
-    scene.go(10);
-    EXPECT_EQ(scene.truth(1), LabTruth::Running);
-    EXPECT_EQ(scene.truth(2), LabTruth::Killed);
-    EXPECT_EQ(scene.truth(3), LabTruth::Paused);
-    EXPECT_EQ(scene.truth(4), LabTruth::Slow);
-    EXPECT_EQ(scene.truth(5), LabTruth::Left);
-    EXPECT_EQ(scene.truth(6), LabTruth::CutOff);
+    scene.apply(sim::Kill{2});
+    scene.apply(sim::Pause{3});
+    scene.apply(sim::Slow{4, sim::Latency::constant(std::chrono::milliseconds(50))});
+    scene.apply(sim::LeaveGracefully{5});
+    scene.apply(sim::Partition{{{6}}});
+    scene.advanceTo(10);
+    EXPECT_EQ(scene.actualState(1), HostStatus::Running);
+    EXPECT_EQ(scene.actualState(2), HostStatus::Killed);
+    EXPECT_EQ(scene.actualState(3), HostStatus::Paused);
+    EXPECT_EQ(scene.actualState(4), HostStatus::Slow);
+    EXPECT_EQ(scene.actualState(5), HostStatus::Left);
+    EXPECT_EQ(scene.actualState(6), HostStatus::Isolated);
 }
 
-TEST(LabPicture, ANodeShowsItsClockwork) {
+TEST(LabFrameBuilderTest, IncludesProbeTimers) {
     Scene scene;
     const auto frame = scene.frame(1);
     ASSERT_EQ(frame->nodes.size(), 8u);
@@ -58,64 +60,65 @@ TEST(LabPicture, ANodeShowsItsClockwork) {
     ASSERT_TRUE(node.nextProbe && node.periodStart);
     EXPECT_GE(*node.nextProbe, frame->now);
     EXPECT_LE(*node.periodStart, frame->now);
-    EXPECT_EQ(node.belief, swim::State::Alive);
+    EXPECT_EQ(node.reportedState, swim::State::Alive);
     EXPECT_EQ(node.health, 0u);
     EXPECT_EQ((*frame->identities)[3].name, "n-0004");
 }
 
-TEST(LabPicture, TwoHostsWithOneNameAreToldApart) {
+TEST(LabFrameBuilderTest, DistinguishesHostsWithSameName) {
     Scene scene;
     sim::AddHost twin;
     twin.name = "twin";
-    twin.namesake = 3;
-    scene.intervene(twin);
-    scene.go(12);
+    twin.duplicateNameOf = 3;
+    scene.apply(twin);
+    scene.advanceTo(12);
     for (const sim::HostId viewpoint : {sim::HostId{1}, sim::kNoHost}) {
         const auto frame = scene.frame(viewpoint);
-        EXPECT_EQ(frame->nodes[2].belief, swim::State::Alive) << "the first has the name";
-        EXPECT_EQ(frame->nodes[8].belief, std::nullopt) << "nobody lists the twin";
+        EXPECT_EQ(frame->nodes[2].reportedState, swim::State::Alive) << "the first has the name";
+        EXPECT_EQ(frame->nodes[8].reportedState, std::nullopt) << "nobody lists the twin";
     }
-    scene.intervene(sim::Kill{3});
-    scene.go(90);
+    scene.apply(sim::Kill{3});
+    scene.advanceTo(90);
     for (const sim::HostId viewpoint : {sim::HostId{1}, sim::kNoHost}) {
         const auto frame = scene.frame(viewpoint);
-        EXPECT_NE(frame->nodes[2].belief, swim::State::Alive) << "it was killed and forgotten";
-        EXPECT_EQ(frame->nodes[8].belief, swim::State::Alive) << "the twin has the name now";
+        EXPECT_NE(frame->nodes[2].reportedState, swim::State::Alive)
+            << "it was killed and forgotten";
+        EXPECT_EQ(frame->nodes[8].reportedState, swim::State::Alive) << "the twin has the name now";
     }
 }
 
-TEST(LabPicture, ASuspicionCountsDown) {
+TEST(LabFrameBuilderTest, IncludesSuspicionDeadline) {
     Scene scene;
-    scene.intervene(sim::Kill{3});
+    scene.apply(sim::Kill{3});
     for (double at = 2; at < 20; at += 0.05) {
-        scene.go(at);
+        scene.advanceTo(at);
         const auto all = scene.frame(sim::kNoHost);
-        const auto& shown = all->nodes[2].suspicion;
-        if (shown) {
-            EXPECT_LE(shown->since, all->now);
-            EXPECT_GE(shown->deadline, all->now);
-            EXPECT_GT(all->nodes[2].against[1], 0u);
-            EXPECT_FALSE(all->beliefs->empty());
+        const auto& actual = all->nodes[2].suspicion;
+        if (actual) {
+            EXPECT_LE(actual->since, all->now);
+            EXPECT_GE(actual->deadline, all->now);
+            EXPECT_GT(all->nodes[2].stateCounts[1], 0u);
+            EXPECT_FALSE(all->reportedStates->empty());
             return;
         }
     }
     FAIL() << "nobody suspected n-0003";
 }
 
-TEST(LabPicture, EverybodyIsTheMajority) {
+TEST(LabFrameBuilderTest, AllNodesViewpointShowsMajority) {
     Scene scene;
-    scene.intervene(sim::Kill{3});
-    scene.go(20);
+    scene.apply(sim::Kill{3});
+    scene.advanceTo(20);
     const auto all = scene.frame(sim::kNoHost);
-    EXPECT_EQ(all->nodes[2].belief, swim::State::Dead);
-    EXPECT_EQ(all->nodes[3].belief, swim::State::Alive);
-    EXPECT_EQ(all->nodes[2].against[2], 7u);
+    EXPECT_EQ(all->nodes[2].reportedState, swim::State::Dead);
+    EXPECT_EQ(all->nodes[3].reportedState, swim::State::Alive);
+    EXPECT_EQ(all->nodes[2].stateCounts[2], 7u);
     const auto members = scene.members(sim::kNoHost);
     ASSERT_EQ(members.size(), 8u);
     EXPECT_EQ(members[2].state, swim::State::Dead);
     // The dead see nothing.
     EXPECT_TRUE(scene.members(3).empty());
-    EXPECT_EQ(scene.frame(3)->nodes[0].belief, std::nullopt);
+    EXPECT_EQ(scene.frame(3)->nodes[0].reportedState, std::nullopt);
 }
 
 constexpr std::string_view kRotation =
@@ -127,42 +130,42 @@ constexpr std::string_view kRotation =
     "at 7s key remove n-0005 ffffffffffffffffffffffffffffffff\n"
     "at 9s kill n-0005\n";
 
-TEST(LabPicture, KeysAreNumberedAsTheyCame) {
+TEST(LabFrameBuilderTest, NumbersKeysInOrderOfAddition) {
     Scene scene(kRotation);
     const auto keys = [&](sim::HostId host) { return scene.frame(1)->nodes[host - 1].keys; };
     EXPECT_EQ(keys(5), (sim::LabKeys{1, {1}}));
-    scene.go(4);
+    scene.advanceTo(4);
     EXPECT_EQ(keys(5), (sim::LabKeys{1, {1, 2}}));
     EXPECT_EQ(keys(2), (sim::LabKeys{1, {1, 3}}));
-    scene.go(6);
+    scene.advanceTo(6);
     EXPECT_EQ(keys(5), (sim::LabKeys{2, {1, 2}}));
-    scene.go(8);
+    scene.advanceTo(8);
     EXPECT_EQ(keys(5), (sim::LabKeys{2, {2}}));
-    scene.go(10);
+    scene.advanceTo(10);
     EXPECT_EQ(keys(5), sim::LabKeys{}) << "what does not run writes nothing";
 }
 
-TEST(LabPicture, GoingBackShowsTheKeysOfThen) {
+TEST(LabFrameBuilderTest, SeekRestoresEarlierKeys) {
     Scene scene(kRotation);
-    scene.go(10);
+    scene.advanceTo(10);
     scene.frame(1);
-    ASSERT_TRUE(scene.timeline.seek(1, {sim::second(4)}));
-    ASSERT_TRUE(scene.timeline.work(sim::kNoLimit));
-    scene.picture.forget();
+    ASSERT_TRUE(scene.timeline.seek(1, {sim::atSecond(4)}));
+    ASSERT_TRUE(scene.timeline.advanceSeek(sim::kNoLimit));
+    scene.builder.reset();
     const auto frame = scene.frame(1);
     EXPECT_EQ(frame->nodes[4].keys, (sim::LabKeys{1, {1, 2}}));
     EXPECT_EQ(frame->nodes[1].keys, (sim::LabKeys{1, {1, 3}}));
 }
 
-TEST(LabPicture, WhatHasNotChangedIsShared) {
+TEST(LabFrameBuilderTest, SharesUnchangedParts) {
     Scene scene;
-    const auto one = scene.frame(1);
+    const auto first = scene.frame(1);
     const auto two = scene.frame(1);
-    EXPECT_GT(two->number, one->number);
-    EXPECT_EQ(one->identities, two->identities);
-    EXPECT_EQ(one->beliefs, two->beliefs);
-    EXPECT_EQ(one->links, two->links);
-    scene.intervene(sim::AddHost{"web"});
+    EXPECT_GT(two->number, first->number);
+    EXPECT_EQ(first->identities, two->identities);
+    EXPECT_EQ(first->reportedStates, two->reportedStates);
+    EXPECT_EQ(first->links, two->links);
+    scene.apply(sim::AddHost{"web"});
     const auto three = scene.frame(1);
     EXPECT_EQ(three->identities->back().name, "web");
 }

@@ -6,7 +6,7 @@
 namespace swimscope::session {
 namespace {
 
-TEST(LabScript, SaysEverythingThatWasSet) {
+TEST(LabScript, ContainsAllSettings) {
     LabSettings settings;
     settings.nodes = 12;
     settings.seed = 99;
@@ -17,7 +17,7 @@ TEST(LabScript, SaysEverythingThatWasSet) {
     settings.link.duplicate = 0.01;
     settings.link.reorder = 0.02;
     settings.options = {{"buddySystem", "no"}, {"gossipNodes", "2"}};
-    const std::string text = labScript(settings);
+    const std::string text = makeLabScript(settings);
     EXPECT_EQ(text,
               "nodes 12\nseed 99\ntiming wan\nstart cold\nlink latency 5ms~40%\nlink loss 5%\n"
               "link duplicate 1%\nlink reorder 2% by 20ms\noption buddySystem no\n"
@@ -29,10 +29,10 @@ TEST(LabScript, SaysEverythingThatWasSet) {
     EXPECT_EQ(script->cluster.node.gossipNodes, 2u);
 }
 
-TEST(LabScript, AScriptIsTakenAsItIs) {
+TEST(LabScript, KeepsExplicitScript) {
     LabSettings settings;
     settings.script = "nodes 3\n";
-    EXPECT_EQ(labScript(settings), "nodes 3\n");
+    EXPECT_EQ(makeLabScript(settings), "nodes 3\n");
 }
 
 }  // namespace

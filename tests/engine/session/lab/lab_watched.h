@@ -15,7 +15,7 @@ namespace swimscope::session {
 
 /// A lab under test with everything it has reported. Eight nodes, the quickest timing, standing
 /// still, unless told otherwise.
-class WatchedLab {
+class LabHarness {
 public:
     static LabSettings small() {
         LabSettings settings;
@@ -26,7 +26,7 @@ public:
         return settings;
     }
 
-    explicit WatchedLab(LabSettings settings = small()) {
+    explicit LabHarness(LabSettings settings = small()) {
         auto started = startLab(std::move(settings), [this] {
             const std::lock_guard lock(m_mutex);
             m_woken = true;
@@ -40,19 +40,23 @@ public:
     }
 
     /// Stops the engine thread first, because its callback uses the mutex and condition variable.
-    ~WatchedLab() { lab.reset(); }
+    ~LabHarness() { lab.reset(); }
 
     /// Waits for the outcome of a command.
-    swim::Outcome tell(LabCommand command) { return await(lab->control(std::move(command))); }
-    swim::Outcome ask(Command command) { return await(lab->submit(std::move(command))); }
+    swim::CommandResult control(LabCommand command) {
+        return await(lab->control(std::move(command)));
+    }
+    swim::CommandResult execute(SessionCommand command) {
+        return await(lab->submit(std::move(command)));
+    }
 
     /// Waits until a report satisfies `wanted`; null after two minutes.
-    template <typename Wanted>
-    const observe::Report* awaitReport(Wanted wanted) {
+    template <typename Predicate>
+    const observe::EventRecord* awaitReport(Predicate predicate) {
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
         for (std::size_t next = 0;;) {
             for (; next < reports.size(); ++next) {
-                if (wanted(reports[next])) {
+                if (predicate(reports[next])) {
                     return &reports[next];
                 }
             }
@@ -66,45 +70,45 @@ public:
         }
     }
     template <typename Event>
-    static const Event* find(const observe::Report& report) {
+    static const Event* find(const observe::EventRecord& report) {
         const auto* event = std::get_if<swim::Event>(&report.event);
         return event ? std::get_if<Event>(event) : nullptr;
     }
 
     /// Waits until the newest frame satisfies `wanted`; the last one seen after two minutes.
-    template <typename Wanted>
-    std::shared_ptr<const LabFrame> awaitFrame(Wanted wanted) {
+    template <typename Predicate>
+    std::shared_ptr<const LabFrame> awaitFrame(Predicate predicate) {
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
         auto frame = lab->frame();
-        while (!wanted(*frame) && std::chrono::steady_clock::now() < limit) {
+        while (!predicate(*frame) && std::chrono::steady_clock::now() < limit) {
             std::this_thread::yield();
             frame = lab->frame();
         }
         return frame;
     }
     /// The frame after the last command.
-    std::shared_ptr<const LabFrame> settledAt(base::Instant when) {
+    std::shared_ptr<const LabFrame> awaitFrameAt(base::Instant when) {
         return awaitFrame(
-            [when](const LabFrame& frame) { return frame.now == when && !frame.seeking; });
+            [when](const LabFrame& frame) { return frame.now == when && !frame.seekProgress; });
     }
 
     std::unique_ptr<Lab> lab;
     std::string error;
-    std::vector<observe::Report> reports;
+    std::vector<observe::EventRecord> reports;
 
 private:
-    swim::Outcome await(swim::CommandId id) {
-        const auto* report = awaitReport([id](const observe::Report& candidate) {
-            const auto* outcome = find<swim::Outcome>(candidate);
-            return outcome && outcome->id == id && outcome->final;
+    swim::CommandResult await(swim::CommandId id) {
+        const auto* report = awaitReport([id](const observe::EventRecord& candidate) {
+            const auto* result = find<swim::CommandResult>(candidate);
+            return result && result->id == id && result->final;
         });
-        return report ? *find<swim::Outcome>(*report)
-                      : swim::Outcome{id, true, false, base::verbatim("never answered"), {}};
+        return report ? *find<swim::CommandResult>(*report)
+                      : swim::CommandResult{id, true, false, base::verbatim("never answered"), {}};
     }
     void collect() {
-        observe::Batch batch;
+        observe::EventBatch batch;
         while (lab->take(batch)) {
-            for (observe::Report& report : batch.reports) {
+            for (observe::EventRecord& report : batch.records) {
                 reports.push_back(std::move(report));
             }
         }
@@ -115,7 +119,7 @@ private:
     bool m_woken = false;
 };
 
-inline base::Instant secondOf(double seconds) {
+inline base::Instant atSecond(double seconds) {
     return base::Instant{
         std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds))};
 }

@@ -7,64 +7,66 @@
 namespace swimscope::session {
 namespace {
 
-swim::Event healthOf(std::uint32_t score) {
+swim::Event healthEvent(std::uint32_t score) {
     return swim::HealthChanged{score};
 }
 
-class LabWhyTest : public testing::Test {
+class LabDecisionLogTest : public testing::Test {
 protected:
-    std::shared_ptr<const std::vector<sim::LabStep>> explained() {
-        return why.explain([this](sim::HostId) { return LabWhy::Speaker{"a", &options, {}}; });
+    std::shared_ptr<const std::vector<sim::LabDecision>> explainSteps() {
+        return decisions.explain([this](sim::HostId) {
+            return LabDecisionLog::NodeContext{"a", &options, {}};
+        });
     }
 
-    LabWhy why;
-    swim::Options options = swim::Options::of(swim::Timing::Local);
+    LabDecisionLog decisions;
+    swim::Options options = swim::Options::preset(swim::Timing::Local);
 };
 
-TEST_F(LabWhyTest, ExplainsWhatWasHeardInItsOrder) {
-    why.keep({0, base::Instant(std::chrono::seconds(1)), 4, 3, healthOf(1)});
-    why.keep({0, base::Instant(std::chrono::seconds(2)), 5, 3, healthOf(2)});
-    const auto steps = explained();
+TEST_F(LabDecisionLogTest, ExplainsDecisionsInOrder) {
+    decisions.add({0, base::Instant(std::chrono::seconds(1)), 4, 3, healthEvent(1)});
+    decisions.add({0, base::Instant(std::chrono::seconds(2)), 5, 3, healthEvent(2)});
+    const auto steps = explainSteps();
     ASSERT_EQ(steps->size(), 2u);
     EXPECT_EQ((*steps)[0].observer, 4u);
     EXPECT_EQ((*steps)[1].observer, 5u);
-    EXPECT_EQ((*steps)[1].why.rule, sim::Rule::LocalHealth);
-    EXPECT_EQ(explained(), steps) << "shared while nothing changes";
+    EXPECT_EQ((*steps)[1].explanation.rule, sim::Rule::LocalHealth);
+    EXPECT_EQ(explainSteps(), steps) << "shared while nothing changes";
 }
 
-TEST_F(LabWhyTest, MessagesAreNoSteps) {
-    why.keep({0, {}, 1, 3, swim::MessageReceived{}});
-    EXPECT_TRUE(explained()->empty());
+TEST_F(LabDecisionLogTest, IgnoresUserMessages) {
+    decisions.add({0, {}, 1, 3, swim::MessageReceived{}});
+    EXPECT_TRUE(explainSteps()->empty());
 }
 
-TEST_F(LabWhyTest, KeepsTheLastOnes) {
-    for (std::uint32_t i = 0; i < kMaxShownSteps + 20; ++i) {
-        why.keep({0, base::Instant(std::chrono::seconds(i)), 1, 3, healthOf(1)});
+TEST_F(LabDecisionLogTest, KeepsMostRecentSteps) {
+    for (std::uint32_t i = 0; i < kMaxFrameSteps + 20; ++i) {
+        decisions.add({0, base::Instant(std::chrono::seconds(i)), 1, 3, healthEvent(1)});
         if (i % 50 == 0) {
-            explained();
+            explainSteps();
         }
     }
-    const auto steps = explained();
-    EXPECT_EQ(steps->size(), kMaxShownSteps);
-    EXPECT_EQ(steps->back().at, base::Instant(std::chrono::seconds(kMaxShownSteps + 19)));
-    why.forget();
-    EXPECT_TRUE(explained()->empty());
+    const auto steps = explainSteps();
+    EXPECT_EQ(steps->size(), kMaxFrameSteps);
+    EXPECT_EQ(steps->back().at, base::Instant(std::chrono::seconds(kMaxFrameSteps + 19)));
+    decisions.clear();
+    EXPECT_TRUE(explainSteps()->empty());
 }
 
-TEST_F(LabWhyTest, WhatHappensEverySecondDrivesNothingElseOut) {
-    why.keep({0, base::Instant(std::chrono::seconds(1)), 1, 3, healthOf(1)});
-    for (std::uint32_t i = 0; i < kMaxShownSteps + 20; ++i) {
+TEST_F(LabDecisionLogTest, RoutineStepsDoNotEvictRareOnes) {
+    decisions.add({0, base::Instant(std::chrono::seconds(1)), 1, 3, healthEvent(1)});
+    for (std::uint32_t i = 0; i < kMaxFrameSteps + 20; ++i) {
         swim::ProbeAnswered answered;
         answered.node = "b";
         answered.rtt = std::chrono::milliseconds(1);
-        why.keep({0, base::Instant(std::chrono::seconds(2 + i)), 1, 3, answered, {}, {2}});
+        decisions.add({0, base::Instant(std::chrono::seconds(2 + i)), 1, 3, answered, {}, {2}});
     }
-    why.keep({0, base::Instant(std::chrono::seconds(900)), 1, 3, healthOf(0)});
-    const auto steps = explained();
-    ASSERT_EQ(steps->size(), kMaxShownSteps + 2);
-    EXPECT_EQ(steps->front().why.rule, sim::Rule::LocalHealth);
-    EXPECT_EQ((*steps)[1].about[0], 2u);
-    EXPECT_EQ(steps->back().why.rule, sim::Rule::LocalHealth);
+    decisions.add({0, base::Instant(std::chrono::seconds(900)), 1, 3, healthEvent(0)});
+    const auto steps = explainSteps();
+    ASSERT_EQ(steps->size(), kMaxFrameSteps + 2);
+    EXPECT_EQ(steps->front().explanation.rule, sim::Rule::LocalHealth);
+    EXPECT_EQ((*steps)[1].subjects[0], 2u);
+    EXPECT_EQ(steps->back().explanation.rule, sim::Rule::LocalHealth);
 }
 
 }  // namespace

@@ -8,15 +8,15 @@
 namespace swimscope::session {
 namespace {
 
-TEST(LiveCluster, ItsNodesMeetOverRealSockets) {
-    const LabSettings settings = liveLab(4);
-    WatchedLiveLab lab(settings);
+TEST(LiveCluster, NodesJoinOverRealSockets) {
+    const LabSettings settings = liveLabSettings(4);
+    LiveLabHarness lab(settings);
     ASSERT_EQ(lab.error, "");
-    EXPECT_TRUE(lab.settles(4));
+    EXPECT_TRUE(lab.awaitConverged(4));
     const auto frame = lab.lab->frame();
     EXPECT_TRUE(frame->live);
     EXPECT_GT(frame->traffic.streams, 0u);
-    EXPECT_TRUE(lab.holds([](const LabFrame& now) { return now.traffic.datagrams > 0; }));
+    EXPECT_TRUE(lab.eventually([](const LabFrame& now) { return now.traffic.datagrams > 0; }));
     std::set<std::uint16_t> ports;
     for (const LabIdentity& identity : *frame->identities) {
         EXPECT_EQ(identity.address.ip, base::IpAddress::parse(settings.bind));
@@ -25,61 +25,61 @@ TEST(LiveCluster, ItsNodesMeetOverRealSockets) {
     EXPECT_EQ(ports.size(), 4u);
 }
 
-TEST(LiveCluster, AProgramFromOutsideJoinsByAddressAndIsDrawnBesideTheOthers) {
-    WatchedLiveLab lab(liveLab(3));
+TEST(LiveCluster, ExternalNodeJoinsAndIsDisplayed) {
+    LiveLabHarness lab(liveLabSettings(3));
     ASSERT_EQ(lab.error, "");
-    ASSERT_TRUE(lab.settles(3));
-    LiveSettings outsider = member("outsider");
+    ASSERT_TRUE(lab.awaitConverged(3));
+    LiveSettings outsider = memberSettings("outsider");
     outsider.seeds = {(*lab.lab->frame()->identities)[1].address.toString()};
     {
-        Watched other(outsider);
+        SessionHarness other(outsider);
         ASSERT_EQ(other.error, "");
         EXPECT_TRUE(other.awaitNode<swim::Joined>("n-0003"));
-        ASSERT_TRUE(lab.settles(4));
+        ASSERT_TRUE(lab.awaitConverged(4));
         const auto frame = lab.lab->frame();
-        EXPECT_TRUE(nodeOf(*frame, 4).outside);
-        EXPECT_EQ(nodeOf(*frame, 4).truth, LabTruth::Running);
+        EXPECT_TRUE(nodeAt(*frame, 4).external);
+        EXPECT_EQ(nodeAt(*frame, 4).truth, HostStatus::Running);
         EXPECT_EQ((*frame->identities)[3].name, "outsider");
-        EXPECT_FALSE(nodeOf(*frame, 1).outside);
-        EXPECT_TRUE(lab.holds([](const LabFrame& now) {
+        EXPECT_FALSE(nodeAt(*frame, 1).external);
+        EXPECT_TRUE(lab.eventually([](const LabFrame& now) {
             return std::any_of(
                 now.messages.begin(), now.messages.end(),
                 [](const LabMessage& message) { return message.from == 4 && message.to != 0; });
         })) << "what it sends is seen in flight";
     }
     // It left politely when it was closed.
-    EXPECT_TRUE(
-        lab.holds([](const LabFrame& frame) { return nodeOf(frame, 4).truth == LabTruth::Left; }));
+    EXPECT_TRUE(lab.eventually(
+        [](const LabFrame& frame) { return nodeAt(frame, 4).truth == HostStatus::Left; }));
 }
 
-TEST(LiveCluster, TwoLabsLiveBesideEachOther) {
-    WatchedLiveLab one(liveLab(3));
-    WatchedLiveLab other(liveLab(3));
-    ASSERT_EQ(one.error, "");
+TEST(LiveCluster, TwoLabsRunConcurrently) {
+    LiveLabHarness first(liveLabSettings(3));
+    LiveLabHarness other(liveLabSettings(3));
+    ASSERT_EQ(first.error, "");
     ASSERT_EQ(other.error, "");
-    EXPECT_TRUE(one.settles(3));
-    EXPECT_TRUE(other.settles(3));
+    EXPECT_TRUE(first.awaitConverged(3));
+    EXPECT_TRUE(other.awaitConverged(3));
 }
 
-TEST(LiveCluster, AnEncryptedAndLabelledOneMeetsToo) {
-    LabSettings settings = liveLab(3);
+TEST(LiveCluster, FormsWithEncryptionAndLabel) {
+    LabSettings settings = liveLabSettings(3);
     settings.keys = {base::Bytes(16, 0x2a)};
     settings.label = "class";
-    WatchedLiveLab lab(settings);
+    LiveLabHarness lab(settings);
     ASSERT_EQ(lab.error, "");
-    EXPECT_TRUE(lab.settles(3));
-    const auto* started = lab.awaitReport([](const observe::Report& report) {
-        return std::holds_alternative<observe::Started>(report.event);
+    EXPECT_TRUE(lab.awaitConverged(3));
+    const auto* started = lab.awaitReport([](const observe::EventRecord& report) {
+        return std::holds_alternative<observe::SessionStarted>(report.event);
     });
     ASSERT_TRUE(started);
-    EXPECT_TRUE(std::get<observe::Started>(started->event).encrypted);
+    EXPECT_TRUE(std::get<observe::SessionStarted>(started->event).encrypted);
 }
 
-TEST(LiveCluster, ASingleNodeMayHaveOptionsOfItsOwn) {
+TEST(LiveCluster, SupportsPerNodeOptions) {
     LabSettings settings;
     settings.live = true;
     settings.script = "nodes 3\ntiming local\noption probeInterval 700ms for n-0002\n";
-    WatchedLiveLab lab(settings);
+    LiveLabHarness lab(settings);
     ASSERT_EQ(lab.error, "");
     const auto probesEvery = [](const LabNode& node) {
         return node.nextProbe.value() - node.periodStart.value();
@@ -88,16 +88,16 @@ TEST(LiveCluster, ASingleNodeMayHaveOptionsOfItsOwn) {
         return std::all_of(now.nodes.begin(), now.nodes.end(),
                            [](const LabNode& node) { return node.nextProbe.has_value(); });
     });
-    EXPECT_EQ(probesEvery(nodeOf(*frame, 2)), std::chrono::milliseconds(700));
-    EXPECT_NE(probesEvery(nodeOf(*frame, 3)), std::chrono::milliseconds(700));
+    EXPECT_EQ(probesEvery(nodeAt(*frame, 2)), std::chrono::milliseconds(700));
+    EXPECT_NE(probesEvery(nodeAt(*frame, 3)), std::chrono::milliseconds(700));
 }
 
-TEST(LiveCluster, LivesOnIpv6Too) {
-    LabSettings settings = liveLab(3);
+TEST(LiveCluster, SupportsIpv6) {
+    LabSettings settings = liveLabSettings(3);
     settings.bind = "::1";
-    WatchedLiveLab lab(settings);
+    LiveLabHarness lab(settings);
     ASSERT_EQ(lab.error, "");
-    EXPECT_TRUE(lab.settles(3));
+    EXPECT_TRUE(lab.awaitConverged(3));
     EXPECT_TRUE(lab.lab->frame()->identities->front().address.ip.isV6());
 }
 

@@ -14,21 +14,21 @@ protected:
     LiveHostTest() {
         for (LiveHost* host : {&a, &b}) {
             EXPECT_TRUE(host->bind({base::IpAddress::v4(127, 0, 0, 1), 0}));
-            wires.place(host->id(), host->address(), /*outside=*/false);
+            network.attach(host->id(), host->address(), /*external=*/false);
             host->start();
         }
         a.command(1, swim::Join{{b.address().toString()}});
-        EXPECT_TRUE(runUntil([this] { return known(a) == 2 && known(b) == 2; }));
+        EXPECT_TRUE(runUntil([this] { return memberCount(a) == 2 && memberCount(b) == 2; }));
     }
-    LivePlan plan(const std::string& name) {
-        LivePlan made;
-        made.name = name;
-        made.options = swim::Options::of(swim::Timing::Local);
-        made.options.pushPullInterval = {};
-        return made;
+    LiveHostConfig makeConfig(const std::string& name) {
+        LiveHostConfig config;
+        config.name = name;
+        config.options = swim::Options::preset(swim::Timing::Local);
+        config.options.pushPullInterval = {};
+        return config;
     }
-    LiveHost::OnEvent counting(std::size_t& events) {
-        return [&events](base::Instant, dialect::DialectNode::AnyEvent) { ++events; };
+    LiveHost::OnEvent countEvents(std::size_t& events) {
+        return [&events](base::Instant, dialect::AppNode::AnyEvent) { ++events; };
     }
     template <typename Done>
     bool runUntil(Done done) {
@@ -41,64 +41,65 @@ protected:
         }
         return true;
     }
-    static std::size_t known(const LiveHost& host) { return host.node().table().size(); }
-    static swim::State holds(const LiveHost& observer, const std::string& name) {
+    static std::size_t memberCount(const LiveHost& host) { return host.node().table().size(); }
+    static swim::State reportedState(const LiveHost& observer, const std::string& name) {
         return observer.node().find(name)->state;
     }
 
     net::Loop loop;
-    LiveWires wires{
-        [] {
-            sim::Link link;
-            link.latency = {};
-            return link;
-        }(),
-        1,
-        {[](sim::MessageKind, bool) {},
-         [this](const base::Endpoint& from) { return a.dials(from) || b.dials(from); }}};
-    std::size_t heardByA = 0;
-    std::size_t heardByB = 0;
-    LiveHost a{loop, wires, 1, plan("a"), counting(heardByA)};
-    LiveHost b{loop, wires, 2, plan("b"), counting(heardByB)};
+    LiveNetwork network{[] {
+                            sim::Link link;
+                            link.latency = {};
+                            return link;
+                        }(),
+                        1,
+                        {[](sim::MessageKind, bool) {},
+                         [this](const base::Endpoint& from) {
+                             return a.hasDialedFrom(from) || b.hasDialedFrom(from);
+                         }}};
+    std::size_t eventsOfA = 0;
+    std::size_t eventsOfB = 0;
+    LiveHost a{loop, network, 1, makeConfig("a"), countEvents(eventsOfA)};
+    LiveHost b{loop, network, 2, makeConfig("b"), countEvents(eventsOfB)};
 };
 
-TEST_F(LiveHostTest, TellsWhatItsNodeSays) {
-    EXPECT_GE(heardByA, 2u);
-    EXPECT_GE(heardByB, 2u);
+TEST_F(LiveHostTest, ForwardsNodeEvents) {
+    EXPECT_GE(eventsOfA, 2u);
+    EXPECT_GE(eventsOfB, 2u);
 }
 
-TEST_F(LiveHostTest, AKilledOneIsGoneAndComesBackWhereItWas) {
+TEST_F(LiveHostTest, KilledHostRestartsAtSameAddress) {
     const base::Endpoint address = b.address();
     b.kill();
-    EXPECT_FALSE(b.running());
+    EXPECT_FALSE(b.isRunning());
     EXPECT_FALSE(net::Sockets::bind(loop, address)) << "somebody else takes its port meanwhile";
-    EXPECT_TRUE(runUntil([this] { return holds(a, "b") == swim::State::Dead; }));
+    EXPECT_TRUE(runUntil([this] { return reportedState(a, "b") == swim::State::Dead; }));
     ASSERT_TRUE(b.bind(address));
     b.start();
-    EXPECT_EQ(b.life(), 2u);
+    EXPECT_EQ(b.generation(), 2u);
     b.command(2, swim::Join{{a.address().toString()}});
-    EXPECT_TRUE(runUntil([this] { return holds(a, "b") == swim::State::Alive; }));
+    EXPECT_TRUE(runUntil([this] { return reportedState(a, "b") == swim::State::Alive; }));
 }
 
-TEST_F(LiveHostTest, APausedOneHearsNothingUntilItGoesOn) {
+TEST_F(LiveHostTest, PausedHostProcessesNothingUntilResumed) {
     b.setPaused(true);
-    const std::size_t before = heardByB;
-    EXPECT_TRUE(runUntil([this] { return holds(a, "b") != swim::State::Alive; }));
-    EXPECT_EQ(heardByB, before);
+    const std::size_t before = eventsOfB;
+    EXPECT_TRUE(runUntil([this] { return reportedState(a, "b") != swim::State::Alive; }));
+    EXPECT_EQ(eventsOfB, before);
     b.setPaused(false);
-    EXPECT_TRUE(runUntil([this] { return holds(a, "b") == swim::State::Alive; }));
+    EXPECT_TRUE(runUntil([this] { return reportedState(a, "b") == swim::State::Alive; }));
 }
 
-TEST_F(LiveHostTest, ABlockedOneIsNotHeardEither) {
+TEST_F(LiveHostTest, BlockedHostIsSuspected) {
     b.setBlocked(true);
-    EXPECT_TRUE(b.blocked());
-    EXPECT_TRUE(runUntil([this] { return holds(a, "b") != swim::State::Alive; }));
+    EXPECT_TRUE(b.isBlocked());
+    EXPECT_TRUE(runUntil([this] { return reportedState(a, "b") != swim::State::Alive; }));
     b.setBlocked(false);
-    EXPECT_TRUE(runUntil([this] { return holds(a, "b") == swim::State::Alive; }));
+    EXPECT_TRUE(runUntil([this] { return reportedState(a, "b") == swim::State::Alive; }));
 }
 
-TEST_F(LiveHostTest, ATakenAddressIsAnErrorThatNamesIt) {
-    LiveHost c(loop, wires, 3, plan("c"), counting(heardByA));
+TEST_F(LiveHostTest, BindErrorIncludesAddress) {
+    LiveHost c(loop, network, 3, makeConfig("c"), countEvents(eventsOfA));
     const base::Status status = c.bind(a.address());
     ASSERT_FALSE(status);
     EXPECT_NE(status.error().find(a.address().toString()), std::string::npos);

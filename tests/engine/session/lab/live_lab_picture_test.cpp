@@ -5,45 +5,45 @@
 namespace swimscope::session {
 namespace {
 
-class LiveLabPictureTest : public testing::Test {
+class LiveLabFrameTest : public testing::Test {
 protected:
     void SetUp() override {
         ASSERT_EQ(lab.error, "");
-        ASSERT_TRUE(lab.settles(3));
+        ASSERT_TRUE(lab.awaitConverged(3));
     }
 
-    WatchedLiveLab lab{liveLab(3)};
+    LiveLabHarness lab{liveLabSettings(3)};
 };
 
-TEST_F(LiveLabPictureTest, ShowsEveryNodesClock) {
-    EXPECT_TRUE(lab.holds([](const LabFrame& frame) {
+TEST_F(LiveLabFrameTest, IncludesProbeTimersOfAllNodes) {
+    EXPECT_TRUE(lab.eventually([](const LabFrame& frame) {
         return std::all_of(frame.nodes.begin(), frame.nodes.end(), [&](const LabNode& node) {
             return node.nextProbe && node.periodStart && *node.periodStart < *node.nextProbe;
         });
     }));
 }
 
-TEST_F(LiveLabPictureTest, MessagesAreDrawnWithKindsAndSerials) {
-    EXPECT_TRUE(lab.holds([](const LabFrame& frame) {
-        return std::any_of(frame.messages.begin(), frame.messages.end(), [](const auto& one) {
-            return one.kind == sim::MessageKind::Ping && one.serial != 0 && one.size > 0 &&
-                   one.arrival > one.sent && one.from != one.to;
+TEST_F(LiveLabFrameTest, MessagesHaveKindsAndSerials) {
+    EXPECT_TRUE(lab.eventually([](const LabFrame& frame) {
+        return std::any_of(frame.messages.begin(), frame.messages.end(), [](const auto& message) {
+            return message.kind == sim::MessageKind::Ping && message.serial != 0 &&
+                   message.size > 0 && message.arrival > message.sent && message.from != message.to;
         });
     }));
 }
 
-TEST_F(LiveLabPictureTest, ASuspicionOfTheViewpointIsCountedDown) {
-    ASSERT_TRUE(lab.tell(SetViewpoint{1}).ok);
-    ASSERT_TRUE(lab.intervene(sim::Pause{3}).ok);
+TEST_F(LiveLabFrameTest, IncludesSuspicionDeadlineAtViewpoint) {
+    ASSERT_TRUE(lab.control(SetViewpoint{1}).ok);
+    ASSERT_TRUE(lab.apply(sim::Pause{3}).ok);
     const auto frame =
-        lab.awaitFrame([](const LabFrame& now) { return nodeOf(now, 3).suspicion.has_value(); });
-    ASSERT_TRUE(nodeOf(*frame, 3).suspicion);
-    EXPECT_EQ(nodeOf(*frame, 3).belief, swim::State::Suspect);
-    EXPECT_GT(nodeOf(*frame, 3).suspicion->deadline, nodeOf(*frame, 3).suspicion->since);
-    EXPECT_FALSE(frame->why->empty());
+        lab.awaitFrame([](const LabFrame& now) { return nodeAt(now, 3).suspicion.has_value(); });
+    ASSERT_TRUE(nodeAt(*frame, 3).suspicion);
+    EXPECT_EQ(nodeAt(*frame, 3).reportedState, swim::State::Suspect);
+    EXPECT_GT(nodeAt(*frame, 3).suspicion->deadline, nodeAt(*frame, 3).suspicion->since);
+    EXPECT_FALSE(frame->decisions->empty());
 }
 
-TEST_F(LiveLabPictureTest, TellsThatItIsLiveAndHasNoBranches) {
+TEST_F(LiveLabFrameTest, IsLiveAndHasNoBranches) {
     const auto frame = lab.lab->frame();
     EXPECT_TRUE(frame->live);
     EXPECT_TRUE(frame->running);
@@ -53,15 +53,16 @@ TEST_F(LiveLabPictureTest, TellsThatItIsLiveAndHasNoBranches) {
     EXPECT_TRUE(frame->options);
 }
 
-TEST_F(LiveLabPictureTest, MarksTellWhatWasDoneAndWhatCameOfIt) {
-    ASSERT_TRUE(lab.intervene(sim::Kill{2}).ok);
-    EXPECT_TRUE(lab.holds([](const LabFrame& frame) {
-        const auto is = [&](sim::MarkKind kind) {
+TEST_F(LiveLabFrameTest, MarksRecordFaultAndItsEffects) {
+    ASSERT_TRUE(lab.apply(sim::Kill{2}).ok);
+    EXPECT_TRUE(lab.eventually([](const LabFrame& frame) {
+        const auto hasMark = [&](sim::MarkKind kind) {
             return std::any_of(
                 frame.marks->begin(), frame.marks->end(),
                 [kind](const sim::Mark& mark) { return mark.kind == kind && mark.host == 2; });
         };
-        return is(sim::MarkKind::Killed) && is(sim::MarkKind::Suspected) && is(sim::MarkKind::Died);
+        return hasMark(sim::MarkKind::Killed) && hasMark(sim::MarkKind::Suspected) &&
+               hasMark(sim::MarkKind::Died);
     }));
     EXPECT_EQ(lab.lab->frame()->falseDeaths, 0u);
     EXPECT_GT(lab.lab->frame()->suspicions, 0u);

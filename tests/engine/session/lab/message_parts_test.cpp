@@ -8,7 +8,7 @@
 namespace swimscope::session {
 namespace {
 
-std::string fieldOf(const LabPart& part, const std::string& name) {
+std::string findField(const DecodedMessage& part, const std::string& name) {
     for (const auto& [field, value] : part.fields) {
         if (field.english() == name) {
             return value.english();
@@ -17,7 +17,7 @@ std::string fieldOf(const LabPart& part, const std::string& name) {
     return "none";
 }
 
-TEST(MessageParts, APingWithNewsIsSeveralParts) {
+TEST(MessageParts, SplitsPingWithPiggybackedGossip) {
     wire::Ping ping;
     ping.seqNo = 7;
     ping.node = "n-0002";
@@ -26,22 +26,22 @@ TEST(MessageParts, APingWithNewsIsSeveralParts) {
     const base::BytesView messages[] = {first, second};
     wire::PacketOptions options;
     options.compress = false;
-    const auto parts = messageParts(wire::encodePacket(messages, {}, options), {});
+    const auto parts = decodeMessageParts(wire::encodePacket(messages, {}, options), {});
     ASSERT_EQ(parts.size(), 2u);
     EXPECT_EQ(parts[0].kind.english(), "ping");
-    EXPECT_EQ(fieldOf(parts[0], "node"), "n-0002");
-    EXPECT_EQ(fieldOf(parts[0], "sequence number"), "7");
+    EXPECT_EQ(findField(parts[0], "node"), "n-0002");
+    EXPECT_EQ(findField(parts[0], "sequence number"), "7");
     EXPECT_EQ(parts[1].kind.english(), "suspect");
-    EXPECT_EQ(fieldOf(parts[1], "incarnation"), "3");
-    EXPECT_EQ(fieldOf(parts[1], "from"), "n-0001");
+    EXPECT_EQ(findField(parts[1], "incarnation"), "3");
+    EXPECT_EQ(findField(parts[1], "from"), "n-0001");
 }
 
-TEST(MessageParts, NonsenseIsSaidToBe) {
-    const auto parts = messageParts(base::toBytes("\x07\xff\xff"), {});
+TEST(MessageParts, MarksGarbageAsUnreadable) {
+    const auto parts = decodeMessageParts(base::toBytes("\x07\xff\xff"), {});
     ASSERT_FALSE(parts.empty());
     EXPECT_EQ(parts[0].kind.english(), "unreadable");
-    EXPECT_TRUE(messageParts({}, {}).empty() ||
-                messageParts({}, {})[0].kind.english() == "unreadable");
+    EXPECT_TRUE(decodeMessageParts({}, {}).empty() ||
+                decodeMessageParts({}, {})[0].kind.english() == "unreadable");
 }
 
 }  // namespace

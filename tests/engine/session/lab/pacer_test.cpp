@@ -9,24 +9,27 @@ namespace {
 
 constexpr base::Instant kStart{std::chrono::seconds(100)};
 
-TEST(Pacer, RunsAtItsSpeed) {
+TEST(Pacer, AdvancesAtConfiguredSpeed) {
     Pacer pacer;
     pacer.anchor(kStart, base::Instant{});
-    EXPECT_EQ(pacer.due(kStart + std::chrono::seconds(3)), base::Instant{std::chrono::seconds(3)});
+    EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(3)),
+              base::Instant{std::chrono::seconds(3)});
     pacer.setSpeed(10, kStart + std::chrono::seconds(3), base::Instant{std::chrono::seconds(3)});
-    EXPECT_EQ(pacer.due(kStart + std::chrono::seconds(4)), base::Instant{std::chrono::seconds(13)});
-    EXPECT_EQ(pacer.wallOf(base::Instant{std::chrono::seconds(13)}),
+    EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(4)),
+              base::Instant{std::chrono::seconds(13)});
+    EXPECT_EQ(pacer.toWallTime(base::Instant{std::chrono::seconds(13)}),
               kStart + std::chrono::seconds(4));
 }
 
-TEST(Pacer, NeverGoesBack) {
+TEST(Pacer, NeverReturnsTimeBeforeAnchor) {
     Pacer pacer;
     pacer.anchor(kStart, base::Instant{std::chrono::seconds(5)});
-    EXPECT_EQ(pacer.due(kStart - std::chrono::seconds(1)), base::Instant{std::chrono::seconds(5)});
-    EXPECT_EQ(pacer.wallOf(base::Instant{}), kStart);
+    EXPECT_EQ(pacer.targetTime(kStart - std::chrono::seconds(1)),
+              base::Instant{std::chrono::seconds(5)});
+    EXPECT_EQ(pacer.toWallTime(base::Instant{}), kStart);
 }
 
-TEST(Pacer, KeepsItsRange) {
+TEST(Pacer, ClampsSpeed) {
     Pacer pacer;
     pacer.setSpeed(0, kStart, {});
     EXPECT_EQ(pacer.speed(), Pacer::kSlowest);
@@ -36,17 +39,19 @@ TEST(Pacer, KeepsItsRange) {
     EXPECT_EQ(pacer.speed(), 1);
 }
 
-TEST(Pacer, CatchesUpALittleAndGivesUpTheRest) {
+TEST(Pacer, CatchesUpSmallLagAndDropsLargeLag) {
     Pacer pacer;
     pacer.anchor(kStart, base::Instant{});
     // 100 ms behind: caught up with.
-    pacer.reached(kStart + std::chrono::seconds(1), base::Instant{std::chrono::milliseconds(900)});
-    EXPECT_EQ(pacer.due(kStart + std::chrono::seconds(1)), base::Instant{std::chrono::seconds(1)});
+    pacer.limitLag(kStart + std::chrono::seconds(1), base::Instant{std::chrono::milliseconds(900)});
+    EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(1)),
+              base::Instant{std::chrono::seconds(1)});
     // Half a second behind: given up.
-    pacer.reached(kStart + std::chrono::seconds(2), base::Instant{std::chrono::milliseconds(1500)});
-    EXPECT_EQ(pacer.due(kStart + std::chrono::seconds(2)),
+    pacer.limitLag(kStart + std::chrono::seconds(2),
+                   base::Instant{std::chrono::milliseconds(1500)});
+    EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(2)),
               base::Instant{std::chrono::milliseconds(1500)});
-    EXPECT_EQ(pacer.due(kStart + std::chrono::seconds(3)),
+    EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(3)),
               base::Instant{std::chrono::milliseconds(2500)});
 }
 

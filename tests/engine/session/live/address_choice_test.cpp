@@ -12,20 +12,20 @@ base::IpAddress ip(const char* text) {
     return *base::IpAddress::parse(text);
 }
 
-TEST(AddressChoice, TakesTheConfiguredAddressAndFillsItsPort) {
+TEST(AddressChoice, UsesConfiguredAddressAndFillsPort) {
     EXPECT_EQ(chooseAddress(at("0.0.0.0:7946"), at("10.0.0.1:99"), {}, false).address,
               at("10.0.0.1:99"));
     EXPECT_EQ(chooseAddress(at("0.0.0.0:7946"), at("10.0.0.1:0"), {}, false).address,
               at("10.0.0.1:7946"));
 }
 
-TEST(AddressChoice, TakesTheBoundAddressWhenItIsOne) {
+TEST(AddressChoice, UsesSpecificBoundAddress) {
     const auto choice = chooseAddress(at("127.0.0.1:5"), {}, {ip("10.0.0.1")}, false);
     EXPECT_EQ(choice.address, at("127.0.0.1:5"));
     EXPECT_FALSE(choice.warning);
 }
 
-TEST(AddressChoice, WarnsOfALoopbackAddressToldToOthers) {
+TEST(AddressChoice, WarnsWhenAdvertisingLoopback) {
     const auto choice = chooseAddress(at("0.0.0.0:5"), at("127.0.0.1:5"), {}, false);
     ASSERT_TRUE(choice.warning);
     EXPECT_NE(choice.warning->english().find("127.0.0.1"), std::string::npos);
@@ -38,7 +38,7 @@ TEST(AddressChoice, NeverPicksALinkLocalAddress) {
     EXPECT_TRUE(chooseAddress(at("0.0.0.0:5"), {}, interfaces, true).address.ip.isLoopback());
 }
 
-TEST(AddressChoice, KeepsToTheFamilyOfTheCluster) {
+TEST(AddressChoice, MatchesIpFamilyOfCluster) {
     const auto there = ip("::1");
     EXPECT_EQ(chooseAddress(at("[::]:5"), {}, {ip("10.0.0.1"), ip("fd00::7")}, true, there).address,
               at("[fd00::7]:5"));
@@ -47,7 +47,7 @@ TEST(AddressChoice, KeepsToTheFamilyOfTheCluster) {
         << "its address is still to come";
 }
 
-TEST(AddressChoice, NamesTheOtherAddressesItCouldHaveTaken) {
+TEST(AddressChoice, NoteListsAlternativeAddresses) {
     const std::vector<base::IpAddress> two{ip("10.0.0.1"), ip("192.168.1.5"), ip("127.0.0.1")};
     const auto choice = chooseAddress(at("0.0.0.0:5"), {}, two, false);
     ASSERT_TRUE(choice.note);
@@ -56,7 +56,7 @@ TEST(AddressChoice, NamesTheOtherAddressesItCouldHaveTaken) {
     EXPECT_FALSE(chooseAddress(at("0.0.0.0:5"), {}, {ip("10.0.0.1")}, false).note);
 }
 
-TEST(AddressChoice, PrefersAPrivateInterfaceForAnUnspecifiedOne) {
+TEST(AddressChoice, PrefersPrivateInterface) {
     const std::vector<base::IpAddress> interfaces{ip("203.0.113.9"), ip("192.168.1.5"),
                                                   ip("127.0.0.1")};
     const auto choice = chooseAddress(at("0.0.0.0:7946"), {}, interfaces, false);
@@ -64,13 +64,13 @@ TEST(AddressChoice, PrefersAPrivateInterfaceForAnUnspecifiedOne) {
     EXPECT_FALSE(choice.warning);
 }
 
-TEST(AddressChoice, WarnsOfAPublicAddressOnlyWithoutAKey) {
+TEST(AddressChoice, WarnsAboutPublicAddressOnlyWithoutKey) {
     const std::vector<base::IpAddress> interfaces{ip("203.0.113.9"), ip("127.0.0.1")};
     EXPECT_TRUE(chooseAddress(at("0.0.0.0:7946"), {}, interfaces, false).warning);
     EXPECT_FALSE(chooseAddress(at("0.0.0.0:7946"), {}, interfaces, true).warning);
 }
 
-TEST(AddressChoice, FallsBackToLoopbackAndSaysSo) {
+TEST(AddressChoice, FallsBackToLoopbackWithWarning) {
     const auto choice = chooseAddress(at("0.0.0.0:7946"), {}, {ip("127.0.0.1")}, false);
     EXPECT_EQ(choice.address, at("127.0.0.1:7946"));
     EXPECT_TRUE(choice.warning);
@@ -79,14 +79,14 @@ TEST(AddressChoice, FallsBackToLoopbackAndSaysSo) {
         << "an IPv4 socket cannot be reached by IPv6";
 }
 
-TEST(AddressChoice, AnnouncesIpv4InItsShortForm) {
+TEST(AddressChoice, ReturnsIpv4InFourByteForm) {
     EXPECT_EQ(chooseAddress(at("[::]:7946"), at("[::ffff:10.0.0.1]:1"), {}, false)
                   .address.ip.bytes()
                   .size(),
               4u);
 }
 
-TEST(AddressChoice, KnowsThePrivateRanges) {
+TEST(AddressChoice, RecognizesPrivateRanges) {
     for (const char* text :
          {"10.0.0.1", "172.16.0.1", "172.31.255.255", "192.168.0.1", "100.64.0.1", "169.254.1.1",
           "fd00::1", "fe80::1", "::ffff:10.0.0.1"}) {

@@ -7,40 +7,40 @@ namespace {
 
 using namespace std::chrono_literals;
 
-ClockReading reading(base::Duration steady, base::Duration sinceBoot, base::Duration wall) {
+ClockReading makeReading(base::Duration steady, base::Duration sinceBoot, base::Duration wall) {
     return {base::Instant(steady), sinceBoot, std::chrono::system_clock::time_point(wall)};
 }
 
-TEST(ClockSteps, ClocksThatGoTogetherSayNothing) {
-    ClockSteps clocks(reading(0s, 100s, 1000s));
-    EXPECT_FALSE(clocks.slept(reading(2s, 102s, 1002s)));
-    EXPECT_FALSE(clocks.wallMoved(reading(2s, 102s, 1002s)));
+TEST(ClockJumpDetector, IgnoresClocksInSync) {
+    ClockJumpDetector clocks(makeReading(0s, 100s, 1000s));
+    EXPECT_FALSE(clocks.detectSuspend(makeReading(2s, 102s, 1002s)));
+    EXPECT_FALSE(clocks.detectWallClockJump(makeReading(2s, 102s, 1002s)));
 }
 
-TEST(ClockSteps, ASuspensionIsToldOnceAndTheWallHasMoved) {
-    ClockSteps clocks(reading(0s, 100s, 1000s));
-    const ClockReading awake = reading(1s, 3701s, 4601s);
-    EXPECT_TRUE(clocks.slept(awake));
-    EXPECT_TRUE(clocks.wallMoved(awake));
-    EXPECT_FALSE(clocks.slept(awake));
-    EXPECT_FALSE(clocks.wallMoved(awake));
+TEST(ClockJumpDetector, DetectsSuspendOnceWithWallClockJump) {
+    ClockJumpDetector clocks(makeReading(0s, 100s, 1000s));
+    const ClockReading awake = makeReading(1s, 3701s, 4601s);
+    EXPECT_TRUE(clocks.detectSuspend(awake));
+    EXPECT_TRUE(clocks.detectWallClockJump(awake));
+    EXPECT_FALSE(clocks.detectSuspend(awake));
+    EXPECT_FALSE(clocks.detectWallClockJump(awake));
 }
 
-TEST(ClockSteps, AProcessThatWasStoppedHasSlept) {
-    ClockSteps clocks(reading(0s, 100s, 1000s));
-    EXPECT_TRUE(clocks.slept(reading(75s, 175s, 1075s)));
-    EXPECT_FALSE(clocks.wallMoved(reading(75s, 175s, 1075s)));
-    EXPECT_FALSE(clocks.slept(reading(76s, 176s, 1076s)));
+TEST(ClockJumpDetector, TreatsStoppedProcessAsSuspend) {
+    ClockJumpDetector clocks(makeReading(0s, 100s, 1000s));
+    EXPECT_TRUE(clocks.detectSuspend(makeReading(75s, 175s, 1075s)));
+    EXPECT_FALSE(clocks.detectWallClockJump(makeReading(75s, 175s, 1075s)));
+    EXPECT_FALSE(clocks.detectSuspend(makeReading(76s, 176s, 1076s)));
 }
 
-TEST(ClockSteps, AClockThatIsSetBackHasMoved) {
-    ClockSteps clocks(reading(0s, 100s, 4000s));
-    const ClockReading set = reading(1s, 101s, 401s);
-    EXPECT_FALSE(clocks.slept(set));
-    EXPECT_TRUE(clocks.wallMoved(set));
+TEST(ClockJumpDetector, DetectsWallClockSetBack) {
+    ClockJumpDetector clocks(makeReading(0s, 100s, 4000s));
+    const ClockReading set = makeReading(1s, 101s, 401s);
+    EXPECT_FALSE(clocks.detectSuspend(set));
+    EXPECT_TRUE(clocks.detectWallClockJump(set));
 }
 
-TEST(ClockSteps, ThisComputersClocksGoTogether) {
+TEST(ClockJumpDetector, ReadsMonotonicBootClock) {
     const ClockReading first = readClocks(base::Instant{});
     const ClockReading second = readClocks(base::Instant{});
     EXPECT_GE(second.sinceBoot, first.sinceBoot);

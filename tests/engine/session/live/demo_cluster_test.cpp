@@ -7,15 +7,15 @@
 namespace swimscope::session {
 namespace {
 
-LiveSettings demoOf(std::size_t nodes) {
-    LiveSettings settings = member("me");
+LiveSettings demoSettings(std::size_t nodes) {
+    LiveSettings settings = memberSettings("me");
     settings.bind.clear();
     settings.demoNodes = nodes;
     return settings;
 }
 
-TEST(DemoCluster, BringsUpRealNodesThatWeJoin) {
-    Watched session(demoOf(3));
+TEST(DemoCluster, StartsNodesThatLocalNodeJoins) {
+    SessionHarness session(demoSettings(3));
     ASSERT_EQ(session.error, "");
     for (const char* name : {"demo-1", "demo-2", "demo-3"}) {
         EXPECT_TRUE(session.awaitNode<swim::Joined>(name)) << name;
@@ -27,48 +27,48 @@ TEST(DemoCluster, BringsUpRealNodesThatWeJoin) {
     EXPECT_TRUE(dialect::readTags(joined->member.identity->meta()).contains("zone"));
 }
 
-TEST(DemoCluster, AKilledNodeIsSuspectedThenDeadAndComesBackUnderItsAddress) {
-    Watched session(demoOf(3));
+TEST(DemoCluster, KilledNodeIsDetectedAndRestartsAtSameAddress) {
+    SessionHarness session(demoSettings(3));
     const auto* before = session.awaitEvent<swim::Joined>(
         [](const swim::Joined& event) { return event.member.name() == "demo-2"; });
     ASSERT_TRUE(before);
     const base::Endpoint address = before->member.identity->address();
     EXPECT_TRUE(session.awaitNode<swim::Joined>("demo-3"));
-    EXPECT_TRUE(session.ask(DemoKill{"demo-2"}).ok);
-    EXPECT_FALSE(session.ask(DemoKill{"demo-2"}).ok);
+    EXPECT_TRUE(session.execute(KillNodeCommand{"demo-2"}).ok);
+    EXPECT_FALSE(session.execute(KillNodeCommand{"demo-2"}).ok);
     EXPECT_TRUE(session.awaitNode<swim::Suspected>("demo-2"));
     EXPECT_TRUE(session.awaitNode<swim::Died>("demo-2"));
-    session.forget();
-    EXPECT_TRUE(session.ask(DemoRestart{"demo-2"}).ok);
+    session.clearEvents();
+    EXPECT_TRUE(session.execute(RestartNodeCommand{"demo-2"}).ok);
     const auto* after = session.awaitEvent<swim::Joined>(
         [](const swim::Joined& event) { return event.member.name() == "demo-2"; });
     ASSERT_TRUE(after);
     EXPECT_EQ(after->member.identity->address(), address);
-    EXPECT_FALSE(session.ask(DemoRestart{"demo-2"}).ok);
-    EXPECT_FALSE(session.ask(DemoKill{"demo-9"}).ok);
+    EXPECT_FALSE(session.execute(RestartNodeCommand{"demo-2"}).ok);
+    EXPECT_FALSE(session.execute(KillNodeCommand{"demo-9"}).ok);
 }
 
-TEST(DemoCluster, IsOpenToOutsiders) {
-    Watched session(demoOf(2));
-    const auto* started = session.awaitEvent<observe::Started>();
+TEST(DemoCluster, AcceptsExternalNodes) {
+    SessionHarness session(demoSettings(2));
+    const auto* started = session.awaitEvent<observe::SessionStarted>();
     ASSERT_TRUE(started);
-    LiveSettings outsider = member("outsider");
+    LiveSettings outsider = memberSettings("outsider");
     outsider.seeds = {started->address.toString()};
-    Watched other(outsider);
+    SessionHarness other(outsider);
     EXPECT_TRUE(other.awaitNode<swim::Joined>("demo-2"));
     EXPECT_TRUE(session.awaitNode<swim::Joined>("outsider"));
 }
 
-TEST(DemoCluster, DoesNotOpenWithAMergeFinding) {
-    Watched session(demoOf(12));
-    const auto* whole = session.awaitEvent<observe::Concluded>(
-        [](const observe::Concluded& event) { return event.status->counts.alive == 13; });
+TEST(DemoCluster, StartsWithoutMergeFinding) {
+    SessionHarness session(demoSettings(12));
+    const auto* whole = session.awaitEvent<observe::StatusUpdated>(
+        [](const observe::StatusUpdated& event) { return event.status->counts.alive == 13; });
     ASSERT_TRUE(whole);
     for (const diagnosis::Finding& finding : whole->status->findings) {
         EXPECT_NE(finding.cause, diagnosis::CauseCode::Merged) << finding.text.english();
     }
     for (const auto& node : whole->status->members) {
-        EXPECT_TRUE(node.swimscope() || !node.came()) << node.name();
+        EXPECT_TRUE(node.isSwimscope() || !node.joinedAt()) << node.name();
     }
 }
 

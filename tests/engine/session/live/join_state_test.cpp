@@ -6,131 +6,133 @@ namespace swimscope::session {
 namespace {
 
 using namespace std::chrono_literals;
-using Kind = observe::ContactState::Kind;
+using Kind = observe::ConnectionState::Kind;
 
-struct Joining : testing::Test {
+struct JoinStateTrackerTest : testing::Test {
     Kind after(base::Duration duration) {
         now += duration;
-        state.follow(now, facts);
-        return state.state().kind;
+        tracker.update(now, inputs);
+        return tracker.state().kind;
     }
 
-    JoinState state;
-    JoinFacts facts;
+    JoinStateTracker tracker;
+    JoinInputs inputs;
     base::Instant now{};
 };
 
-TEST_F(Joining, GoesFromLookingToJoinedAndTellsEachStateOnce) {
-    facts.asks = true;
-    EXPECT_TRUE(state.follow(now, facts));
-    EXPECT_FALSE(state.follow(now + 1s, facts));
-    EXPECT_EQ(after(2s), Kind::Looking);
-    facts.othersAlive = 2;
-    facts.read = 2;
+TEST_F(JoinStateTrackerTest, ReportsEachStateOnceUntilJoined) {
+    inputs.hasSeeds = true;
+    EXPECT_TRUE(tracker.update(now, inputs));
+    EXPECT_FALSE(tracker.update(now + 1s, inputs));
+    EXPECT_EQ(after(2s), Kind::Connecting);
+    inputs.livePeers = 2;
+    inputs.observers = 2;
     EXPECT_EQ(after(1s), Kind::Joining);
-    facts.listedBy = 2;
+    inputs.listedBy = 2;
     EXPECT_EQ(after(1s), Kind::Joined);
-    EXPECT_EQ(state.state().text.english(), "2 of 2 members that were read list us as alive.");
-    EXPECT_EQ(state.state().since, now);
+    EXPECT_EQ(tracker.state().text.english(), "2 of 2 members that were read list us as alive.");
+    EXPECT_EQ(tracker.state().since, now);
 }
 
-TEST_F(Joining, WhomNobodyListsForLongWasRefused) {
-    facts.othersAlive = 3;
-    facts.read = 3;
-    facts.product = "Nomad";
+TEST_F(JoinStateTrackerTest, RefusedWhenUnlistedForTooLong) {
+    inputs.livePeers = 3;
+    inputs.observers = 3;
+    inputs.product = "Nomad";
     EXPECT_EQ(after(0s), Kind::Joining);
-    EXPECT_EQ(after(JoinState::kRefusedAfter), Kind::Refused);
-    EXPECT_NE(state.state().text.english().find("Nomad takes in only"), std::string::npos);
+    EXPECT_EQ(after(JoinStateTracker::kRefusalTimeout), Kind::Refused);
+    EXPECT_NE(tracker.state().text.english().find("Nomad takes in only"), std::string::npos);
 }
 
-TEST_F(Joining, WhoseNameIsHeldForAnotherAddressWaits) {
-    facts.othersAlive = facts.read = 2;
-    facts.heldFor = base::Endpoint{base::IpAddress::v4(10, 0, 0, 9), 7946};
+TEST_F(JoinStateTrackerTest, WaitsWhileNameIsListedAtOtherAddress) {
+    inputs.livePeers = inputs.observers = 2;
+    inputs.conflictAddress = base::Endpoint{base::IpAddress::v4(10, 0, 0, 9), 7946};
     EXPECT_EQ(after(0s), Kind::Joining);
     EXPECT_EQ(after(60s), Kind::Joining);
-    EXPECT_NE(state.state().text.english().find("hold our name for 10.0.0.9:7946"),
+    EXPECT_NE(tracker.state().text.english().find("hold our name for 10.0.0.9:7946"),
               std::string::npos);
-    EXPECT_EQ(after(JoinState::kNameIsTaken), Kind::Refused);
-    EXPECT_NE(state.state().text.english().find("is taken by 10.0.0.9:7946"), std::string::npos);
+    EXPECT_EQ(after(JoinStateTracker::kNameConflictTimeout), Kind::Refused);
+    EXPECT_NE(tracker.state().text.english().find("is taken by 10.0.0.9:7946"), std::string::npos);
 }
 
-TEST_F(Joining, WhomAllSuspectIsStillAMember) {
-    facts.othersAlive = facts.read = facts.listedBy = 3;
+TEST_F(JoinStateTrackerTest, SuspectedNodeStaysJoined) {
+    inputs.livePeers = inputs.observers = inputs.listedBy = 3;
     EXPECT_EQ(after(0s), Kind::Joined);
-    facts.listedBy = 0;
-    facts.suspectFor = 3;
+    inputs.listedBy = 0;
+    inputs.suspectedBy = 3;
     EXPECT_EQ(after(1s), Kind::Joined);
-    EXPECT_EQ(after(JoinState::kRefusedAfter), Kind::Joined);
-    EXPECT_EQ(state.state().text.english(), "0 of 3 members that were read list us as alive.");
+    EXPECT_EQ(after(JoinStateTracker::kRefusalTimeout), Kind::Joined);
+    EXPECT_EQ(tracker.state().text.english(), "0 of 3 members that were read list us as alive.");
 }
 
-TEST_F(Joining, WhomTheOthersHoldDeadIsNotRefused) {
-    facts.othersAlive = facts.read = facts.deadFor = 3;
+TEST_F(JoinStateTrackerTest, NodeMarkedDeadIsNotRefused) {
+    inputs.livePeers = inputs.observers = inputs.markedDeadBy = 3;
     EXPECT_EQ(after(0s), Kind::Joining);
     EXPECT_EQ(after(60s), Kind::Joining);
-    EXPECT_NE(state.state().text.english().find("3 of 3 members hold us dead"), std::string::npos);
+    EXPECT_NE(tracker.state().text.english().find("3 of 3 members hold us dead"),
+              std::string::npos);
 }
 
-TEST_F(Joining, WhoseNameAnswersElsewhereIsRefusedAtOnce) {
-    facts.othersAlive = facts.read = 2;
-    facts.heldFor = base::Endpoint{base::IpAddress::v4(10, 0, 0, 9), 7946};
-    facts.name = "twin";
-    facts.taken = true;
+TEST_F(JoinStateTrackerTest, RefusedImmediatelyWhenNameOwnerResponds) {
+    inputs.livePeers = inputs.observers = 2;
+    inputs.conflictAddress = base::Endpoint{base::IpAddress::v4(10, 0, 0, 9), 7946};
+    inputs.name = "twin";
+    inputs.nameTaken = true;
     EXPECT_EQ(after(0s), Kind::Refused);
-    EXPECT_EQ(state.state().text.english(),
+    EXPECT_EQ(tracker.state().text.english(),
               "The name twin is taken by 10.0.0.9:7946. Join under another name.");
 }
 
-TEST_F(Joining, WhomNobodyCanPingDoesNotJoin) {
-    facts.asks = true;
-    facts.unreachable = true;
+TEST_F(JoinStateTrackerTest, RefusedWhenInboundUdpIsBlocked) {
+    inputs.hasSeeds = true;
+    inputs.inboundBlocked = true;
     EXPECT_EQ(after(0s), Kind::Refused);
-    EXPECT_NE(state.state().text.english().find("cannot ping"), std::string::npos);
+    EXPECT_NE(tracker.state().text.english().find("cannot ping"), std::string::npos);
 }
 
-TEST_F(Joining, WhoIsToBePingedFirstStillJoins) {
-    facts.asks = facts.tried = true;
+TEST_F(JoinStateTrackerTest, JoiningDuringInboundCheck) {
+    inputs.hasSeeds = inputs.checkingInbound = true;
     EXPECT_EQ(after(0s), Kind::Joining);
-    EXPECT_NE(state.state().text.english().find("asked to ping this computer"), std::string::npos);
+    EXPECT_NE(tracker.state().text.english().find("asked to ping this computer"),
+              std::string::npos);
 }
 
-TEST_F(Joining, WhomNoSeedTakesInIsRefusedForThatReasonUntilOthersAreThere) {
-    facts.asks = true;
-    facts.obstacle = base::sentence("The cluster is encrypted and we have no key.");
+TEST_F(JoinStateTrackerTest, ReportsRefusalReasonUntilPeersAppear) {
+    inputs.hasSeeds = true;
+    inputs.refusal = base::phrase("The cluster is encrypted and we have no key.");
     EXPECT_EQ(after(0s), Kind::Refused);
-    EXPECT_EQ(state.state().text, *facts.obstacle);
-    facts.othersAlive = facts.read = facts.listedBy = 1;
+    EXPECT_EQ(tracker.state().text, *inputs.refusal);
+    inputs.livePeers = inputs.observers = inputs.listedBy = 1;
     EXPECT_EQ(after(1s), Kind::Joined);
 }
 
-TEST_F(Joining, WhoLosesAllIsAloneAndWithoutANetworkOffline) {
-    facts.othersAlive = facts.read = facts.listedBy = 1;
-    facts.asks = true;
+TEST_F(JoinStateTrackerTest, AloneWithoutPeersAndOfflineWithoutNetwork) {
+    inputs.livePeers = inputs.observers = inputs.listedBy = 1;
+    inputs.hasSeeds = true;
     EXPECT_EQ(after(0s), Kind::Joined);
-    facts.othersAlive = 0;
+    inputs.livePeers = 0;
     EXPECT_EQ(after(1s), Kind::Alone);
-    facts.online = false;
+    inputs.online = false;
     EXPECT_EQ(after(1s), Kind::Offline);
-    facts.leaving = true;
+    inputs.leaving = true;
     EXPECT_EQ(after(1s), Kind::Leaving);
-    facts.left = true;
+    inputs.left = true;
     EXPECT_EQ(after(1s), Kind::Left);
-    EXPECT_EQ(state.state().text.english(), "The others know that we have left.");
+    EXPECT_EQ(tracker.state().text.english(), "The others know that we have left.");
 }
 
-TEST_F(Joining, WhoWasNeverInHasNobodyToTell) {
-    facts.asks = true;
-    EXPECT_EQ(after(0s), Kind::Looking);
-    facts.leaving = true;
+TEST_F(JoinStateTrackerTest, LeaveWithoutAdmissionNotifiesNoPeer) {
+    inputs.hasSeeds = true;
+    EXPECT_EQ(after(0s), Kind::Connecting);
+    inputs.leaving = true;
     EXPECT_EQ(after(1s), Kind::Leaving);
-    facts.left = true;
+    inputs.left = true;
     EXPECT_EQ(after(1s), Kind::Left);
-    EXPECT_TRUE(state.isOutside());
-    EXPECT_EQ(state.state().text.english(), "We were no member, so there was nobody to tell.");
+    EXPECT_TRUE(tracker.isOutside());
+    EXPECT_EQ(tracker.state().text.english(), "We were no member, so there was nobody to tell.");
 }
 
-TEST_F(Joining, WhoseTablesCannotBeReadMayListUs) {
-    facts.othersAlive = 1;
+TEST_F(JoinStateTrackerTest, StaysJoiningWhenPeersCannotBePolled) {
+    inputs.livePeers = 1;
     EXPECT_EQ(after(0s), Kind::Joining);
     EXPECT_EQ(after(60s), Kind::Joining);
 }

@@ -7,35 +7,35 @@
 namespace swimscope::session {
 namespace {
 
-struct Engine : testing::Test {
-    Engine()
-        : engine(loop, *checkSettings(member("solo")),
-                 [this](observe::Report report) { reports.push_back(std::move(report)); }) {}
+struct LiveEngineTest : testing::Test {
+    LiveEngineTest()
+        : engine(loop, *checkSettings(memberSettings("solo")),
+                 [this](observe::EventRecord report) { reports.push_back(std::move(report)); }) {}
 
     template <typename Event>
     std::size_t count() const {
         std::size_t found = 0;
-        for (const observe::Report& report : reports) {
-            found += Watched::find<Event>(report) ? 1 : 0;
+        for (const observe::EventRecord& report : reports) {
+            found += SessionHarness::find<Event>(report) ? 1 : 0;
         }
         return found;
     }
 
     net::Loop loop;
-    std::vector<observe::Report> reports;
+    std::vector<observe::EventRecord> reports;
     LiveEngine engine;
 };
 
-TEST_F(Engine, ReportsItsStartFirstAndItsOwnAliveOnce) {
+TEST_F(LiveEngineTest, ReportsStartedFirstAndOwnJoinOnce) {
     ASSERT_TRUE(engine.bind());
     engine.start();
     ASSERT_FALSE(reports.empty());
-    EXPECT_TRUE(Watched::find<observe::Started>(reports[0]));
+    EXPECT_TRUE(SessionHarness::find<observe::SessionStarted>(reports[0]));
     EXPECT_EQ(count<swim::Joined>(), 1u);
-    EXPECT_EQ(engine.roster().members.size(), 1u);
+    EXPECT_EQ(engine.memberListing().members.size(), 1u);
 }
 
-TEST_F(Engine, FinishLeavesOnceAndHidesTheOutcomeNobodyAskedFor) {
+TEST_F(LiveEngineTest, FinishLeavesOnceAndHidesInternalResult) {
     ASSERT_TRUE(engine.bind());
     engine.start();
     int done = 0;
@@ -47,34 +47,35 @@ TEST_F(Engine, FinishLeavesOnceAndHidesTheOutcomeNobodyAskedFor) {
     });
     loop.run();
     EXPECT_EQ(done, 1);
-    EXPECT_EQ(count<observe::Ended>(), 1u);
-    EXPECT_EQ(count<swim::Outcome>(), 0u);
+    EXPECT_EQ(count<observe::SessionEnded>(), 1u);
+    EXPECT_EQ(count<swim::CommandResult>(), 0u);
 }
 
-TEST(ReadingEngine, ReportsItsCostAndItsFindings) {
-    Watched gone(member("gone"));
-    Watched stays(member("stays"));
-    const auto* up = stays.awaitEvent<observe::Started>();
-    const auto* other = gone.awaitEvent<observe::Started>();
+TEST(ObservingEngine, ReportsTrafficAndMemberViews) {
+    SessionHarness stopped(memberSettings("gone"));
+    SessionHarness survivor(memberSettings("stays"));
+    const auto* up = survivor.awaitEvent<observe::SessionStarted>();
+    const auto* other = stopped.awaitEvent<observe::SessionStarted>();
     ASSERT_TRUE(up && other);
-    EXPECT_TRUE(stays.ask(Join{{other->address.toString()}}).ok);
-    ASSERT_TRUE(gone.awaitNode<swim::Joined>("stays"));
-    Watched watching(watcher(up->address.toString()));
-    EXPECT_TRUE(watching.awaitEvent<observe::WatchCost>(
-        [](const observe::WatchCost& cost) { return cost.peeks > 0 && cost.bytesReceived > 0; }));
-    EXPECT_TRUE(watching.awaitEvent<watch::Answered>([](const watch::Answered& answer) {
+    EXPECT_TRUE(survivor.execute(JoinCommand{{other->address.toString()}}).ok);
+    ASSERT_TRUE(stopped.awaitNode<swim::Joined>("stays"));
+    SessionHarness observer(observerSettings(up->address.toString()));
+    EXPECT_TRUE(observer.awaitEvent<observe::PollerMetrics>([](const observe::PollerMetrics& cost) {
+        return cost.fetches > 0 && cost.bytesReceived > 0;
+    }));
+    EXPECT_TRUE(observer.awaitEvent<watch::FetchSucceeded>([](const watch::FetchSucceeded& answer) {
         return answer.view->observer == "gone" && answer.view->rows.size() == 2;
     }));
 }
 
-TEST(ReadingEngine, BindsWhatItWasToldOrSaysWhyNot) {
-    Watched holder(member("holder"));
-    const auto* up = holder.awaitEvent<observe::Started>();
+TEST(ObservingEngine, FailsWhenBindAddressIsInUse) {
+    SessionHarness holder(memberSettings("holder"));
+    const auto* up = holder.awaitEvent<observe::SessionStarted>();
     ASSERT_TRUE(up);
-    LiveSettings settings = watcher(up->address.toString());
+    LiveSettings settings = observerSettings(up->address.toString());
     settings.bind = up->address.toString();
-    settings.contact = observe::ContactLevel::Tap;
-    Watched refused(settings);
+    settings.mode = observe::AccessMode::Observe;
+    SessionHarness refused(settings);
     EXPECT_NE(refused.error.find("in use"), std::string::npos);
 }
 

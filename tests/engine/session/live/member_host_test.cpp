@@ -11,34 +11,35 @@ using namespace std::chrono_literals;
 
 /// A host on a kernel-chosen port whose events are counted.
 struct Host {
-    Host(net::Loop& theLoop, const std::string& name,
+    Host(net::Loop& eventLoop, const std::string& name,
          base::IpAddress at = base::IpAddress::v4(127, 0, 0, 1))
-        : loop(theLoop) {
+        : loop(eventLoop) {
         auto sockets = net::Sockets::bind(loop, {at, 0});
         EXPECT_TRUE(sockets);
         address = {base::IpAddress::v4(127, 0, 0, 1), (*sockets)->local().port};
-        swim::Options options = swim::Options::of(swim::Timing::Local);
+        swim::Options options = swim::Options::preset(swim::Timing::Local);
         options.name = name;
         options.advertise = address;
         options.bindPort = address.port;
-        dialect::DialectOptions words;
-        words.nodeName = name;
-        MemberHost::Callbacks callbacks{
-            [this](base::Instant, const dialect::DialectNode::AnyEvent& event) {
+        dialect::AppOptions appOptions;
+        appOptions.nodeName = name;
+        LocalNodeHost::Callbacks callbacks{
+            [this](base::Instant, const dialect::AppNode::AnyEvent& event) {
                 ++events;
-                const auto* outcome = std::get_if<swim::Outcome>(std::get_if<swim::Event>(&event));
-                if (outcome && onOutcome) {
-                    onOutcome(*outcome);
+                const auto* result =
+                    std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
+                if (result && onResult) {
+                    onResult(*result);
                 }
             },
             [this](bool problem, const std::string& text) {
-                sentence = text;
+                lastText = text;
                 ++(problem ? problems : answers);
                 loop.stop();
             }};
-        host =
-            std::make_unique<MemberHost>(loop, *std::move(sockets), options, *makeSecurity({}, ""),
-                                         dialect::makePlain(words), 1, std::move(callbacks));
+        host = std::make_unique<LocalNodeHost>(
+            loop, *std::move(sockets), options, *makeSecurity({}, ""),
+            dialect::makePlain(appOptions), 1, std::move(callbacks));
         host->start();
     }
 
@@ -47,12 +48,12 @@ struct Host {
     int events = 0;
     int problems = 0;
     int answers = 0;
-    std::string sentence;
-    std::function<void(const swim::Outcome&)> onOutcome;
-    std::unique_ptr<MemberHost> host;
+    std::string lastText;
+    std::function<void(const swim::CommandResult&)> onResult;
+    std::unique_ptr<LocalNodeHost> host;
 };
 
-TEST(MemberHost, TellsWhenASeedHasAnswered) {
+TEST(LocalNodeHost, ReportsSuccessfulSeedJoin) {
     net::Loop loop;
     Host a(loop, "a");
     Host b(loop, "b");
@@ -61,49 +62,49 @@ TEST(MemberHost, TellsWhenASeedHasAnswered) {
     EXPECT_EQ(b.answers, 1);
     EXPECT_EQ(b.problems, 0);
     EXPECT_GT(b.events, 0);
-    EXPECT_EQ(b.host->dialectNode().node().members().size(), 2u);
+    EXPECT_EQ(b.host->appNode().node().members().size(), 2u);
 }
 
-TEST(MemberHost, IsAnsweredForWhenItsEngineMissesATick) {
+TEST(LocalNodeHost, FallbackAnswersPingsWhenEngineStalls) {
     net::Loop busy;
     net::Loop loop;
     Host a(busy, "a");
     Host b(loop, "b");
-    ASSERT_TRUE(a.host->answerWhileBusy());
-    EXPECT_LE(a.host->restUntilTick(), 1100ms);
+    ASSERT_TRUE(a.host->startFallbackResponder());
+    EXPECT_LE(a.host->prepareNextTick(), 1100ms);
     // Its loop never runs.
     int answered = 0;
-    b.onOutcome = [&](const swim::Outcome& outcome) {
-        answered += outcome.ok ? 1 : 0;
+    b.onResult = [&](const swim::CommandResult& result) {
+        answered += result.ok ? 1 : 0;
         answered < 3 ? loop.post([&] {
-            b.host->command(1, swim::Ping{"a", a.address});
+            b.host->command(1, swim::SendPing{"a", a.address});
         })
                      : loop.stop();
     };
-    b.host->command(1, swim::Ping{"a", a.address});
+    b.host->command(1, swim::SendPing{"a", a.address});
     loop.after(30s, [&] { loop.stop(); });
     loop.run();
     EXPECT_EQ(answered, 3);
 }
 
-TEST(MemberHost, TellsWhenNoSeedHasAnswered) {
+TEST(LocalNodeHost, ReportsFailedSeedJoin) {
     net::Loop loop;
     Host a(loop, "a");
     a.host->joinSeeds({"127.0.0.1:1"});
     loop.run();
     EXPECT_EQ(a.problems, 1);
-    EXPECT_NE(a.sentence.find("no seed could be joined"), std::string::npos);
+    EXPECT_NE(a.lastText.find("no seed could be joined"), std::string::npos);
 }
 
 /// A node that listens on every address is behind all of them, whatever it announces.
-TEST(MemberHost, IsNoSeedOfItsOwn) {
+TEST(LocalNodeHost, RejectsOwnAddressAsSeed) {
     net::Loop loop;
     Host a(loop, "a", base::IpAddress::v4(0, 0, 0, 0));
     a.host->joinSeeds({"127.0.0.2:" + std::to_string(a.address.port)});
     loop.run();
     EXPECT_EQ(a.answers, 0);
     EXPECT_EQ(a.problems, 1);
-    EXPECT_EQ(a.sentence, "no seed could be joined: it is our own address");
+    EXPECT_EQ(a.lastText, "no seed could be joined: it is our own address");
 }
 
 }  // namespace

@@ -18,122 +18,123 @@ public:
     SharedPort() {
         m_socket.open(asio::ip::tcp::v4());
         m_socket.set_option(asio::socket_base::reuse_address(true));
-        m_socket.bind({asio::ip::make_address(test::ownHost(2)), 0});
+        m_socket.bind({asio::ip::make_address(test::loopbackHost(2)), 0});
     }
     std::string address() const {
-        return test::ownHost(2) + ":" + std::to_string(m_socket.local_endpoint().port());
+        return test::loopbackHost(2) + ":" + std::to_string(m_socket.local_endpoint().port());
     }
     /// Whoever listens goes on; nobody can listen anew.
-    void take() { m_socket.set_option(asio::socket_base::reuse_address(false)); }
+    void makeExclusive() { m_socket.set_option(asio::socket_base::reuse_address(false)); }
 
 private:
     asio::io_context m_context;
     asio::ip::tcp::socket m_socket{m_context};
 };
 
-struct MembershipTest : testing::Test {
-    std::unique_ptr<Membership> make(const std::string& bind, const std::string& name = "solo",
-                                     const std::string& seed = "127.0.0.1:1") {
-        LiveSettings settings = member(name);
+struct JoinControllerTest : testing::Test {
+    std::unique_ptr<JoinController> makeController(const std::string& bind,
+                                                   const std::string& name = "solo",
+                                                   const std::string& seed = "127.0.0.1:1") {
+        LiveSettings settings = memberSettings(name);
         settings.bind = bind;
-        settings.dialect = "auto";
+        settings.app = "auto";
         settings.seeds = {seed};
-        auto made = std::make_unique<Membership>(
+        auto controller = std::make_unique<JoinController>(
             loop, *checkSettings(settings),
-            Membership::Hooks{[](base::Instant, const dialect::DialectNode::AnyEvent&) {},
-                              [this](observe::Event event) { hear(event); },
-                              [this](const std::string&) { onExamine(); },
-                              [this](base::Duration) { loop.stop(); },
-                              [this](const base::Words& why) {
-                                  lost = why.text();
-                                  node.reset();
-                                  loop.stop();
-                              },
-                              [](const std::string&) {}, [](const base::Endpoint&) {}});
-        const base::Status bound = made->bind();
+            JoinController::Hooks{[](base::Instant, const dialect::AppNode::AnyEvent&) {},
+                                  [this](observe::SessionEvent event) { handle(event); },
+                                  [this](const std::string&) { onDiagnose(); },
+                                  [this](base::Duration) { loop.stop(); },
+                                  [this](const base::LocalizedText& reason) {
+                                      lost = reason.text();
+                                      node.reset();
+                                      loop.stop();
+                                  },
+                                  [](const std::string&) {}, [](const base::Endpoint&) {}});
+        const base::Status bound = controller->bind();
         EXPECT_TRUE(bound) << bound.error();
-        made->start(settings.seeds);
-        return made;
+        controller->start(settings.seeds);
+        return controller;
     }
 
     /// A member of a Serf cluster was read.
-    void readSerf() {
-        watch::View view;
+    void feedSerfView() {
+        watch::MemberView view;
         view.observer = "agent";
         view.userState = dialect::encode(dialect::SerfPushPull{});
-        node->read(view);
+        node->handleView(view);
     }
 
-    void hear(const observe::Event& event) {
-        starts += std::holds_alternative<observe::Started>(event) ? 1 : 0;
-        diagnoses += std::holds_alternative<observe::Diagnosed>(event) ? 1 : 0;
-        const auto* state = std::get_if<observe::ContactState>(&event);
-        contact = state == nullptr ? contact : *state;
-        const auto* notice = std::get_if<observe::Notice>(&event);
+    void handle(const observe::SessionEvent& event) {
+        starts += std::holds_alternative<observe::SessionStarted>(event) ? 1 : 0;
+        diagnoses += std::holds_alternative<observe::EndpointDiagnosed>(event) ? 1 : 0;
+        const auto* state = std::get_if<observe::ConnectionState>(&event);
+        connection = state == nullptr ? connection : *state;
+        const auto* notice = std::get_if<observe::SessionNotice>(&event);
         if (notice && notice->text.find("joined through") != std::string::npos) {
             loop.stop();
         }
     }
 
     net::Loop loop;
-    std::unique_ptr<Membership> node;
+    std::unique_ptr<JoinController> node;
     int starts = 0;
     int diagnoses = 0;
-    observe::ContactState contact;
-    std::function<void()> onExamine = [] {};
+    observe::ConnectionState connection;
+    std::function<void()> onDiagnose = [] {};
     std::string lost;
 };
 
-TEST_F(MembershipTest, StartsAnewUnderItsPortWhenTheClusterSpeaksSerf) {
-    node = make(test::anyPort());
+TEST_F(JoinControllerTest, RestartsOnSamePortWhenSerfIsDetected) {
+    node = makeController(test::anyPort());
     const base::Endpoint before = node->bound();
-    readSerf();
+    feedSerfView();
     loop.run();
     EXPECT_EQ(starts, 2);
     EXPECT_EQ(node->bound(), before);
     EXPECT_EQ(lost, "");
 }
 
-TEST_F(MembershipTest, DoesNotAskWhoAdmitsOnlyServersBeforeAPersonWantsIt) {
-    node = make(test::anyPort());
+TEST_F(JoinControllerTest, JoinsServerOnlyClusterOnlyWhenForced) {
+    node = makeController(test::anyPort());
     const dialect::Tags server{{"role", "nomad"}, {"region", "global"}};
     const auto view = test::ViewBuilder("n1.global").alive("n1.global").tags(server).build();
-    node->read(*view);
-    node->look(diagnosis::ClusterStatus());
-    EXPECT_EQ(contact.kind, observe::ContactState::Kind::Refused);
-    EXPECT_NE(contact.text.english().find("admit only servers"), std::string::npos);
-    EXPECT_FALSE(node->host().joining());
-    node->joinNow();
-    EXPECT_TRUE(node->host().joining());
+    node->handleView(*view);
+    node->tick(diagnosis::ClusterStatus());
+    EXPECT_EQ(connection.kind, observe::ConnectionState::Kind::Refused);
+    EXPECT_NE(connection.text.english().find("admit only servers"), std::string::npos);
+    EXPECT_FALSE(node->host().isJoining());
+    node->forceJoin();
+    EXPECT_TRUE(node->host().isJoining());
 }
 
-TEST_F(MembershipTest, SaysThatItsNodeIsGoneWhenItsPortWasTakenMeanwhile) {
+TEST_F(JoinControllerTest, ReportsLossWhenPortIsTakenDuringRestart) {
     SharedPort second;
-    node = make(test::anyPort() + "," + second.address());
-    second.take();
-    readSerf();
+    node = makeController(test::anyPort() + "," + second.address());
+    second.makeExclusive();
+    feedSerfView();
     loop.run();
     EXPECT_FALSE(node);
     EXPECT_EQ(starts, 1);
     EXPECT_EQ(lost, second.address() + " is in use by another program");
 }
 
-TEST_F(MembershipTest, SaysNothingOfASilentSeedOnceOthersHaveFoundIt) {
-    diagnosis::ContactFinding silent;
-    silent.cause = diagnosis::CauseCode::StuckCallback;
-    node = make(test::anyPort());
-    std::unique_ptr<Membership> other;
-    onExamine = [&] {
+TEST_F(JoinControllerTest, SuppressesSeedDiagnosisOncePeerHasJoined) {
+    diagnosis::EndpointDiagnosis silent;
+    silent.cause = diagnosis::CauseCode::GossipStalled;
+    node = makeController(test::anyPort());
+    std::unique_ptr<JoinController> other;
+    onDiagnose = [&] {
         loop.post([&] {
             if (!other) {
-                other = make(test::anyPort(), "other", node->bound().toString());
-                other->joinNow();
+                other = makeController(test::anyPort(), "other", node->bound().toString());
+                other->forceJoin();
             }
         });
     };
-    node->joinNow();
+    node->forceJoin();
     loop.run();
-    node->examined(silent);
+    node->handleDiagnosis(silent);
     EXPECT_EQ(diagnoses, 0);
 }
 

@@ -11,17 +11,18 @@ namespace {
 
 struct NameCheckTest : testing::Test {
     /// Adds a Serf state that lists "db" to a member list.
-    static watch::View withSerfState(const watch::ViewRef& members) {
+    static watch::MemberView withSerfState(const watch::MemberViewRef& members) {
         dialect::SerfPushPull state;
         state.statusLTimes = {{"agent", 1}, {"db", 2}};
         state.queryLTime = 7;
-        watch::View view = *members;
+        watch::MemberView view = *members;
         view.userState = dialect::encode(state);
         return view;
     }
 
-    const watch::View reaped = withSerfState(test::ViewBuilder("agent").alive("agent").build());
-    const base::Endpoint owner = test::addressOf("db");
+    const watch::MemberView reaped =
+        withSerfState(test::ViewBuilder("agent").alive("agent").build());
+    const base::Endpoint owner = test::addressForName("db");
     const base::Instant now{};
     NameCheck check{"db", /*isConfirmed=*/false};
 };
@@ -57,8 +58,8 @@ TEST_F(NameCheckTest, BlocksUntilALookupShowsASwimscopeNode) {
     check.checkView(now, reaped);
     EXPECT_TRUE(check.blocksJoin());
     EXPECT_FALSE(check.refusal(now));
-    EXPECT_TRUE(check.checkView(now + kReadsFirst, reaped));
-    EXPECT_TRUE(check.refusal(now + kReadsFirst));
+    EXPECT_TRUE(check.checkView(now + kPreJoinPollTimeout, reaped));
+    EXPECT_TRUE(check.refusal(now + kPreJoinPollTimeout));
     check.handleLookup({"db", owner, /*isSwimscope=*/true});
     EXPECT_FALSE(check.blocksJoin());
 }

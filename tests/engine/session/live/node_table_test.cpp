@@ -11,15 +11,15 @@
 namespace swimscope::session {
 namespace {
 
-TEST(NodeTable, ManyWhoJoinAreOneEventAndStandInTheOrderOfTheirNames) {
+TEST(LocalMemberView, BatchesJoinsAndSortsRowsByName) {
     swim::Options options;
     options.name = "us";
     options.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
     options.bulkEvents = true;
-    dialect::DialectNode node(options, {}, dialect::makePlain({}), /*seed=*/1);
+    dialect::AppNode node(options, {}, dialect::makePlain({}), /*seed=*/1);
     node.start({});
     std::vector<swim::Event> events;
-    NodeTable table;
+    LocalMemberView table;
     std::set<std::string> names{"us"};
     base::Random random(/*seed=*/1);
     const auto versions = options.versions.bytes();
@@ -36,26 +36,26 @@ TEST(NodeTable, ManyWhoJoinAreOneEventAndStandInTheOrderOfTheirNames) {
         }
         node.node().takeEvents(events);
         ASSERT_EQ(events.size(), 1u);
-        EXPECT_EQ(std::get<swim::Arrived>(events[0]).members.size(), names.size() - before);
-        const watch::ViewRef view = table.read({}, node, {});
+        EXPECT_EQ(std::get<swim::JoinedBatch>(events[0]).members.size(), names.size() - before);
+        const watch::MemberViewRef view = table.makeView({}, node, {});
         EXPECT_TRUE(std::equal(
             view->rows.begin(), view->rows.end(), names.begin(), names.end(),
-            [](const watch::Row& row, const std::string& name) { return row.name() == name; }));
+            [](const watch::ViewRow& row, const std::string& name) { return row.name() == name; }));
     }
 }
 
-TEST(NodeTable, ALargeOneIsJudgedAsSoonAsItIsHandedOn) {
+TEST(LocalMemberView, EvaluatesLargeListImmediately) {
     LiveSettings settings;
-    settings.contact = ContactLevel::Join;
+    settings.mode = AccessMode::Join;
     settings.bind = test::anyPort();
     net::Loop loop;
-    ClusterWatch watch(loop, *checkSettings(settings), [](const observe::Event&) {});
-    ASSERT_TRUE(watch.bind());
+    ClusterMonitor monitor(loop, *checkSettings(settings), [](const observe::SessionEvent&) {});
+    ASSERT_TRUE(monitor.bind());
     swim::Options options;
     options.name = "us";
     options.advertise = {base::IpAddress::v4(127, 0, 0, 1), 1};
-    watch.joinedAs(options.name, options.advertise, options.advertise, {}, {});
-    dialect::DialectNode node(options, {}, dialect::makePlain({}), /*seed=*/1);
+    monitor.attachLocalNode(options.name, options.advertise, options.advertise, {}, {});
+    dialect::AppNode node(options, {}, dialect::makePlain({}), /*seed=*/1);
     node.start({});
     for (std::size_t i = 0; i < kSmallCluster; ++i) {
         node.node().datagram({}, options.advertise,
@@ -66,28 +66,28 @@ TEST(NodeTable, ALargeOneIsJudgedAsSoonAsItIsHandedOn) {
                                                        {},
                                                        options.versions.bytes()}));
     }
-    NodeTable().look(base::Instant(kOwnTableInterval), node, watch);
-    EXPECT_EQ(watch.record().status().members.size(), kSmallCluster + 1);
+    LocalMemberView().publish(base::Instant(kLocalViewInterval), node, monitor);
+    EXPECT_EQ(monitor.analyzer().status().members.size(), kSmallCluster + 1);
 }
 
-TEST(NodeTable, ATableThatIsToldAgainSharesItsRowsUntilItOrTheNodeIsAnother) {
-    const auto started = [](const std::string& name) {
+TEST(LocalMemberView, SharesRowsUntilTableOrNodeChanges) {
+    const auto startNode = [](const std::string& name) {
         swim::Options options;
         options.name = name;
         options.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
-        auto node = std::make_unique<dialect::DialectNode>(options, wire::Security(),
-                                                           dialect::makePlain({}), /*seed=*/1);
+        auto node = std::make_unique<dialect::AppNode>(options, wire::Security(),
+                                                       dialect::makePlain({}), /*seed=*/1);
         node->start({});
         return node;
     };
-    NodeTable table;
-    auto node = started("us");
-    const watch::ViewRef first = table.read({}, *node, {});
-    EXPECT_EQ(&table.read({}, *node, {})->rows[0], &first->rows[0]);
-    node = started("another");
-    EXPECT_EQ(table.read({}, *node, {})->rows[0].name(), "another");
+    LocalMemberView table;
+    auto node = startNode("us");
+    const watch::MemberViewRef first = table.makeView({}, *node, {});
+    EXPECT_EQ(&table.makeView({}, *node, {})->rows[0], &first->rows[0]);
+    node = startNode("another");
+    EXPECT_EQ(table.makeView({}, *node, {})->rows[0].name(), "another");
     node->command({}, 1, swim::UpdateNode{});
-    EXPECT_EQ(table.read({}, *node, {})->rows[0].incarnation, 2u);
+    EXPECT_EQ(table.makeView({}, *node, {})->rows[0].incarnation, 2u);
     EXPECT_EQ(first->rows[0].name(), "us");
 }
 

@@ -17,13 +17,13 @@ namespace {
 
 /// A node whose engine thread does not run, with a peer that pings it.
 struct BusyNode {
-    explicit BusyNode(PingStandIn::Node node) {
-        standIn = std::make_unique<PingStandIn>(
-            loop, ours->bound().front().udp.native_handle(), std::move(node), security,
+    explicit BusyNode(FallbackPingResponder::Node node) {
+        responder = std::make_unique<FallbackPingResponder>(
+            loop, localSockets->bound().front().udp.native_handle(), std::move(node), security,
             [this](const base::Endpoint& from, base::BytesView bytes) {
-                EXPECT_EQ(from, theirs->local());
-                taken.push_back(base::toBytes(bytes));
-                if (taken.size() == sent) {
+                EXPECT_EQ(from, peerSockets->local());
+                forwarded.push_back(base::toBytes(bytes));
+                if (forwarded.size() == sent) {
                     loop.stop();
                 }
             });
@@ -33,8 +33,8 @@ struct BusyNode {
         ++sent;
         const base::BytesView view(message);
         const base::Bytes packet = wire::encodePacket({&view, 1}, security, {});
-        const auto address = net::toAsio(ours->local().ip);
-        peer().send_to(asio::buffer(packet), {*address, ours->local().port});
+        const auto address = net::toAsio(localSockets->local().ip);
+        peer().send_to(asio::buffer(packet), {*address, localSockets->local().port});
     }
     void ping(std::uint32_t seqNo, std::string_view node, std::string_view from = {}) {
         wire::Ping ping;
@@ -53,19 +53,19 @@ struct BusyNode {
             wire::decodeAck(base::BytesView(seen.messages.at(0)).subspan(/*type=*/1), scratch);
         return ack ? ack->seqNo : 0;
     }
-    asio::ip::udp::socket& peer() { return theirs->bound().front().udp; }
+    asio::ip::udp::socket& peer() { return peerSockets->bound().front().udp; }
 
     net::Loop loop;
     const wire::Security security = *makeSecurity({base::Bytes(32, 'a')}, "label");
     const base::Endpoint anyPort{base::IpAddress::v4(127, 0, 0, 1), 0};
-    const std::unique_ptr<net::Sockets> ours = *net::Sockets::bind(loop, anyPort);
-    const std::unique_ptr<net::Sockets> theirs = *net::Sockets::bind(loop, anyPort);
+    const std::unique_ptr<net::Sockets> localSockets = *net::Sockets::bind(loop, anyPort);
+    const std::unique_ptr<net::Sockets> peerSockets = *net::Sockets::bind(loop, anyPort);
     std::size_t sent = 0;
-    std::vector<base::Bytes> taken;
-    std::unique_ptr<PingStandIn> standIn;
+    std::vector<base::Bytes> forwarded;
+    std::unique_ptr<FallbackPingResponder> responder;
 };
 
-TEST(PingStandIn, AnswersWhileTheEngineIsBusyAndHandsEverythingOn) {
+TEST(FallbackPingResponder, AcksPingsAndForwardsAllPackets) {
     BusyNode node({"busy"});
     node.send({/*user=*/8, 'x'});
     node.ping(7, "busy");
@@ -73,22 +73,22 @@ TEST(PingStandIn, AnswersWhileTheEngineIsBusyAndHandsEverythingOn) {
     node.ping(8, "");
     EXPECT_EQ(node.ackedSeqNo(), 8u);
     node.loop.run();
-    EXPECT_EQ(node.taken.size(), 3u);
+    EXPECT_EQ(node.forwarded.size(), 3u);
 }
 
-TEST(PingStandIn, AfterARestItAnswersWhatHasComeMeanwhile) {
+TEST(FallbackPingResponder, AcksQueuedPingsAfterSleep) {
     BusyNode node({"busy"});
     for (std::uint32_t seqNo = 1; seqNo <= 3; ++seqNo) {
-        node.standIn->rest(std::chrono::hours(1));
+        node.responder->sleepFor(std::chrono::hours(1));
         node.ping(seqNo, "busy");
-        node.standIn->rest(2 * kEngineLate);
+        node.responder->sleepFor(2 * kEngineStallThreshold);
         EXPECT_EQ(node.ackedSeqNo(), seqNo);
     }
     // Nor does a rest keep it from ending.
-    node.standIn->rest(std::chrono::hours(1));
+    node.responder->sleepFor(std::chrono::hours(1));
 }
 
-TEST(PingStandIn, AnswersOnlyThoseWhomTheNodeWouldAnswer) {
+TEST(FallbackPingResponder, IgnoresPingsThatNodeWouldIgnore) {
     BusyNode node({"busy", /*namesRequired=*/true});
     node.ping(1, "other", "peer");
     node.ping(2, "busy");

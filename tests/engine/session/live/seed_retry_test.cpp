@@ -5,19 +5,19 @@
 namespace swimscope::session {
 namespace {
 
-TEST(SeedRetry, WaitsTwiceAsLongEachTimeUpToFour) {
+TEST(SeedRetry, DoublesDelayUpToFourSeconds) {
     SeedRetry retry({"a"});
     for (const int seconds : {1, 2, 4, 4}) {
-        EXPECT_EQ(retry.failed(), std::chrono::seconds(seconds));
+        EXPECT_EQ(retry.nextDelay(), std::chrono::seconds(seconds));
     }
 }
 
-TEST(SeedRetry, IsWantedUntilASeedHasAnswered) {
-    EXPECT_FALSE(SeedRetry({}).wanted());
+TEST(SeedRetry, RetriesUntilSeedResponds) {
+    EXPECT_FALSE(SeedRetry({}).shouldRetry());
     SeedRetry retry({"a"});
-    EXPECT_TRUE(retry.wanted());
-    retry.answered();
-    EXPECT_FALSE(retry.wanted());
+    EXPECT_TRUE(retry.shouldRetry());
+    retry.markAnswered();
+    EXPECT_FALSE(retry.shouldRetry());
 }
 
 }  // namespace

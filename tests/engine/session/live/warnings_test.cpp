@@ -10,66 +10,68 @@ namespace swimscope::session {
 namespace {
 
 swim::Member memberAt(const std::string& name, std::string_view address) {
-    return {swim::Identity::of({name, *base::Endpoint::parse(address)}), 1, swim::State::Alive, {}};
+    return {
+        swim::Identity::create({name, *base::Endpoint::parse(address)}), 1, swim::State::Alive, {}};
 }
 
 swim::Joined joined(const std::string& name, std::string_view address) {
     return {memberAt(name, address)};
 }
 
-bool says(const std::optional<base::Sentence>& sentence, std::string_view part) {
-    return sentence && sentence->english().find(part) != std::string::npos;
+bool containsText(const std::optional<base::Phrase>& message, std::string_view part) {
+    return message && message->english().find(part) != std::string::npos;
 }
 
-TEST(Warnings, LoopbackHereAndNotThereIsSaidOnce) {
-    Warnings warnings(*base::Endpoint::parse("127.0.0.1:7946"));
+TEST(SetupWarnings, WarnsOnceAboutLocalLoopback) {
+    SetupWarnings warnings(*base::Endpoint::parse("127.0.0.1:7946"));
     EXPECT_FALSE(warnings.onEvent(joined("a", "127.0.0.2:7946")));
-    EXPECT_TRUE(says(warnings.onEvent(joined("b", "10.0.0.2:7946")), "cannot dial us"));
+    EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "10.0.0.2:7946")), "cannot dial us"));
     EXPECT_FALSE(warnings.onEvent(joined("c", "10.0.0.3:7946")));
 }
 
-TEST(Warnings, LoopbackThereAndNotHereIsSaidOnce) {
-    Warnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
+TEST(SetupWarnings, WarnsOnceAboutPeerLoopback) {
+    SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
     EXPECT_FALSE(warnings.onEvent(joined("us", "10.0.0.1:7946")));
     EXPECT_FALSE(warnings.onEvent(joined("a", "10.0.0.2:7946")));
-    EXPECT_TRUE(says(warnings.onEvent(joined("b", "[::1]:7946")), "loopback address ::1"));
+    EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "[::1]:7946")), "loopback address ::1"));
     EXPECT_FALSE(warnings.onEvent(joined("c", "127.0.0.1:7946")));
 }
 
-TEST(Warnings, AnAddressNobodyCanDialIsSaid) {
-    Warnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
-    EXPECT_TRUE(says(warnings.onEvent(joined("b", "0.0.0.0:7946")), "b announces 0.0.0.0"));
+TEST(SetupWarnings, WarnsAboutUnspecifiedAddress) {
+    SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
+    EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "0.0.0.0:7946")), "b announces 0.0.0.0"));
 }
 
-TEST(Warnings, AnAccusationThatNobodyCanRefuteIsSaid) {
-    Warnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
-    swim::Member victim = memberAt("b", "10.0.0.2:7946");
-    EXPECT_FALSE(warnings.onEvent(swim::Died{victim, "c"}));
-    victim.incarnation = 4294967295;
-    EXPECT_TRUE(says(warnings.onEvent(swim::Died{victim, "c"}),
-                     "b is accused at incarnation "
-                     "4294967295"));
-    EXPECT_FALSE(warnings.onEvent(swim::Died{victim, "c"})) << "once";
+TEST(SetupWarnings, WarnsAboutUnrefutableSuspicion) {
+    SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
+    swim::Member member = memberAt("b", "10.0.0.2:7946");
+    EXPECT_FALSE(warnings.onEvent(swim::Died{member, "c"}));
+    member.incarnation = 4294967295;
+    EXPECT_TRUE(containsText(warnings.onEvent(swim::Died{member, "c"}),
+                             "b is accused at incarnation "
+                             "4294967295"));
+    EXPECT_FALSE(warnings.onEvent(swim::Died{member, "c"})) << "once";
     EXPECT_FALSE(warnings.onEvent(swim::SelfRefuted{7, "c"}));
-    EXPECT_TRUE(says(warnings.onEvent(swim::SelfRefuted{0, "c"}), "no refutation is possible"));
-    Warnings forged(*base::Endpoint::parse("10.0.0.1:7946"));
-    EXPECT_TRUE(says(forged.onEvent(swim::SelfRefuted{0, ""}), "omebody speaks for us"));
+    EXPECT_TRUE(
+        containsText(warnings.onEvent(swim::SelfRefuted{0, "c"}), "no refutation is possible"));
+    SetupWarnings forged(*base::Endpoint::parse("10.0.0.1:7946"));
+    EXPECT_TRUE(containsText(forged.onEvent(swim::SelfRefuted{0, ""}), "omebody speaks for us"));
 }
 
-TEST(Warnings, AStateThatNearsItsLimitIsSaidOnce) {
-    Warnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
+TEST(SetupWarnings, WarnsOnceAboutLargeState) {
+    SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
     swim::Counters counters;
     counters.sizeLocal = wire::kMaxEncryptedStream / 2;
-    EXPECT_FALSE(warnings.onFigures(counters, 0));
+    EXPECT_FALSE(warnings.onMetrics(counters, 0));
     counters.sizeRemote = wire::kMaxEncryptedStream * 6 / 10 + 1;
-    EXPECT_TRUE(says(warnings.onFigures(counters, 0), "12 MiB"));
-    EXPECT_FALSE(warnings.onFigures(counters, 0));
+    EXPECT_TRUE(containsText(warnings.onMetrics(counters, 0), "12 MiB"));
+    EXPECT_FALSE(warnings.onMetrics(counters, 0));
 }
 
-TEST(Warnings, LostDatagramsAreSaidOnce) {
-    Warnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
-    EXPECT_TRUE(says(warnings.onFigures({}, 3), "3 datagrams"));
-    EXPECT_FALSE(warnings.onFigures({}, 4));
+TEST(SetupWarnings, WarnsOnceAboutDroppedPackets) {
+    SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
+    EXPECT_TRUE(containsText(warnings.onMetrics({}, 3), "3 datagrams"));
+    EXPECT_FALSE(warnings.onMetrics({}, 4));
 }
 
 }  // namespace

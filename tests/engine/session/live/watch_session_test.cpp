@@ -11,218 +11,220 @@ namespace swimscope::session {
 namespace {
 
 /// Two members that know each other.
-struct Two {
-    Two() : a(member("one")), b(joining()) {
+struct TwoNodes {
+    TwoNodes() : a(memberSettings("one")), b(secondSettings()) {
         EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
         EXPECT_TRUE(b.awaitNode<swim::Joined>("one"));
     }
-    LiveSettings joining() {
-        LiveSettings settings = member("two");
+    LiveSettings secondSettings() {
+        LiveSettings settings = memberSettings("two");
         settings.seeds = {addressOf(a)};
         return settings;
     }
-    bool knowsOnlyTwo(Watched& session) {
-        session.forget();
-        session.ask(Members{});
-        const auto* roster = session.awaitEvent<observe::Roster>();
-        return roster && roster->members.size() == 2;
+    bool listsTwoMembers(SessionHarness& session) {
+        session.clearEvents();
+        session.execute(MembersCommand{});
+        const auto* listing = session.awaitEvent<observe::MemberListing>();
+        return listing && listing->members.size() == 2;
     }
-    Watched a;
-    Watched b;
+    SessionHarness a;
+    SessionHarness b;
 };
 
-bool saidBy(const watch::Answered& answer, const std::string& observer, std::size_t rows) {
+bool isViewOf(const watch::FetchSucceeded& answer, const std::string& observer, std::size_t rows) {
     return answer.view->observer == observer && answer.view->rows.size() == rows &&
            !answer.view->partial;
 }
 
-TEST(WatchSession, ReadsEveryMembersTableAndIsListedByNobody) {
-    Two two;
-    Watched watching(watcher(addressOf(two.a)));
+TEST(ObserveSession, PollsAllMembersWithoutBeingListed) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
     for (const char* observer : {"one", "two"}) {
-        EXPECT_TRUE(watching.awaitEvent<watch::Answered>([&](const watch::Answered& answer) {
-            return saidBy(answer, observer, 2);
-        })) << observer;
+        EXPECT_TRUE(observing.awaitEvent<watch::FetchSucceeded>(
+            [&](const watch::FetchSucceeded& answer) { return isViewOf(answer, observer, 2); }))
+            << observer;
     }
-    EXPECT_TRUE(two.knowsOnlyTwo(two.a));
-    EXPECT_TRUE(two.knowsOnlyTwo(two.b));
+    EXPECT_TRUE(two.listsTwoMembers(two.a));
+    EXPECT_TRUE(two.listsTwoMembers(two.b));
 }
 
-TEST(WatchSession, ListsEverybodyByVerdict) {
-    Two two;
-    Watched watching(watcher(addressOf(two.a)));
-    ASSERT_TRUE(watching.awaitEvent<observe::Concluded>(
-        [](const observe::Concluded& now) { return now.status->counts.alive == 2; }));
-    EXPECT_EQ(watching.ask(Members{}).text, "2 members: 2 alive");
-    const auto* roster = watching.awaitEvent<observe::Roster>();
-    ASSERT_TRUE(roster);
-    EXPECT_EQ(roster->members.front().name(), "one");
-    EXPECT_EQ(roster->members.front().state, swim::State::Alive);
+TEST(ObserveSession, ListsMembersWithVerdicts) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
+    ASSERT_TRUE(observing.awaitEvent<observe::StatusUpdated>(
+        [](const observe::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    EXPECT_EQ(observing.execute(MembersCommand{}).text, "2 members: 2 alive");
+    const auto* listing = observing.awaitEvent<observe::MemberListing>();
+    ASSERT_TRUE(listing);
+    EXPECT_EQ(listing->members.front().name(), "one");
+    EXPECT_EQ(listing->members.front().state, swim::State::Alive);
 }
 
 /// A file in which a member was dead an hour ago.
-struct EarlierRecord {
-    EarlierRecord(const std::string& name, const std::string& address) {
+struct SavedStateFile {
+    SavedStateFile(const std::string& name, const std::string& address) {
         const auto then = std::chrono::system_clock::now() - std::chrono::hours(1);
-        EXPECT_TRUE(RecordFile(path).write(
+        EXPECT_TRUE(StateFile(path).write(
             {{name, *base::Endpoint::parse(address), diagnosis::Verdict::Dead, then, then}}));
     }
-    ~EarlierRecord() { std::filesystem::remove(path); }
+    ~SavedStateFile() { std::filesystem::remove(path); }
     const std::string path = std::filesystem::temp_directory_path() /
                              ("known-" + std::to_string(std::random_device()()));
 };
 
-TEST(WatchSession, AcknowledgesADeadNodeFromTheStateFile) {
-    const EarlierRecord record("gone", "127.0.0.1:1");
-    Watched stays(member("stays"));
-    LiveSettings settings = watcher(addressOf(stays));
-    settings.recordFile = record.path;
-    Watched watching(settings);
+TEST(ObserveSession, AcknowledgesADeadNodeFromTheStateFile) {
+    const SavedStateFile record("gone", "127.0.0.1:1");
+    SessionHarness survivor(memberSettings("stays"));
+    LiveSettings settings = observerSettings(addressOf(survivor));
+    settings.stateFile = record.path;
+    SessionHarness observing(settings);
     const auto isDead = [](bool acknowledged) {
-        return [=](const observe::Concluded& now) {
-            const diagnosis::MemberStatus* gone = now.status->find("gone");
-            return now.status->find("stays") && gone &&
-                   gone->verdict() == diagnosis::Verdict::Dead &&
-                   gone->acknowledged() == acknowledged;
+        return [=](const observe::StatusUpdated& now) {
+            const diagnosis::MemberStatus* stopped = now.status->find("gone");
+            return now.status->find("stays") && stopped &&
+                   stopped->verdict() == diagnosis::Verdict::Dead &&
+                   stopped->acknowledged() == acknowledged;
         };
     };
-    EXPECT_TRUE(watching.awaitEvent<observe::Concluded>(isDead(false)));
-    EXPECT_FALSE(watching.ask(Acknowledge{"stays"}).ok);
-    EXPECT_TRUE(watching.ask(Acknowledge{"gone"}).ok);
-    EXPECT_TRUE(watching.awaitEvent<observe::Concluded>(isDead(true)));
-    EXPECT_TRUE(watching.ask(Acknowledge{"gone", /*acknowledged=*/false}).ok);
-    watching.end();
+    EXPECT_TRUE(observing.awaitEvent<observe::StatusUpdated>(isDead(false)));
+    EXPECT_FALSE(observing.execute(AcknowledgeCommand{"stays"}).ok);
+    EXPECT_TRUE(observing.execute(AcknowledgeCommand{"gone"}).ok);
+    EXPECT_TRUE(observing.awaitEvent<observe::StatusUpdated>(isDead(true)));
+    EXPECT_TRUE(observing.execute(AcknowledgeCommand{"gone", /*acknowledged=*/false}).ok);
+    observing.end();
 }
 
-TEST(WatchSession, FindsTheOtherSideOfASplitByItsRecord) {
-    Watched here(member("here"));
-    Watched there(member("there"));
-    const EarlierRecord record("there", addressOf(there));
-    LiveSettings settings = watcher(addressOf(here));
-    settings.recordFile = record.path;
-    Watched watching(settings);
-    EXPECT_TRUE(watching.awaitEvent<observe::Concluded>([](const observe::Concluded& now) {
+TEST(ObserveSession, FindsPartitionedNodeFromStateFile) {
+    SessionHarness here(memberSettings("here"));
+    SessionHarness there(memberSettings("there"));
+    const SavedStateFile record("there", addressOf(there));
+    LiveSettings settings = observerSettings(addressOf(here));
+    settings.stateFile = record.path;
+    SessionHarness observing(settings);
+    EXPECT_TRUE(observing.awaitEvent<observe::StatusUpdated>([](const observe::StatusUpdated& now) {
         const diagnosis::MemberStatus* member = now.status->find("there");
         return now.status->find("here") && member && member->verdict() == diagnosis::Verdict::Alive;
     }));
-    watching.end();
+    observing.end();
 }
 
-TEST(WatchSession, RefusesWhatOnlyAMemberCanDo) {
-    Two two;
-    Watched watching(watcher(addressOf(two.a)));
-    for (const Command& command :
-         {Command(Send{"one", base::toBytes("x")}), Command(Broadcast{base::toBytes("x")}),
-          Command(Ping{"one"}), Command(SetMeta{})}) {
-        const swim::Outcome outcome = watching.ask(command);
-        EXPECT_FALSE(outcome.ok);
-        EXPECT_NE(outcome.text.find("only a member can do that"), std::string::npos);
+TEST(ObserveSession, RejectsCommandsThatNeedLocalNode) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
+    for (const SessionCommand& command :
+         {SessionCommand(SendCommand{"one", base::toBytes("x")}),
+          SessionCommand(BroadcastCommand{base::toBytes("x")}), SessionCommand(PingCommand{"one"}),
+          SessionCommand(SetMetaCommand{})}) {
+        const swim::CommandResult result = observing.execute(command);
+        EXPECT_FALSE(result.ok);
+        EXPECT_NE(result.text.find("only a member can do that"), std::string::npos);
     }
-    EXPECT_TRUE(watching.ask(Leave{}).ok);
+    EXPECT_TRUE(observing.execute(LeaveCommand{}).ok);
 }
 
-TEST(WatchSession, WhoOnlyPeeksIsAskedOnceBeforeLinksAreMeasured) {
-    Two two;
-    Watched watching(watcher(addressOf(two.a)));
-    ASSERT_TRUE(watching.awaitEvent<observe::Concluded>(
-        [](const observe::Concluded& now) { return now.status->counts.alive == 2; }));
-    const swim::Outcome question = watching.ask(MeasureLinks{});
+TEST(ObserveSession, TcpOnlyModeConfirmsMeasurementOnce) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
+    ASSERT_TRUE(observing.awaitEvent<observe::StatusUpdated>(
+        [](const observe::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    const swim::CommandResult question = observing.execute(ConnectivityCommand{});
     EXPECT_FALSE(question.ok);
     EXPECT_NE(question.text.find("4 datagrams to 2 members"), std::string::npos) << question.text;
-    EXPECT_TRUE(watching.ask(MeasureLinks{/*agreed=*/true}).ok);
-    EXPECT_TRUE(watching.ask(MeasureLinks{}).ok);
+    EXPECT_TRUE(observing.execute(ConnectivityCommand{/*confirmed=*/true}).ok);
+    EXPECT_TRUE(observing.execute(ConnectivityCommand{}).ok);
 }
 
-TEST(WatchSession, SaysWhatIsSentWhileLinksAreMeasured) {
-    Two two;
-    Watched watching(watcher(addressOf(two.a)));
-    ASSERT_TRUE(watching.awaitEvent<observe::Concluded>(
-        [](const observe::Concluded& now) { return now.status->counts.alive == 2; }));
-    watching.forget();
-    EXPECT_TRUE(watching.ask(MeasureLinks{/*agreed=*/true}).ok);
+TEST(ObserveSession, ConnectionStateShowsRunningMeasurement) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
+    ASSERT_TRUE(observing.awaitEvent<observe::StatusUpdated>(
+        [](const observe::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    observing.clearEvents();
+    EXPECT_TRUE(observing.execute(ConnectivityCommand{/*confirmed=*/true}).ok);
     const auto measures = [](std::uint32_t members) {
-        return [=](const observe::ContactState& state) { return state.measured == members; };
+        return
+            [=](const observe::ConnectionState& state) { return state.measuredNodes == members; };
     };
-    EXPECT_TRUE(watching.awaitEvent<observe::ContactState>(measures(2)));
-    EXPECT_TRUE(watching.awaitEvent<observe::ContactState>(measures(0)));
+    EXPECT_TRUE(observing.awaitEvent<observe::ConnectionState>(measures(2)));
+    EXPECT_TRUE(observing.awaitEvent<observe::ConnectionState>(measures(0)));
 }
 
-TEST(WatchSession, WhoTapsByHandIsAtTap) {
-    Watched one(member("one"));
-    Watched watching(watcher(addressOf(one)));
-    const auto isAt = [](ContactLevel level) {
-        return [=](const observe::ContactState& state) { return state.level == level; };
+TEST(ObserveSession, SamplingGossipChangesMode) {
+    SessionHarness node(memberSettings("one"));
+    SessionHarness observing(observerSettings(addressOf(node)));
+    const auto isAt = [](AccessMode mode) {
+        return [=](const observe::ConnectionState& state) { return state.mode == mode; };
     };
-    EXPECT_TRUE(watching.ask(watch::Command(watch::Tap{})).ok);
-    EXPECT_TRUE(watching.awaitEvent<observe::ContactState>(isAt(ContactLevel::Tap)));
-    watching.forget();
-    EXPECT_TRUE(watching.ask(watch::Command(watch::Tap{-1})).ok);
-    EXPECT_TRUE(watching.awaitEvent<observe::ContactState>(isAt(ContactLevel::Peek)));
+    EXPECT_TRUE(observing.execute(watch::PollerCommand(watch::SampleGossip{})).ok);
+    EXPECT_TRUE(observing.awaitEvent<observe::ConnectionState>(isAt(AccessMode::Observe)));
+    observing.clearEvents();
+    EXPECT_TRUE(observing.execute(watch::PollerCommand(watch::SampleGossip{-1})).ok);
+    EXPECT_TRUE(observing.awaitEvent<observe::ConnectionState>(isAt(AccessMode::ObserveTcp)));
 }
 
-TEST(WatchSession, GoesOnWithTheKeyThatMembersReadAndSaysSoOnce) {
-    LiveSettings locked = member("locked");
+TEST(ObserveSession, SwitchesToAcceptedKeyWithOneNotice) {
+    LiveSettings locked = memberSettings("locked");
     locked.keys = {base::Bytes(16, 2)};
-    Watched one(locked);
-    LiveSettings settings = watcher(addressOf(one));
+    SessionHarness node(locked);
+    LiveSettings settings = observerSettings(addressOf(node));
     settings.keys = {base::Bytes(16, 1), base::Bytes(16, 2)};
-    Watched watching(settings);
+    SessionHarness observing(settings);
     for (std::size_t rounds = 0; rounds < 3; ++rounds) {
-        ASSERT_TRUE(watching.awaitEvent<watch::Answered>(
-            [](const watch::Answered& answer) { return saidBy(answer, "locked", 1); }));
+        ASSERT_TRUE(observing.awaitEvent<watch::FetchSucceeded>(
+            [](const watch::FetchSucceeded& answer) { return isViewOf(answer, "locked", 1); }));
     }
     const auto notices =
-        std::count_if(watching.reports.begin(), watching.reports.end(), [](const auto& report) {
-            const auto* notice = Watched::find<observe::Notice>(report);
+        std::count_if(observing.reports.begin(), observing.reports.end(), [](const auto& report) {
+            const auto* notice = SessionHarness::find<observe::SessionNotice>(report);
             return notice && notice->text.find("We go on with that key") != std::string::npos;
         });
     EXPECT_EQ(notices, 1);
-    EXPECT_TRUE(watching.awaitEvent<observe::Diagnosed>()->mended);
+    EXPECT_TRUE(observing.awaitEvent<observe::EndpointDiagnosed>()->autoFixed);
 }
 
-TEST(WatchSession, SaysOnceWhyNobodyAnswers) {
-    Watched gone(member("gone"));
-    const std::string address = addressOf(gone);
-    gone.end();
-    Watched watching(watcher(address));
-    const auto* told = watching.awaitEvent<observe::Diagnosed>();
-    ASSERT_TRUE(told);
-    EXPECT_EQ(told->finding->cause, diagnosis::CauseCode::NothingListens);
-    EXPECT_FALSE(told->finding->text.empty());
+TEST(ObserveSession, DiagnosesUnresponsiveSeed) {
+    SessionHarness stopped(memberSettings("gone"));
+    const std::string address = addressOf(stopped);
+    stopped.end();
+    SessionHarness observing(observerSettings(address));
+    const auto* event = observing.awaitEvent<observe::EndpointDiagnosed>();
+    ASSERT_TRUE(event);
+    EXPECT_EQ(event->finding->cause, diagnosis::CauseCode::NothingListens);
+    EXPECT_FALSE(event->finding->text.empty());
 }
 
-TEST(WatchSession, AWrongSettingIsOneSentence) {
-    LiveSettings settings = watcher("127.0.0.1:1");
-    settings.dialect = "klingon";
-    Watched refused(settings);
+TEST(ObserveSession, RejectsInvalidSetting) {
+    LiveSettings settings = observerSettings("127.0.0.1:1");
+    settings.app = "klingon";
+    SessionHarness refused(settings);
     EXPECT_NE(refused.error.find("klingon"), std::string::npos);
 }
 
-TEST(WatchSession, ExaminesASeedThatIsSilentWhileOthersAnswer) {
-    Two two;
-    Watched gone(member("gone"));
-    const std::string nobody = addressOf(gone);
-    gone.end();
-    LiveSettings settings = watcher(addressOf(two.a));
-    settings.seeds.push_back(nobody);
-    Watched watching(settings);
-    const auto* told = watching.awaitEvent<observe::Diagnosed>();
-    ASSERT_TRUE(told);
-    EXPECT_EQ(told->finding->address.toString(), nobody);
+TEST(ObserveSession, DiagnosesUnresponsiveSeedAmongLiveOnes) {
+    TwoNodes two;
+    SessionHarness stopped(memberSettings("gone"));
+    const std::string closedAddress = addressOf(stopped);
+    stopped.end();
+    LiveSettings settings = observerSettings(addressOf(two.a));
+    settings.seeds.push_back(closedAddress);
+    SessionHarness observing(settings);
+    const auto* event = observing.awaitEvent<observe::EndpointDiagnosed>();
+    ASSERT_TRUE(event);
+    EXPECT_EQ(event->finding->address.toString(), closedAddress);
 }
 
-TEST(WatchSession, ReadsIpv6MembersAndIsReachableThere) {
-    LiveSettings six = member("six");
+TEST(ObserveSession, PollsAndPingsOverIpv6) {
+    LiveSettings six = memberSettings("six");
     six.bind = "[::1]:0";
-    Watched one(six);
-    LiveSettings settings = watcher(addressOf(one));
+    SessionHarness node(six);
+    LiveSettings settings = observerSettings(addressOf(node));
     settings.bind.clear();
-    settings.contact = ContactLevel::Tap;
-    Watched watching(settings);
-    EXPECT_EQ(watching.awaitEvent<observe::Started>()->address.ip.toString(), "::1");
-    EXPECT_TRUE(watching.awaitEvent<watch::Pinged>(
-        [](const watch::Pinged& pinged) { return pinged.node == "six" && pinged.rtt; }));
-    EXPECT_TRUE(watching.ask(watch::Command(watch::Tap{-1})).ok);
+    settings.mode = AccessMode::Observe;
+    SessionHarness observing(settings);
+    EXPECT_EQ(observing.awaitEvent<observe::SessionStarted>()->address.ip.toString(), "::1");
+    EXPECT_TRUE(observing.awaitEvent<watch::PingCompleted>(
+        [](const watch::PingCompleted& pinged) { return pinged.node == "six" && pinged.rtt; }));
+    EXPECT_TRUE(observing.execute(watch::PollerCommand(watch::SampleGossip{-1})).ok);
 }
 
 }  // namespace

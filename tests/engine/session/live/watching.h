@@ -17,9 +17,9 @@
 namespace swimscope::session {
 
 /// A session under test with everything it has reported so far.
-class Watched {
+class SessionHarness {
 public:
-    explicit Watched(LiveSettings settings) {
+    explicit SessionHarness(LiveSettings settings) {
         auto started = startLive(std::move(settings), [this] {
             const std::lock_guard lock(m_mutex);
             m_woken = true;
@@ -37,13 +37,13 @@ public:
     void end() { m_session.reset(); }
 
     /// Waits until some report, old or new, satisfies `wanted`; null after two minutes.
-    template <typename Wanted>
-    const observe::Report* await(Wanted wanted) {
+    template <typename Predicate>
+    const observe::EventRecord* await(Predicate predicate) {
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
         std::size_t next = 0;
         while (true) {
             for (; next < reports.size(); ++next) {
-                if (wanted(reports[next])) {
+                if (predicate(reports[next])) {
                     return &reports[next];
                 }
             }
@@ -54,11 +54,11 @@ public:
     }
 
     /// Waits for the first event of this type that satisfies `wanted`.
-    template <typename Event, typename Wanted>
-    const Event* awaitEvent(Wanted wanted) {
-        const observe::Report* report = await([&](const observe::Report& candidate) {
+    template <typename Event, typename Predicate>
+    const Event* awaitEvent(Predicate predicate) {
+        const observe::EventRecord* report = await([&](const observe::EventRecord& candidate) {
             const Event* event = find<Event>(candidate);
-            return event && wanted(*event);
+            return event && predicate(*event);
         });
         return report ? find<Event>(*report) : nullptr;
     }
@@ -67,8 +67,8 @@ public:
         return awaitEvent<Event>([](const Event&) { return true; });
     }
     /// Waits until the last event of this type satisfies `wanted`, whether it is old or new.
-    template <typename Event, typename Wanted>
-    bool awaitLast(Wanted wanted) {
+    template <typename Event, typename Predicate>
+    bool awaitLast(Predicate predicate) {
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
         const Event* last = nullptr;
         std::size_t next = 0;
@@ -77,51 +77,53 @@ public:
                 const Event* event = find<Event>(reports[next]);
                 last = event ? event : last;
             }
-        } while (!(last && wanted(*last)) && collect(limit));
-        return last && wanted(*last);
+        } while (!(last && predicate(*last)) && collect(limit));
+        return last && predicate(*last);
     }
     template <typename Event>
     bool awaitNode(const std::string& name) {
         return awaitEvent<Event>([&](const Event& event) { return event.member.name() == name; });
     }
     /// Submits and waits for the final outcome.
-    void submit(Command command) { m_session->submit(std::move(command)); }
-    swim::Outcome ask(Command command) {
+    void submit(SessionCommand command) { m_session->submit(std::move(command)); }
+    swim::CommandResult execute(SessionCommand command) {
         const swim::CommandId id = m_session->submit(std::move(command));
-        const auto* outcome = awaitEvent<swim::Outcome>(
-            [&](const swim::Outcome& candidate) { return candidate.id == id && candidate.final; });
-        return outcome ? *outcome
-                       : swim::Outcome{id, true, false, base::verbatim("never answered"), {}};
+        const auto* result =
+            awaitEvent<swim::CommandResult>([&](const swim::CommandResult& candidate) {
+                return candidate.id == id && candidate.final;
+            });
+        return result ? *result
+                      : swim::CommandResult{id, true, false, base::verbatim("never answered"), {}};
     }
     /// Forgets what was reported, so that the next wait is for something new.
-    void forget() {
-        observe::Batch batch;
+    void clearEvents() {
+        observe::EventBatch batch;
         m_session->take(batch);
         reports.clear();
     }
 
     /// The event of this type in a report, wherever it is nested; null when it is another.
     template <typename Event>
-    static const Event* find(const observe::Report& report) {
-        return within<Event>(report.event);
+    static const Event* find(const observe::EventRecord& report) {
+        return findNested<Event>(report.event);
     }
 
     std::string error;
     /// References to earlier reports stay valid while later ones come in.
-    std::deque<observe::Report> reports;
+    std::deque<observe::EventRecord> reports;
 
 private:
     template <typename Event, typename Variant>
-    static const Event* within(const Variant& variant) {
+    static const Event* findNested(const Variant& variant) {
         return std::visit(
-            [](const auto& held) -> const Event* {
-                using Held = std::decay_t<decltype(held)>;
-                if constexpr (std::is_same_v<Held, Event>) {
-                    return &held;
-                } else if constexpr (std::is_same_v<Held, swim::Event> ||
-                                     std::is_same_v<Held, dialect::Event> ||
-                                     std::is_same_v<Held, watch::Event>) {
-                    return within<Event>(held);
+            [](const auto& value) -> const Event* {
+                using Value = std::decay_t<decltype(value)>;
+                if constexpr (std::is_same_v<Value, Event>) {
+                    return &value;
+                } else if constexpr (std::is_same_v<Value, swim::Event> ||
+                                     std::is_same_v<Value, dialect::AppEvent> ||
+                                     std::is_same_v<Value, watch::PollerEvent>) {
+                    return findNested<Event>(value);
                 } else {
                     return nullptr;
                 }
@@ -130,7 +132,7 @@ private:
     }
 
     bool collect(std::chrono::steady_clock::time_point limit) {
-        observe::Batch batch;
+        observe::EventBatch batch;
         while (!m_session->take(batch)) {
             std::unique_lock lock(m_mutex);
             if (!m_wake.wait_until(lock, limit, [this] { return m_woken; })) {
@@ -138,7 +140,7 @@ private:
             }
             m_woken = false;
         }
-        for (observe::Report& report : batch.reports) {
+        for (observe::EventRecord& report : batch.records) {
             reports.push_back(std::move(report));
         }
         return true;
@@ -151,29 +153,29 @@ private:
 };
 
 /// A quick member on a loopback port that the kernel chooses.
-inline LiveSettings member(const std::string& name) {
+inline LiveSettings memberSettings(const std::string& name) {
     LiveSettings settings;
-    settings.contact = ContactLevel::Join;
+    settings.mode = AccessMode::Join;
     settings.name = name;
     settings.bind = test::anyPort();
     settings.timing = swim::Timing::Local;
     return settings;
 }
 
-inline std::string addressOf(Watched& session) {
-    const auto* started = session.awaitEvent<observe::Started>();
+inline std::string addressOf(SessionHarness& session) {
+    const auto* started = session.awaitEvent<observe::SessionStarted>();
     return started ? started->address.toString() : "";
 }
 
 /// One that reads at `seed`, again and again at short intervals.
-inline LiveSettings watcher(const std::string& seed) {
+inline LiveSettings observerSettings(const std::string& seed) {
     LiveSettings settings;
     settings.seeds = {seed};
     settings.bind = test::anyPort();
-    settings.every = std::chrono::milliseconds(100);
-    settings.tuneWatch = [](watch::Options& options) {
+    settings.pollInterval = std::chrono::milliseconds(100);
+    settings.tunePoller = [](watch::PollerOptions& options) {
         options.minInterval = std::chrono::milliseconds(50);
-        options.tapPerSecond = 50;
+        options.samplesPerSecond = 50;
     };
     return settings;
 }

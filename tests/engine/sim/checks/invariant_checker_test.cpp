@@ -10,66 +10,68 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST(InvariantChecker, FindsNothingInAHealthyRun) {
+TEST(InvariantChecker, PassesHealthyRun) {
     for (const bool converged : {false, true}) {
         ClusterOptions options;
         options.nodes = 12;
-        options.node = ClusterOptions::simulated(swim::Timing::Local);
+        options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
         options.converged = converged;
         Cluster cluster(options);
-        const auto checker = InvariantChecker::strict(options.node);
-        cluster.judgeBy(checker.get());
+        const auto checker = InvariantChecker::withAllInvariants(options.node);
+        cluster.setChecker(checker.get());
         cluster.runFor(10s);
         EXPECT_TRUE(cluster.apply(Kill{3}));
         cluster.runFor(30s);
         EXPECT_TRUE(cluster.apply(Restart{3, false, std::nullopt}));
         cluster.runFor(30s);
         checker->end(cluster);
-        for (const Violation& violation : checker->findings().kept()) {
+        for (const Violation& violation : checker->violations().stored()) {
             ADD_FAILURE() << InvariantChecker::describe(cluster.truth(), violation);
         }
     }
 }
 
 TEST(InvariantChecker, DoesNotChangeTheRun) {
-    const auto hash = [](bool judged) {
+    const auto hash = [](bool checked) {
         ClusterOptions options;
         options.nodes = 8;
         Cluster cluster(options);
-        const auto checker = InvariantChecker::strict(options.node);
-        cluster.judgeBy(judged ? checker.get() : nullptr);
+        const auto checker = InvariantChecker::withAllInvariants(options.node);
+        cluster.setChecker(checked ? checker.get() : nullptr);
         cluster.runFor(20s);
         return cluster.traceHash();
     };
     EXPECT_EQ(hash(true), hash(false));
 }
 
-TEST(InvariantChecker, RowsWithAHistoryNobodySawAreNotJudged) {
-    Truth truth;
+TEST(InvariantChecker, SkipsRowsWithUnknownHistory) {
+    GroundTruth truth;
     truth.host(truth.add("n-0001")).running = true;
     truth.host(truth.add("n-0002")).running = true;
     InvariantChecker checker;
-    checker.add(std::make_unique<LegalChanges>());
-    checker.event(truth, 1, {}, swim::Refuted{test::simMember("n-0002", 1, swim::State::Alive)});
-    EXPECT_TRUE(checker.clean());
-    checker.event(truth, 1, {}, swim::Refuted{test::simMember("n-0002", 1, swim::State::Alive)});
-    EXPECT_FALSE(checker.clean());
+    checker.add(std::make_unique<LegalTransitions>());
+    checker.onNodeEvent(truth, 1, {},
+                        swim::Refuted{test::simMember("n-0002", 1, swim::State::Alive)});
+    EXPECT_TRUE(checker.passed());
+    checker.onNodeEvent(truth, 1, {},
+                        swim::Refuted{test::simMember("n-0002", 1, swim::State::Alive)});
+    EXPECT_FALSE(checker.passed());
 }
 
-TEST(InvariantChecker, SaysWhatWhenAndWho) {
-    Truth truth;
+TEST(InvariantChecker, DescribesTimeNodeAndInvariant) {
+    GroundTruth truth;
     truth.add("n-0001");
     EXPECT_EQ(InvariantChecker::describe(truth, {"a rule", 1, base::Instant(1500ms), "it broke"}),
               "at 1.500000 s n-0001: it broke (a rule)");
 }
 
-TEST(InvariantChecker, KeepsTheFirstHundredFindings) {
+TEST(InvariantChecker, StoresFirstHundredViolations) {
     Violations findings;
     for (int i = 0; i < 250; ++i) {
         findings.add({"a rule", 1, {}, "again"});
     }
     EXPECT_EQ(findings.count(), 250u);
-    EXPECT_EQ(findings.kept().size(), 100u);
+    EXPECT_EQ(findings.stored().size(), 100u);
 }
 
 }  // namespace

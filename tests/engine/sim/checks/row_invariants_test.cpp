@@ -8,109 +8,109 @@ namespace swimscope::sim {
 namespace {
 
 using swim::State;
+using test::InvariantFixture;
 using test::simMember;
-using test::Trial;
 
-TEST(RowInvariants, AnIncarnationThatFallsIsFound) {
-    Trial<IncarnationsRise> trial;
-    trial.hears(swim::Joined{simMember("n-0002", 5, State::Alive)});
-    trial.hears(swim::Suspected{simMember("n-0002", 5, State::Suspect), "n-0003", {}});
+TEST(RowInvariants, DetectsDecreasingIncarnation) {
+    InvariantFixture<MonotonicIncarnations> trial;
+    trial.feed(swim::Joined{simMember("n-0002", 5, State::Alive)});
+    trial.feed(swim::Suspected{simMember("n-0002", 5, State::Suspect), "n-0003", {}});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.hears(swim::Refuted{simMember("n-0002", 4, State::Alive)});
+    trial.feed(swim::Refuted{simMember("n-0002", 4, State::Alive)});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
-TEST(RowInvariants, TheDeadComeBackWithAHigherIncarnationOrElsewhere) {
-    Trial<IncarnationsRise> trial;
-    trial.hears(swim::Joined{simMember("n-0002", 5, State::Alive)});
-    trial.hears(swim::Died{simMember("n-0002", 5, State::Dead), "n-0001"});
-    trial.hears(swim::Joined{simMember("n-0002", 1, State::Alive, "", /*lastByte=*/9)});
+TEST(RowInvariants, RevivalNeedsHigherIncarnationOrNewAddress) {
+    InvariantFixture<MonotonicIncarnations> trial;
+    trial.feed(swim::Joined{simMember("n-0002", 5, State::Alive)});
+    trial.feed(swim::Died{simMember("n-0002", 5, State::Dead), "n-0001"});
+    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive, "", /*lastByte=*/9)});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.hears(swim::Left{simMember("n-0002", 1, State::Left, "", /*lastByte=*/9)});
-    trial.hears(swim::Joined{simMember("n-0002", 1, State::Alive, "", /*lastByte=*/9)});
+    trial.feed(swim::Left{simMember("n-0002", 1, State::Left, "", /*lastByte=*/9)});
+    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive, "", /*lastByte=*/9)});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
-TEST(RowInvariants, AForgottenRowMayStartAgain) {
-    Trial<IncarnationsRise> trial;
-    trial.hears(swim::Joined{simMember("n-0002", 5, State::Alive)});
-    trial.hears(swim::Died{simMember("n-0002", 5, State::Dead), "n-0001"});
-    trial.hears(swim::Reaped{"n-0002"});
-    trial.hears(swim::Joined{simMember("n-0002", 1, State::Alive)});
+TEST(RowInvariants, ReapedMemberMayResetIncarnation) {
+    InvariantFixture<MonotonicIncarnations> trial;
+    trial.feed(swim::Joined{simMember("n-0002", 5, State::Alive)});
+    trial.feed(swim::Died{simMember("n-0002", 5, State::Dead), "n-0001"});
+    trial.feed(swim::Reaped{"n-0002"});
+    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive)});
     EXPECT_EQ(trial.violations(), 0u);
 }
 
-TEST(RowInvariants, AnIllegalChangeIsFound) {
-    Trial<LegalChanges> trial;
-    trial.hears(swim::Joined{simMember("n-0002", 1, State::Alive)});
-    trial.hears(swim::Suspected{simMember("n-0002", 1, State::Suspect), "n-0003", {}});
-    trial.hears(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
+TEST(RowInvariants, DetectsIllegalTransition) {
+    InvariantFixture<LegalTransitions> trial;
+    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive)});
+    trial.feed(swim::Suspected{simMember("n-0002", 1, State::Suspect), "n-0003", {}});
+    trial.feed(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.hears(swim::Left{simMember("n-0002", 1, State::Left)});
+    trial.feed(swim::Left{simMember("n-0002", 1, State::Left)});
     EXPECT_EQ(trial.violations(), 1u);
-    trial.hears(swim::Suspected{simMember("n-0003", 1, State::Suspect), "n-0001", {}});
+    trial.feed(swim::Suspected{simMember("n-0003", 1, State::Suspect), "n-0001", {}});
     EXPECT_EQ(trial.violations(), 2u);
 }
 
-TEST(RowInvariants, ARowThatWasNeverThereCannotBeForgotten) {
-    Trial<LegalChanges> trial;
-    trial.hears(swim::Reaped{"n-0002"});
+TEST(RowInvariants, DetectsReapOfUnknownMember) {
+    InvariantFixture<LegalTransitions> trial;
+    trial.feed(swim::Reaped{"n-0002"});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
-TEST(RowInvariants, TwoMetadataOfOneIncarnationAreFound) {
-    Trial<OneMetaPerIncarnation> trial;
-    trial.hears(swim::Joined{simMember("n-0002", 3, State::Alive, "role=db")});
-    trial.hears(swim::Joined{simMember("n-0002", 4, State::Alive, "role=web")});
+TEST(RowInvariants, DetectsConflictingMetadata) {
+    InvariantFixture<OneMetaPerIncarnation> trial;
+    trial.feed(swim::Joined{simMember("n-0002", 3, State::Alive, "role=db")});
+    trial.feed(swim::Joined{simMember("n-0002", 4, State::Alive, "role=web")});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.hears(swim::Refuted{simMember("n-0002", 4, State::Alive, "role=db")});
+    trial.feed(swim::Refuted{simMember("n-0002", 4, State::Alive, "role=db")});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
-TEST(RowInvariants, ASecondLifeMayAnnounceItselfAnew) {
-    Trial<OneMetaPerIncarnation> trial;
-    trial.hears(swim::Joined{simMember("n-0002", 1, State::Alive, "first")});
-    trial.truth.host(2).life = 2;
-    trial.hears(swim::Joined{simMember("n-0002", 1, State::Alive, "second")});
+TEST(RowInvariants, RestartedHostMayChangeMetadata) {
+    InvariantFixture<OneMetaPerIncarnation> trial;
+    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive, "first")});
+    trial.truth.host(2).generation = 2;
+    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive, "second")});
     EXPECT_EQ(trial.violations(), 0u);
 }
 
-TEST(RowInvariants, WhoRunsAndListsItselfAsDeadIsFound) {
-    Trial<NotDeadToItself> trial;
-    trial.hears(swim::Joined{simMember("n-0001", 1, State::Alive)});
-    trial.hears(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
+TEST(RowInvariants, DetectsNodeListingItselfAsDead) {
+    InvariantFixture<SelfAlwaysAlive> trial;
+    trial.feed(swim::Joined{simMember("n-0001", 1, State::Alive)});
+    trial.feed(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.hears(swim::Died{simMember("n-0001", 1, State::Dead), "n-0003"});
+    trial.feed(swim::Died{simMember("n-0001", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
-TEST(RowInvariants, WhoLeavesMayListItselfAsLeft) {
-    Trial<NotDeadToItself> trial;
+TEST(RowInvariants, LeavingNodeMayListItselfAsLeft) {
+    InvariantFixture<SelfAlwaysAlive> trial;
     trial.truth.host(1).leaving = true;
-    trial.hears(swim::Left{simMember("n-0001", 1, State::Left)});
+    trial.feed(swim::Left{simMember("n-0001", 1, State::Left)});
     EXPECT_EQ(trial.violations(), 0u);
 }
 
-TEST(RowInvariants, ASecondEventForOneChangeIsFound) {
-    Trial<OneEventPerChange> trial;
-    trial.hears(swim::Joined{simMember("n-0002", 1, State::Alive)});
+TEST(RowInvariants, DetectsDuplicateEvent) {
+    InvariantFixture<OneEventPerChange> trial;
+    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive)});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.hears(swim::Joined{simMember("n-0002", 2, State::Alive)});
+    trial.feed(swim::Joined{simMember("n-0002", 2, State::Alive)});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
-TEST(RowInvariants, AChangeWithoutAnEventIsFound) {
+TEST(RowInvariants, DetectsChangeWithoutEvent) {
     OneEventPerChange rule;
     Violations findings;
-    const Truth truth;
+    const GroundTruth truth;
     const std::vector<swim::Member> table{simMember("n-0002", 1, State::Dead)};
-    const std::vector<std::optional<RowSeen>> same{RowSeen{State::Dead, 1, 0}};
-    const std::vector<std::optional<RowSeen>> other{RowSeen{State::Alive, 1, 0}};
+    const std::vector<std::optional<TrackedRow>> same{TrackedRow{State::Dead, 1, 0}};
+    const std::vector<std::optional<TrackedRow>> other{TrackedRow{State::Alive, 1, 0}};
     rule.audit(truth, 1, {}, table, same, findings);
     EXPECT_EQ(findings.count(), 0u);
     rule.audit(truth, 1, {}, table, other, findings);
     EXPECT_EQ(findings.count(), 1u);
-    rule.audit(truth, 1, {}, table, std::vector<std::optional<RowSeen>>{std::nullopt}, findings);
+    rule.audit(truth, 1, {}, table, std::vector<std::optional<TrackedRow>>{std::nullopt}, findings);
     EXPECT_EQ(findings.count(), 2u);
 }
 

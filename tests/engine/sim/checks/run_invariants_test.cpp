@@ -10,87 +10,88 @@ namespace {
 
 using namespace std::chrono_literals;
 using swim::State;
+using test::InvariantFixture;
 using test::simMember;
-using test::Trial;
 
-TEST(RunInvariants, AQueueBeyondItsLimitIsFound) {
-    Trial<QueuesWithinLimits> trial;
-    trial.checker.pulse(trial.truth, 1, {{}, true, std::nullopt, swim::kMaxQueuedBroadcasts});
+TEST(RunInvariants, DetectsQueueOverLimit) {
+    InvariantFixture<QueuesWithinLimits> trial;
+    trial.checker.onSample(trial.truth, 1, {{}, true, std::nullopt, swim::kMaxQueuedBroadcasts});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.checker.pulse(trial.truth, 1, {{}, true, std::nullopt, swim::kMaxQueuedBroadcasts + 1});
+    trial.checker.onSample(trial.truth, 1,
+                           {{}, true, std::nullopt, swim::kMaxQueuedBroadcasts + 1});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
-TEST(RunInvariants, ADeadlineInThePastIsFound) {
-    Trial<DeadlinesAhead> trial;
+TEST(RunInvariants, DetectsDeadlineInThePast) {
+    InvariantFixture<DeadlinesInFuture> trial;
     const base::Instant now(5s);
-    trial.checker.pulse(trial.truth, 1, {now, true, now + 1ns, 0});
-    trial.checker.pulse(trial.truth, 1, {now, true, std::nullopt, 0});
-    trial.checker.pulse(trial.truth, 1, {now, false, now, 0});
+    trial.checker.onSample(trial.truth, 1, {now, true, now + 1ns, 0});
+    trial.checker.onSample(trial.truth, 1, {now, true, std::nullopt, 0});
+    trial.checker.onSample(trial.truth, 1, {now, false, now, 0});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.checker.pulse(trial.truth, 1, {now, true, now, 0});
+    trial.checker.onSample(trial.truth, 1, {now, true, now, 0});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
-TEST(RunInvariants, AFailedProbeOfAHealthyHostIsFound) {
-    Trial<NoFalseDeath> trial;
-    trial.truth.host(3).touched = true;
-    trial.truth.distorted = true;
-    trial.hears(swim::ProbeFailed{"n-0003", 0, 0});
+TEST(RunInvariants, DetectsFailedProbeOfHealthyHost) {
+    InvariantFixture<NoFalseDeath> trial;
+    trial.truth.host(3).affected = true;
+    trial.truth.degraded = true;
+    trial.feed(swim::ProbeFailed{"n-0003", 0, 0});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.hears(swim::ProbeFailed{"n-0002", 0, 0});
+    trial.feed(swim::ProbeFailed{"n-0002", 0, 0});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
-TEST(RunInvariants, ADeathOfAHealthyHostIsFound) {
-    Trial<NoFalseDeath> trial;
-    trial.hears(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
+TEST(RunInvariants, DetectsDeathOfHealthyHost) {
+    InvariantFixture<NoFalseDeath> trial;
+    trial.feed(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 1u);
     trial.truth.host(3).running = false;
-    trial.hears(swim::Died{simMember("n-0003", 1, State::Dead), "n-0002"});
+    trial.feed(swim::Died{simMember("n-0003", 1, State::Dead), "n-0002"});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
-TEST(RunInvariants, WhereOthersAreSlowASecondHandDeathMayKill) {
-    Trial<NoFalseDeath> trial;
-    trial.truth.distorted = true;
-    trial.hears(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
+TEST(RunInvariants, AllowsFalseDeathInDegradedCluster) {
+    InvariantFixture<NoFalseDeath> trial;
+    trial.truth.degraded = true;
+    trial.feed(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 0u);
 }
 
-TEST(RunInvariants, WithLossAnybodyMayBeSuspected) {
-    Trial<NoFalseDeath> trial;
+TEST(RunInvariants, AllowsSuspicionUnderPacketLoss) {
+    InvariantFixture<NoFalseDeath> trial;
     trial.truth.lossy = true;
-    trial.hears(swim::ProbeFailed{"n-0002", 0, 0});
-    trial.hears(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
+    trial.feed(swim::ProbeFailed{"n-0002", 0, 0});
+    trial.feed(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 0u);
 }
 
 /// A broadcast by host 2 that only those in `heardBy` get; how many are missing it.
-std::size_t missing(std::uint32_t mult, const std::vector<HostId>& heardBy) {
-    Trial<BroadcastsArrive> trial(mult);
-    BroadcastsArrive rule(mult);
+std::size_t countMissedDeliveries(std::uint32_t mult, const std::vector<HostId>& receivers) {
+    InvariantFixture<BroadcastsDelivered> trial(mult);
+    BroadcastsDelivered rule(mult);
     Violations findings;
     const base::Bytes bytes = base::toBytes(std::string_view("news"));
-    rule.applied(trial.truth, base::Instant(1s), BroadcastText{2, bytes}, findings);
+    rule.onFaultApplied(trial.truth, base::Instant(1s), BroadcastText{2, bytes}, findings);
     const swim::Event event = swim::MessageReceived{{}, swim::Via::Packet, bytes};
-    for (const HostId host : heardBy) {
-        rule.see({trial.truth, host, {}, event, kNoHost, nullptr, {}, {}, true}, findings);
+    for (const HostId host : receivers) {
+        rule.onEvent({trial.truth, host, {}, event, kNoHost, nullptr, {}, {}, true}, findings);
     }
     rule.end(trial.truth, base::Instant(2s), findings);
     EXPECT_EQ(findings.count(), 0u);
-    rule.end(trial.truth, base::Instant(2s) + kBroadcastTime, findings);
+    rule.end(trial.truth, base::Instant(2s) + kBroadcastTimeout, findings);
     return findings.count();
 }
 
-TEST(RunInvariants, ABroadcastThatSomebodyMissedIsFound) {
-    EXPECT_EQ(missing(40, {1, 3}), 0u);
-    EXPECT_EQ(missing(40, {1}), 1u);
-    EXPECT_EQ(missing(40, {}), 2u);
+TEST(RunInvariants, DetectsMissedBroadcast) {
+    EXPECT_EQ(countMissedDeliveries(40, {1, 3}), 0u);
+    EXPECT_EQ(countMissedDeliveries(40, {1}), 1u);
+    EXPECT_EQ(countMissedDeliveries(40, {}), 2u);
 }
 
-TEST(RunInvariants, WhereGossipPromisesNothingNothingIsDemanded) {
-    EXPECT_EQ(missing(4, {}), 0u);
+TEST(RunInvariants, SkipsDeliveryCheckAtLowRetransmitLimit) {
+    EXPECT_EQ(countMissedDeliveries(4, {}), 0u);
 }
 
 }  // namespace

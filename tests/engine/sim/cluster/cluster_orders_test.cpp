@@ -8,12 +8,12 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Eight nodes that know each other.
-class ClusterOrders : public testing::Test {
+class ClusterActions : public testing::Test {
 protected:
     static ClusterOptions options() {
         ClusterOptions options;
         options.nodes = 8;
-        options.node = ClusterOptions::simulated(swim::Timing::Local);
+        options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
         options.converged = true;
         return options;
     }
@@ -21,21 +21,21 @@ protected:
         const auto status = m_cluster.apply(fault);
         ASSERT_TRUE(status) << status.error();
     }
-    bool agree(base::Duration ceiling) {
-        return m_cluster.runUntil([this] { return m_cluster.agreement().all(); }, ceiling);
+    bool runUntilConverged(base::Duration timeout) {
+        return m_cluster.runUntil([this] { return m_cluster.agreement().isConverged(); }, timeout);
     }
 
     Cluster m_cluster{options()};
 };
 
-TEST_F(ClusterOrders, AHostCanBeAdded) {
+TEST_F(ClusterActions, AddsHost) {
     apply(AddHost{"newcomer"});
     EXPECT_EQ(m_cluster.find("newcomer"), 9u);
-    EXPECT_TRUE(agree(30s));
+    EXPECT_TRUE(runUntilConverged(30s));
     EXPECT_FALSE(m_cluster.apply(AddHost{"newcomer"}));
 }
 
-TEST_F(ClusterOrders, ANamesakeMakesAConflictAndIsNotListed) {
+TEST_F(ClusterActions, DuplicateNameIsNotListed) {
     m_cluster.runFor(5s);
     apply(AddHost{"twin", 3});
     m_cluster.runFor(20s);
@@ -50,18 +50,18 @@ TEST_F(ClusterOrders, ANamesakeMakesAConflictAndIsNotListed) {
 }
 
 /// Remembers who got which message.
-class Postbox : public RunListener {
+class MessageRecorder : public RunListener {
 public:
-    void reported(const observe::Report& report) override {
+    void onEvent(const observe::EventRecord& report) override {
         const auto* event = std::get_if<swim::Event>(&report.event);
         if (const auto* message = std::get_if<swim::MessageReceived>(event)) {
-            got[report.observer] = std::string(base::asText(message->bytes));
+            received[report.observer] = std::string(base::asText(message->bytes));
         }
     }
-    std::map<HostId, std::string> got;
+    std::map<HostId, std::string> received;
 };
 
-TEST_F(ClusterOrders, MetadataChangesAreAnnounced) {
+TEST_F(ClusterActions, AnnouncesMetadataChange) {
     apply(SetMeta{2, base::toBytes(std::string_view("role=web"))});
     m_cluster.runFor(10s);
     for (const swim::Member& member : m_cluster.host(1).node().members()) {
@@ -71,29 +71,29 @@ TEST_F(ClusterOrders, MetadataChangesAreAnnounced) {
     }
 }
 
-TEST(SimulatedMessages, ReachWhomTheyAreFor) {
+TEST(SimulatedMessages, ReachTheirRecipients) {
     ClusterOptions options;
     options.nodes = 8;
-    options.node = ClusterOptions::simulated(swim::Timing::Local);
+    options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
     // Gossip promises nothing; told so often it is as good as certain.
     options.node.retransmitMult = 20;
     options.converged = true;
     Cluster cluster(options);
-    Postbox box;
-    cluster.watch(&box);
+    MessageRecorder recorder;
+    cluster.addListener(&recorder);
     const auto apply = [&](const Fault& fault) { EXPECT_TRUE(cluster.apply(fault)); };
     const auto bytes = [](std::string_view text) { return base::toBytes(text); };
     apply(SendText{1, 2, bytes("by stream"), true});
     apply(SendText{1, 3, bytes("by datagram"), false});
     cluster.runFor(5s);
-    EXPECT_EQ(box.got[2], "by stream");
-    EXPECT_EQ(box.got[3], "by datagram");
+    EXPECT_EQ(recorder.received[2], "by stream");
+    EXPECT_EQ(recorder.received[3], "by datagram");
     apply(BroadcastText{1, bytes("to all")});
     cluster.runFor(10s);
-    EXPECT_EQ(box.got[4], "to all");
+    EXPECT_EQ(recorder.received[4], "to all");
 }
 
-TEST_F(ClusterOrders, KeysRotateWithoutACut) {
+TEST_F(ClusterActions, KeyRotationKeepsClusterConnected) {
     auto encrypted = options();
     encrypted.secrets.keys = {base::Bytes(16, 1)};
     Cluster cluster(encrypted);
@@ -106,20 +106,20 @@ TEST_F(ClusterOrders, KeysRotateWithoutACut) {
         }
     }
     cluster.runFor(20s);
-    EXPECT_TRUE(cluster.agreement().all());
+    EXPECT_TRUE(cluster.agreement().isConverged());
     EXPECT_EQ(cluster.statistics().falseDeaths(), 0u);
 }
 
-TEST_F(ClusterOrders, AKeyThatNobodyElseHasIsAsGoodAsACut) {
+TEST_F(ClusterActions, UnsharedPrimaryKeyMarksHostAffected) {
     auto encrypted = options();
     encrypted.secrets.keys = {base::Bytes(16, 1)};
     Cluster cluster(encrypted);
-    const base::Bytes lonely(16, 9);
-    ASSERT_TRUE(cluster.apply(RotateKey{3, RotateKey::Step::Add, lonely}));
-    EXPECT_FALSE(cluster.truth().host(3).touched);
-    ASSERT_TRUE(cluster.apply(RotateKey{3, RotateKey::Step::Use, lonely}));
-    EXPECT_TRUE(cluster.truth().host(3).touched);
-    EXPECT_TRUE(cluster.truth().distorted);
+    const base::Bytes unsharedKey(16, 9);
+    ASSERT_TRUE(cluster.apply(RotateKey{3, RotateKey::Step::Add, unsharedKey}));
+    EXPECT_FALSE(cluster.truth().host(3).affected);
+    ASSERT_TRUE(cluster.apply(RotateKey{3, RotateKey::Step::Use, unsharedKey}));
+    EXPECT_TRUE(cluster.truth().host(3).affected);
+    EXPECT_TRUE(cluster.truth().degraded);
 }
 
 }  // namespace

@@ -7,28 +7,32 @@ namespace {
 
 using namespace std::chrono_literals;
 
-ClusterOptions small(std::size_t nodes, std::uint64_t seed = 1) {
+ClusterOptions localOptions(std::size_t nodes, std::uint64_t seed = 1) {
     ClusterOptions options;
     options.nodes = nodes;
     options.seed = seed;
-    options.node = ClusterOptions::simulated(swim::Timing::Local);
+    options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
     return options;
 }
 
-TEST(Cluster, AColdClusterFindsTogether) {
-    Cluster cluster(small(20));
+TEST(Cluster, ColdStartConverges) {
+    Cluster cluster(localOptions(20));
     EXPECT_TRUE(cluster.runUntil(
-        [&] { return cluster.agreement().all() && cluster.agreement().taking() == 20; }, 30s));
+        [&] {
+            return cluster.agreement().isConverged() &&
+                   cluster.agreement().participantCount() == 20;
+        },
+        30s));
     for (HostId id = 1; id <= cluster.size(); ++id) {
-        EXPECT_EQ(cluster.host(id).node().livingCount(), 20u);
+        EXPECT_EQ(cluster.host(id).node().liveCount(), 20u);
     }
     EXPECT_EQ(cluster.host(3).name(), "n-0003");
     EXPECT_EQ(cluster.find("n-0003"), 3u);
 }
 
-TEST(Cluster, OneSeedIsOneHash) {
+TEST(Cluster, SameSeedGivesSameHash) {
     const auto hash = [](std::uint64_t seed) {
-        Cluster cluster(small(10, seed));
+        Cluster cluster(localOptions(10, seed));
         cluster.runFor(20s);
         return cluster.traceHash();
     };
@@ -36,10 +40,10 @@ TEST(Cluster, OneSeedIsOneHash) {
     EXPECT_NE(hash(1), hash(2));
 }
 
-TEST(Cluster, StepByStepIsTheSameRun) {
-    Cluster whole(small(8));
+TEST(Cluster, SteppingMatchesContinuousRun) {
+    Cluster whole(localOptions(8));
     whole.runUntil(base::Instant(10s));
-    Cluster stepped(small(8));
+    Cluster stepped(localOptions(8));
     while (stepped.next() && *stepped.next() <= base::Instant(10s)) {
         stepped.step();
     }
@@ -47,30 +51,33 @@ TEST(Cluster, StepByStepIsTheSameRun) {
     EXPECT_EQ(stepped.steps(), whole.steps());
 }
 
-TEST(Cluster, AConvergedStartAgreesAtOnce) {
-    auto options = small(30);
+TEST(Cluster, ConvergedStartAgreesImmediately) {
+    auto options = localOptions(30);
     options.converged = true;
     Cluster cluster(options);
-    EXPECT_TRUE(cluster.agreement().all());
-    EXPECT_EQ(cluster.agreement().taking(), 30u);
+    EXPECT_TRUE(cluster.agreement().isConverged());
+    EXPECT_EQ(cluster.agreement().participantCount(), 30u);
     cluster.runFor(10s);
-    EXPECT_TRUE(cluster.agreement().all());
+    EXPECT_TRUE(cluster.agreement().isConverged());
     EXPECT_EQ(cluster.statistics().falseDeaths(), 0u);
 }
 
-TEST(Cluster, EncryptedAndCompressedClustersWorkToo) {
-    auto options = small(6);
+TEST(Cluster, ConvergesWithEncryptionAndCompression) {
+    auto options = localOptions(6);
     options.secrets = {{base::Bytes(16, 7)}, "blue"};
     options.node.enableCompression = true;
     Cluster cluster(options);
     EXPECT_TRUE(cluster.runUntil(
-        [&] { return cluster.agreement().all() && cluster.agreement().taking() == 6; }, 30s));
+        [&] {
+            return cluster.agreement().isConverged() && cluster.agreement().participantCount() == 6;
+        },
+        30s));
 }
 
-TEST(Cluster, SingleHostsMayHaveOptionsOfTheirOwn) {
-    auto options = small(3);
-    options.nodeOf[2] = options.node;
-    options.nodeOf[2].gossipNodes = 7;
+TEST(Cluster, AppliesPerHostOptions) {
+    auto options = localOptions(3);
+    options.nodeOverrides[2] = options.node;
+    options.nodeOverrides[2].gossipNodes = 7;
     Cluster cluster(options);
     cluster.runFor(2s);
     EXPECT_EQ(cluster.host(1).node().options().gossipNodes, options.node.gossipNodes);

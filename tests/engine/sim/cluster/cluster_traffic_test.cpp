@@ -10,50 +10,51 @@ namespace {
 
 using namespace std::chrono_literals;
 
-ClusterOptions talking(std::size_t nodes) {
+ClusterOptions trafficOptions(std::size_t nodes) {
     ClusterOptions options;
     options.nodes = nodes;
-    options.node = ClusterOptions::simulated(swim::Timing::Local);
+    options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
     return options;
 }
 
 /// Counts what it hears.
-class Ears : public RunListener {
+class CountingListener : public RunListener {
 public:
-    void reported(const observe::Report& report) override {
+    void onEvent(const observe::EventRecord& report) override {
         ++reports;
         last = report;
     }
-    void sent(const MessageView& message) override { kinds.push_back(message.kind); }
-    void lost(const MessageView&) override { ++lostOnes; }
-    void arrived(const MessageView&) override { ++arrivals; }
+    void onMessageSent(const MessageView& message) override { kinds.push_back(message.kind); }
+    void onMessageLost(const MessageView&) override { ++lostCount; }
+    void onMessageArrived(const MessageView&) override { ++arrivals; }
 
     int reports = 0;
-    int lostOnes = 0;
+    int lostCount = 0;
     int arrivals = 0;
     std::vector<MessageKind> kinds;
-    observe::Report last;
+    observe::EventRecord last;
 };
 
-TEST(ClusterTraffic, WatchersHearReportsAndMessages) {
-    Cluster cluster(talking(5));
-    Ears ears;
-    cluster.watch(&ears);
+TEST(ClusterTraffic, ListenersReceiveEventsAndMessages) {
+    Cluster cluster(trafficOptions(5));
+    CountingListener listener;
+    cluster.addListener(&listener);
     cluster.runFor(10s);
-    EXPECT_GT(ears.reports, 25);
-    EXPECT_GT(ears.arrivals, 50);
-    EXPECT_EQ(ears.lostOnes, 0);
-    EXPECT_NE(std::find(ears.kinds.begin(), ears.kinds.end(), MessageKind::Ping), ears.kinds.end());
-    EXPECT_GE(ears.last.observer, 1u);
-    EXPECT_LE(ears.last.instant, cluster.now());
-    cluster.unwatch(&ears);
-    const int before = ears.reports;
+    EXPECT_GT(listener.reports, 25);
+    EXPECT_GT(listener.arrivals, 50);
+    EXPECT_EQ(listener.lostCount, 0);
+    EXPECT_NE(std::find(listener.kinds.begin(), listener.kinds.end(), MessageKind::Ping),
+              listener.kinds.end());
+    EXPECT_GE(listener.last.observer, 1u);
+    EXPECT_LE(listener.last.instant, cluster.now());
+    cluster.removeListener(&listener);
+    const int before = listener.reports;
     cluster.runFor(10s);
-    EXPECT_EQ(ears.reports, before);
+    EXPECT_EQ(listener.reports, before);
 }
 
 /// Runs until a datagram is in the air.
-MessageView inTheAir(Cluster& cluster) {
+MessageView runUntilPacketInFlight(Cluster& cluster) {
     MessageView found;
     while (found.serial == 0) {
         cluster.step();
@@ -67,21 +68,21 @@ MessageView inTheAir(Cluster& cluster) {
     return found;
 }
 
-TEST(ClusterTraffic, AMessageInTheAirCanBeDropped) {
-    Cluster cluster(talking(5));
-    const MessageView message = inTheAir(cluster);
-    EXPECT_TRUE(cluster.intervene(DropMessage{message.serial}));
-    EXPECT_FALSE(cluster.intervene(DropMessage{message.serial}));
+TEST(ClusterTraffic, DropsPacketInFlight) {
+    Cluster cluster(trafficOptions(5));
+    const MessageView message = runUntilPacketInFlight(cluster);
+    EXPECT_TRUE(cluster.applyAction(DropMessage{message.serial}));
+    EXPECT_FALSE(cluster.applyAction(DropMessage{message.serial}));
     const auto before = cluster.traffic().datagramsLost;
     cluster.runUntil(message.arrival);
     EXPECT_EQ(cluster.traffic().datagramsLost, before + 1);
 }
 
-TEST(ClusterTraffic, AMessageInTheAirCanBeDelayed) {
-    Cluster cluster(talking(5));
-    Ears ears;
-    const MessageView message = inTheAir(cluster);
-    EXPECT_TRUE(cluster.intervene(DelayMessage{message.serial, 3s}));
+TEST(ClusterTraffic, DelaysPacketInFlight) {
+    Cluster cluster(trafficOptions(5));
+    CountingListener listener;
+    const MessageView message = runUntilPacketInFlight(cluster);
+    EXPECT_TRUE(cluster.applyAction(DelayMessage{message.serial, 3s}));
     const auto stillThere = [&] {
         bool there = false;
         cluster.forEachMessage(
@@ -92,19 +93,20 @@ TEST(ClusterTraffic, AMessageInTheAirCanBeDelayed) {
     EXPECT_TRUE(stillThere());
     cluster.runUntil(message.arrival + 3s);
     EXPECT_FALSE(stillThere());
-    EXPECT_FALSE(cluster.intervene(DelayMessage{message.serial, 1s}));
+    EXPECT_FALSE(cluster.applyAction(DelayMessage{message.serial, 1s}));
 }
 
-TEST(ClusterTraffic, CommandsAnswerUnderTheirId) {
-    Cluster cluster(talking(3));
+TEST(ClusterTraffic, CommandResultCarriesCommandId) {
+    Cluster cluster(trafficOptions(3));
     cluster.runFor(5s);
-    Ears ears;
-    cluster.watch(&ears);
-    const auto id = cluster.command(1, swim::SendToAddress{addressNumber(2), base::Bytes(3)});
-    const auto* outcome = std::get_if<swim::Outcome>(std::get_if<swim::Event>(&ears.last.event));
-    ASSERT_NE(outcome, nullptr);
-    EXPECT_EQ(outcome->id, id);
-    EXPECT_TRUE(outcome->ok);
+    CountingListener listener;
+    cluster.addListener(&listener);
+    const auto id = cluster.command(1, swim::SendToAddress{makeSimAddress(2), base::Bytes(3)});
+    const auto* result =
+        std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&listener.last.event));
+    ASSERT_NE(result, nullptr);
+    EXPECT_EQ(result->id, id);
+    EXPECT_TRUE(result->ok);
 }
 
 }  // namespace

@@ -8,18 +8,18 @@
 namespace swimscope::sim {
 namespace {
 
-TEST(Flight, SlotsAreUsedAgainAndSerialsAreNot) {
-    Flights flights;
-    const std::uint32_t first = flights.launch(Flight{});
-    const std::uint64_t serial = flights.at(first).serial;
-    EXPECT_EQ(flights.find(serial), &flights.at(first));
-    flights.land(first);
-    EXPECT_EQ(flights.inTheAir(), 0u);
-    EXPECT_EQ(flights.find(serial), nullptr);
-    const std::uint32_t second = flights.launch(Flight{});
+TEST(PacketPool, ReusesSlotsButNotSerials) {
+    PacketPool pool;
+    const std::uint32_t first = pool.insert(InFlightPacket{});
+    const std::uint64_t serial = pool.at(first).serial;
+    EXPECT_EQ(pool.find(serial), &pool.at(first));
+    pool.take(first);
+    EXPECT_EQ(pool.inFlightCount(), 0u);
+    EXPECT_EQ(pool.find(serial), nullptr);
+    const std::uint32_t second = pool.insert(InFlightPacket{});
     EXPECT_EQ(second, first);
-    EXPECT_NE(flights.at(second).serial, serial);
-    EXPECT_EQ(flights.find(0), nullptr);
+    EXPECT_NE(pool.at(second).serial, serial);
+    EXPECT_EQ(pool.find(0), nullptr);
 }
 
 base::Bytes packet(std::initializer_list<base::Bytes> messages, bool compress, bool crc) {
@@ -30,17 +30,17 @@ base::Bytes packet(std::initializer_list<base::Bytes> messages, bool compress, b
     return wire::encodePacket(views, wire::Security{}, options);
 }
 
-TEST(Flight, DatagramsAreNamedByTheirFirstMessage) {
+TEST(PacketPool, ClassifiesPacketByFirstMessage) {
     wire::Ping ping;
     ping.node = "b";
     const base::Bytes pingBytes = wire::encoded(ping);
     const base::Bytes dead = wire::encoded(wire::Dead{1, "b", "a"});
-    EXPECT_EQ(kindOfDatagram(packet({pingBytes}, false, false)), MessageKind::Ping);
-    EXPECT_EQ(kindOfDatagram(packet({pingBytes, dead}, false, false)), MessageKind::Ping);
-    EXPECT_EQ(kindOfDatagram(packet({dead}, false, true)), MessageKind::Dead);
-    EXPECT_EQ(kindOfDatagram(packet({dead, dead}, false, true)), MessageKind::Gossip);
-    EXPECT_EQ(kindOfDatagram(packet({dead, dead, dead, dead}, true, false)), MessageKind::Opaque);
-    EXPECT_EQ(kindOfDatagram({}), MessageKind::Opaque);
+    EXPECT_EQ(classifyPacket(packet({pingBytes}, false, false)), MessageKind::Ping);
+    EXPECT_EQ(classifyPacket(packet({pingBytes, dead}, false, false)), MessageKind::Ping);
+    EXPECT_EQ(classifyPacket(packet({dead}, false, true)), MessageKind::Dead);
+    EXPECT_EQ(classifyPacket(packet({dead, dead}, false, true)), MessageKind::Gossip);
+    EXPECT_EQ(classifyPacket(packet({dead, dead, dead, dead}, true, false)), MessageKind::Opaque);
+    EXPECT_EQ(classifyPacket({}), MessageKind::Opaque);
     EXPECT_STREQ(messageKindName(MessageKind::IndirectPing), "indirect ping");
 }
 

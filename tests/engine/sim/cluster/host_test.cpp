@@ -12,75 +12,75 @@ using namespace std::chrono_literals;
 
 class HostTest : public testing::Test {
 protected:
-    HostTest() : m_host(1, plan(), addressNumber(1)) {
+    HostTest() : m_host(1, config(), makeSimAddress(1)) {
         m_host.boot(1, nullptr);
         m_host.node().start(base::Instant(0s));
     }
-    static HostPlan plan() {
-        HostPlan plan;
-        plan.name = "n-0001";
-        plan.meta = base::toBytes(std::string_view("role=db"));
-        return plan;
+    static HostConfig config() {
+        HostConfig config;
+        config.name = "n-0001";
+        config.meta = base::toBytes(std::string_view("role=db"));
+        return config;
     }
-    std::optional<base::Instant> hold(base::Duration at, std::size_t bytes = 10) {
-        return m_host.hold(base::Instant(at), DatagramInput{addressNumber(2), base::Bytes(bytes)},
-                           m_random);
+    std::optional<base::Instant> queuePacket(base::Duration at, std::size_t bytes = 10) {
+        return m_host.queueInput(base::Instant(at),
+                                 DatagramInput{makeSimAddress(2), base::Bytes(bytes)}, m_random);
     }
 
     Host m_host;
     base::Random m_random{1};
 };
 
-TEST_F(HostTest, RunsARealNodeWithItsMetadata) {
+TEST_F(HostTest, RunsNodeWithConfiguredMetadata) {
     EXPECT_TRUE(m_host.running());
     ASSERT_EQ(m_host.node().members().size(), 1u);
-    EXPECT_EQ(base::toBytes(m_host.node().members()[0].identity->meta()), plan().meta);
-    EXPECT_EQ(m_host.node().members()[0].identity->address(), addressNumber(1));
+    EXPECT_EQ(base::toBytes(m_host.node().members()[0].identity->meta()), config().meta);
+    EXPECT_EQ(m_host.node().members()[0].identity->address(), makeSimAddress(1));
 }
 
-TEST_F(HostTest, ALateHostHandlesInputsLateAndInOrder) {
-    m_host.setLate(Latency::constant(500ms));
-    EXPECT_TRUE(m_host.holds());
-    EXPECT_EQ(hold(1s), base::Instant(1500ms));
-    m_host.setLate(Latency::constant(1ms));
-    EXPECT_EQ(hold(1100ms), base::Instant(1500ms));
-    EXPECT_FALSE(m_host.release(base::Instant(1400ms)));
-    EXPECT_TRUE(m_host.release(base::Instant(1500ms)));
-    m_host.setLate({});
-    EXPECT_TRUE(m_host.release(base::Instant(1100ms)));
-    EXPECT_FALSE(m_host.holds());
+TEST_F(HostTest, SlowHostDelaysInputInOrder) {
+    m_host.setInputDelay(Latency::constant(500ms));
+    EXPECT_TRUE(m_host.mustQueueInput());
+    EXPECT_EQ(queuePacket(1s), base::Instant(1500ms));
+    m_host.setInputDelay(Latency::constant(1ms));
+    EXPECT_EQ(queuePacket(1100ms), base::Instant(1500ms));
+    EXPECT_FALSE(m_host.takeReadyInput(base::Instant(1400ms)));
+    EXPECT_TRUE(m_host.takeReadyInput(base::Instant(1500ms)));
+    m_host.setInputDelay({});
+    EXPECT_TRUE(m_host.takeReadyInput(base::Instant(1100ms)));
+    EXPECT_FALSE(m_host.mustQueueInput());
 }
 
-TEST_F(HostTest, APausedHostHandlesNothing) {
+TEST_F(HostTest, PausedHostHandlesNoInput) {
     m_host.setPaused(true);
-    hold(1s);
-    EXPECT_FALSE(m_host.release(base::Instant(9s)));
+    queuePacket(1s);
+    EXPECT_FALSE(m_host.takeReadyInput(base::Instant(9s)));
     m_host.setPaused(false);
-    EXPECT_TRUE(m_host.release(base::Instant(9s)));
+    EXPECT_TRUE(m_host.takeReadyInput(base::Instant(9s)));
 }
 
-TEST_F(HostTest, TheSocketBufferIsBounded) {
+TEST_F(HostTest, SocketBufferIsBounded) {
     m_host.setPaused(true);
-    EXPECT_TRUE(hold(1s, kSocketBuffer));
-    EXPECT_FALSE(hold(1s, 1));
+    EXPECT_TRUE(queuePacket(1s, kSocketBuffer));
+    EXPECT_FALSE(queuePacket(1s, 1));
 }
 
-TEST_F(HostTest, AHaltForgetsWhatWaited) {
+TEST_F(HostTest, HaltDiscardsQueuedInput) {
     m_host.setPaused(true);
-    hold(1s);
+    queuePacket(1s);
     m_host.halt();
     EXPECT_FALSE(m_host.running());
-    EXPECT_EQ(m_host.waiting(), 0u);
+    EXPECT_EQ(m_host.queuedCount(), 0u);
     m_host.boot(2, nullptr);
-    EXPECT_EQ(m_host.life(), 2u);
-    EXPECT_FALSE(m_host.holds());
+    EXPECT_EQ(m_host.generation(), 2u);
+    EXPECT_FALSE(m_host.mustQueueInput());
 }
 
-TEST_F(HostTest, CanBeFetchedAtAnyTime) {
+TEST_F(HostTest, PrefetchIsSafeInAnyState) {
     const auto fetch = [this] {
-        for (std::size_t step = 0; step < 2 + swim::Node::kFetchSteps; ++step) {
-            m_host.fetch(step, /*toExpire=*/true);
-            m_host.fetch(step, /*toExpire=*/false);
+        for (std::size_t step = 0; step < 2 + swim::Node::kPrefetchSteps; ++step) {
+            m_host.prefetch(step, /*toExpire=*/true);
+            m_host.prefetch(step, /*toExpire=*/false);
         }
     };
     fetch();
@@ -90,7 +90,7 @@ TEST_F(HostTest, CanBeFetchedAtAnyTime) {
     EXPECT_FALSE(m_host.running());
 }
 
-TEST_F(HostTest, SecretsBecomeAKeyring) {
+TEST_F(HostTest, SecretsBuildKeyring) {
     const Secrets secrets{{base::Bytes(16, 1), base::Bytes(16, 2), base::Bytes(5, 3)}, "blue"};
     const wire::Security security = secrets.security();
     EXPECT_EQ(security.label, "blue");

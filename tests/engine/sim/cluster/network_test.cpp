@@ -7,47 +7,47 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST(Network, HostsAreFoundWhereTheyAreAttached) {
+TEST(Network, FindsHostsByAddress) {
     Network network{Link{}};
-    const auto odd = *base::Endpoint::parse("192.168.0.1:80");
-    network.attach(1, addressNumber(1));
-    network.attach(2, addressNumber(70'000));
-    network.attach(3, odd);
-    EXPECT_EQ(network.at(addressNumber(1)), 1u);
-    EXPECT_EQ(network.at(addressNumber(70'000)), 2u);
-    EXPECT_EQ(network.at(odd), 3u);
-    EXPECT_EQ(network.at(addressNumber(2)), kNoHost);
-    network.detach(addressNumber(1));
-    network.detach(odd);
-    EXPECT_EQ(network.at(addressNumber(1)), kNoHost);
-    EXPECT_EQ(network.at(odd), kNoHost);
+    const auto customAddress = *base::Endpoint::parse("192.168.0.1:80");
+    network.attach(1, makeSimAddress(1));
+    network.attach(2, makeSimAddress(70'000));
+    network.attach(3, customAddress);
+    EXPECT_EQ(network.at(makeSimAddress(1)), 1u);
+    EXPECT_EQ(network.at(makeSimAddress(70'000)), 2u);
+    EXPECT_EQ(network.at(customAddress), 3u);
+    EXPECT_EQ(network.at(makeSimAddress(2)), kNoHost);
+    network.detach(makeSimAddress(1));
+    network.detach(customAddress);
+    EXPECT_EQ(network.at(makeSimAddress(1)), kNoHost);
+    EXPECT_EQ(network.at(customAddress), kNoHost);
 }
 
-TEST(Network, AddressesReadLikeAddresses) {
-    EXPECT_EQ(addressNumber(0x010203).toString(), "10.1.2.3:7946");
+TEST(Network, MapsNumberToAddress) {
+    EXPECT_EQ(makeSimAddress(0x010203).toString(), "10.1.2.3:7946");
 }
 
-TEST(Network, ACutIsOneWayUntilItHeals) {
+TEST(Network, CutIsOneWayUntilHealed) {
     Network network{Link{}};
     network.cut(1, 2);
-    EXPECT_FALSE(network.passes(1, 2));
-    EXPECT_TRUE(network.passes(2, 1));
+    EXPECT_FALSE(network.canReach(1, 2));
+    EXPECT_TRUE(network.canReach(2, 1));
     network.heal(1, 2);
-    EXPECT_TRUE(network.passes(1, 2));
+    EXPECT_TRUE(network.canReach(1, 2));
 }
 
-TEST(Network, GroupsHearOnlyThemselves) {
+TEST(Network, PartitionSeparatesGroups) {
     Network network{Link{}};
     network.partition({{1, 2}, {3}});
-    EXPECT_TRUE(network.passes(1, 2));
-    EXPECT_FALSE(network.passes(1, 3));
-    EXPECT_FALSE(network.passes(3, 4));
-    EXPECT_TRUE(network.passes(4, 5));
+    EXPECT_TRUE(network.canReach(1, 2));
+    EXPECT_FALSE(network.canReach(1, 3));
+    EXPECT_FALSE(network.canReach(3, 4));
+    EXPECT_TRUE(network.canReach(4, 5));
     network.healAll();
-    EXPECT_TRUE(network.passes(1, 3));
+    EXPECT_TRUE(network.canReach(1, 3));
 }
 
-TEST(Network, TheNearestLinkCounts) {
+TEST(Network, MostSpecificLinkApplies) {
     Link far;
     far.latency = Latency::constant(100ms);
     Link farther;
@@ -56,17 +56,17 @@ TEST(Network, TheNearestLinkCounts) {
     near.latency = Latency::constant(1ms);
     Network network{near};
     EXPECT_EQ(network.link(1, 2), near);
-    network.setOf(1, far);
+    network.setHostLink(1, far);
     EXPECT_EQ(network.link(1, 2), far);
     EXPECT_EQ(network.link(2, 1), far);
-    network.setOf(2, farther);
+    network.setHostLink(2, farther);
     EXPECT_EQ(network.link(1, 2), farther);
-    network.setBetween(1, 2, near);
+    network.setPairLink(1, 2, near);
     EXPECT_EQ(network.link(1, 2), near);
     EXPECT_EQ(network.link(2, 1), farther);
-    network.forgetLink(1);
+    network.resetLinksOf(1);
     EXPECT_EQ(network.link(1, 2), farther);
-    network.forgetLinks();
+    network.resetLinks();
     EXPECT_EQ(network.link(1, 2), near);
 }
 

@@ -7,8 +7,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-swim::Died died(const char* name, const char* from) {
-    return {{swim::Identity::of({name}), 1, swim::State::Dead, {}}, from};
+swim::Died makeDied(const char* name, const char* from) {
+    return {{swim::Identity::create({name}), 1, swim::State::Dead, {}}, from};
 }
 
 class StatisticsTest : public testing::Test {
@@ -18,38 +18,38 @@ protected:
             m_truth.host(m_truth.add(name)).running = true;
         }
     }
-    Truth m_truth;
+    GroundTruth m_truth;
     Statistics m_statistics;
 };
 
-TEST_F(StatisticsTest, ARealDeathIsADetection) {
+TEST_F(StatisticsTest, CountsRealDeathAsDetection) {
     m_truth.host(3).running = false;
     m_truth.host(3).diedAt = base::Instant(10s);
-    m_statistics.report(m_truth, 1, base::Instant(14s), died("n-0003", "n-0001"));
-    m_statistics.report(m_truth, 2, base::Instant(15s), died("n-0003", "n-0001"));
+    m_statistics.handleEvent(m_truth, 1, base::Instant(14s), makeDied("n-0003", "n-0001"));
+    m_statistics.handleEvent(m_truth, 2, base::Instant(15s), makeDied("n-0003", "n-0001"));
     ASSERT_EQ(m_statistics.detections().size(), 2u);
-    EXPECT_EQ(m_statistics.detection(0), 4s);
-    EXPECT_EQ(m_statistics.detection(0.99), 5s);
+    EXPECT_EQ(m_statistics.detectionQuantile(0), 4s);
+    EXPECT_EQ(m_statistics.detectionQuantile(0.99), 5s);
     EXPECT_EQ(m_statistics.falseDeaths(), 0u);
 }
 
-TEST_F(StatisticsTest, ADeathOfALivingHostIsFalse) {
-    m_truth.host(2).touched = true;
-    m_statistics.report(m_truth, 1, base::Instant(1s), died("n-0003", "n-0001"));
-    m_statistics.report(m_truth, 1, base::Instant(1s), died("n-0002", "n-0003"));
+TEST_F(StatisticsTest, CountsDeathOfRunningHostAsFalse) {
+    m_truth.host(2).affected = true;
+    m_statistics.handleEvent(m_truth, 1, base::Instant(1s), makeDied("n-0003", "n-0001"));
+    m_statistics.handleEvent(m_truth, 1, base::Instant(1s), makeDied("n-0002", "n-0003"));
     EXPECT_EQ(m_statistics.falseDeaths(), 2u);
     EXPECT_EQ(m_statistics.falseDeathsOfHealthy(), 1u);
-    EXPECT_EQ(m_statistics.falseDeathsFirstHand(), 1u);
-    EXPECT_FALSE(m_statistics.detection(0.5));
+    EXPECT_EQ(m_statistics.directFalseDeaths(), 1u);
+    EXPECT_FALSE(m_statistics.detectionQuantile(0.5));
 }
 
-TEST_F(StatisticsTest, WhoLeavesMayBeCalledDead) {
+TEST_F(StatisticsTest, IgnoresDeathOfLeavingHost) {
     m_truth.host(2).leaving = true;
-    m_statistics.report(m_truth, 1, base::Instant(1s), died("n-0002", "n-0001"));
+    m_statistics.handleEvent(m_truth, 1, base::Instant(1s), makeDied("n-0002", "n-0001"));
     EXPECT_EQ(m_statistics.falseDeaths(), 0u);
 }
 
-TEST_F(StatisticsTest, TrafficIsADifference) {
+TEST_F(StatisticsTest, SubtractsTrafficCounters) {
     Traffic before;
     before.datagrams = 3;
     before.streamBytes = 5;

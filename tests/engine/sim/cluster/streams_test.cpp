@@ -13,16 +13,16 @@ using namespace std::chrono_literals;
 using Kind = StreamInput::Kind;
 
 /// Two hosts whose processes write down what their streams tell them.
-class StreamsTest : public testing::Test, protected StreamEnds {
+class TcpSimulatorTest : public testing::Test, protected StreamHandler {
 protected:
-    StreamsTest() {
+    TcpSimulatorTest() {
         Link link;
         link.latency = Latency::constant(10ms);
-        m_network.setEverywhere(link);
+        m_network.setDefaultLink(link);
         for (const HostId host : {1u, 2u}) {
-            m_addresses[host] = addressNumber(host);
+            m_addresses[host] = makeSimAddress(host);
             m_network.attach(host, m_addresses[host]);
-            m_lives[host] = 1;
+            m_generations[host] = 1;
         }
     }
 
@@ -36,12 +36,12 @@ protected:
             line += " " + std::string(base::asText(input.data.bytes));
         }
         if (input.kind == Kind::Failed) {
-            line += std::string(" ") + networkError(input.failure).why.text();
+            line += std::string(" ") + networkError(input.failure).reason.text();
         }
         m_log.push_back(line);
         m_times.push_back(m_now);
     }
-    std::uint32_t lifeOf(HostId host) const override { return m_lives.at(host); }
+    std::uint32_t generationOf(HostId host) const override { return m_generations.at(host); }
     machine::ExchangeId nextAccepted(HostId) override { return {m_nextAccepted += 2}; }
     const base::Endpoint& addressOf(HostId host) const override { return m_addresses.at(host); }
 
@@ -52,12 +52,12 @@ protected:
     void run(base::Duration duration) {
         const base::Instant end = m_now + duration;
         while (!m_scheduler.empty() && m_scheduler.first().at <= end) {
-            const Moment moment = m_scheduler.take();
-            m_now = moment.at;
-            if (moment.what == What::Segment) {
-                m_streams.segmentArrives(m_now, moment.index);
+            const ScheduledEvent event = m_scheduler.take();
+            m_now = event.at;
+            if (event.kind == ScheduledKind::Segment) {
+                m_streams.handleSegment(m_now, event.index);
             } else {
-                m_streams.connectionGoesOn(m_now, moment.index, moment.detail);
+                m_streams.handleConnectionTimer(m_now, event.index, event.detail);
             }
         }
         m_now = end;
@@ -71,15 +71,15 @@ protected:
     Network m_network{Link{}};
     base::Random m_random{1};
     std::map<HostId, base::Endpoint> m_addresses;
-    std::map<HostId, std::uint32_t> m_lives;
+    std::map<HostId, std::uint32_t> m_generations;
     std::uint64_t m_nextAccepted = 0;
     machine::ExchangeId m_accepted;
     std::vector<std::string> m_log;
     std::vector<base::Instant> m_times;
-    Streams m_streams{m_scheduler, m_network, m_random, *this};
+    TcpSimulator m_streams{m_scheduler, m_network, m_random, *this};
 };
 
-TEST_F(StreamsTest, BytesWaitForTheConnectionAndArriveInOrder) {
+TEST_F(TcpSimulatorTest, BuffersUntilConnectedAndDeliversInOrder) {
     open();
     send(1, kId, "one");
     send(1, kId, "two");
@@ -88,7 +88,7 @@ TEST_F(StreamsTest, BytesWaitForTheConnectionAndArriveInOrder) {
     EXPECT_EQ(m_times.back(), base::Instant(30ms));
 }
 
-TEST_F(StreamsTest, AClosedSideMayStillBeAnswered) {
+TEST_F(TcpSimulatorTest, CloseNotifiesPeerAndReleasesConnection) {
     open();
     run(1s);
     log();
@@ -100,8 +100,8 @@ TEST_F(StreamsTest, AClosedSideMayStillBeAnswered) {
     EXPECT_EQ(m_streams.open(), 0u);
 }
 
-TEST_F(StreamsTest, WhereNoProcessRunsADialIsRefused) {
-    m_lives[2] = 0;
+TEST_F(TcpSimulatorTest, RefusesDialWithoutProcess) {
+    m_generations[2] = 0;
     open();
     run(1s);
     EXPECT_EQ(log(), Log{"1 failed connection refused"});
@@ -109,7 +109,7 @@ TEST_F(StreamsTest, WhereNoProcessRunsADialIsRefused) {
     EXPECT_EQ(m_streams.open(), 0u);
 }
 
-TEST_F(StreamsTest, ADialIntoACutTimesOut) {
+TEST_F(TcpSimulatorTest, DialAcrossCutTimesOut) {
     m_network.cut(2, 1);
     open();
     run(10s);
@@ -117,7 +117,7 @@ TEST_F(StreamsTest, ADialIntoACutTimesOut) {
     EXPECT_EQ(m_times.back(), base::Instant(5s));
 }
 
-TEST_F(StreamsTest, ADialSucceedsWhenTheCutHealsInTime) {
+TEST_F(TcpSimulatorTest, DialSucceedsIfCutHealsInTime) {
     m_network.cut(1, 2);
     open();
     run(500ms);
@@ -126,7 +126,7 @@ TEST_F(StreamsTest, ADialSucceedsWhenTheCutHealsInTime) {
     EXPECT_EQ(log(), (Log{"2 accepted", "1 opened"}));
 }
 
-TEST_F(StreamsTest, DataWaitsOutACut) {
+TEST_F(TcpSimulatorTest, DeliversDataAfterCutHeals) {
     open();
     run(1s);
     log();
@@ -140,7 +140,7 @@ TEST_F(StreamsTest, DataWaitsOutACut) {
     EXPECT_EQ(log(), (Log{"2 data late", "2 data later"}));
 }
 
-TEST_F(StreamsTest, ACutThatLastsEndsTheConnection) {
+TEST_F(TcpSimulatorTest, PersistentCutTimesOutConnection) {
     open();
     run(1s);
     log();
@@ -150,18 +150,18 @@ TEST_F(StreamsTest, ACutThatLastsEndsTheConnection) {
     EXPECT_EQ(log(), Log{"1 failed connection timed out"});
 }
 
-TEST_F(StreamsTest, AnEndedProcessResetsItsConnections) {
+TEST_F(TcpSimulatorTest, TerminatedProcessResetsConnections) {
     open();
     run(1s);
     log();
     m_streams.processEnded(m_now, 2);
-    m_lives[2] = 0;
+    m_generations[2] = 0;
     run(1s);
     EXPECT_EQ(log(), Log{"1 failed connection reset by peer"});
     EXPECT_EQ(m_streams.open(), 0u);
 }
 
-TEST_F(StreamsTest, WhoeverWritesToAClosedEndIsReset) {
+TEST_F(TcpSimulatorTest, WriteToClosedEndIsReset) {
     open();
     run(1s);
     m_streams.close(m_now, 1, kId);
@@ -172,7 +172,7 @@ TEST_F(StreamsTest, WhoeverWritesToAClosedEndIsReset) {
     EXPECT_EQ(log(), Log{"2 failed connection reset by peer"});
 }
 
-TEST_F(StreamsTest, ADialGivenUpIsForgotten) {
+TEST_F(TcpSimulatorTest, ReleasesCanceledDial) {
     m_network.cut(1, 2);
     open();
     m_streams.close(m_now, 1, kId);
@@ -181,11 +181,11 @@ TEST_F(StreamsTest, ADialGivenUpIsForgotten) {
     EXPECT_EQ(m_streams.open(), 0u);
 }
 
-TEST_F(StreamsTest, LossCostsTimeAndNothingElse) {
+TEST_F(TcpSimulatorTest, LossOnlyDelaysData) {
     Link link;
     link.latency = Latency::constant(10ms);
     link.loss = 0.5;
-    m_network.setEverywhere(link);
+    m_network.setDefaultLink(link);
     m_streams.open(m_now, 1, {kId, m_addresses[2], 1h});
     for (const char* text : {"a", "b", "c", "d"}) {
         send(1, kId, text);

@@ -8,7 +8,7 @@ namespace {
 using namespace std::chrono_literals;
 
 swim::Member member(const char* name, std::uint32_t incarnation) {
-    return {swim::Identity::of({name}), incarnation, swim::State::Alive, {}};
+    return {swim::Identity::create({name}), incarnation, swim::State::Alive, {}};
 }
 
 std::uint64_t hashOf(base::Instant when, HostId observer, const swim::Event& event) {
@@ -17,12 +17,12 @@ std::uint64_t hashOf(base::Instant when, HostId observer, const swim::Event& eve
     return hash.value();
 }
 
-TEST(TraceHash, TheSameTraceGivesTheSameHash) {
+TEST(TraceHash, SameTraceGivesSameHash) {
     EXPECT_EQ(hashOf(base::Instant(1s), 1, swim::Joined{member("a", 1)}),
               hashOf(base::Instant(1s), 1, swim::Joined{member("a", 1)}));
 }
 
-TEST(TraceHash, EveryFieldCounts) {
+TEST(TraceHash, DependsOnEveryField) {
     const auto reference = hashOf(base::Instant(1s), 1, swim::Joined{member("a", 1)});
     EXPECT_NE(hashOf(base::Instant(2s), 1, swim::Joined{member("a", 1)}), reference);
     EXPECT_NE(hashOf(base::Instant(1s), 2, swim::Joined{member("a", 1)}), reference);
@@ -31,7 +31,7 @@ TEST(TraceHash, EveryFieldCounts) {
     EXPECT_NE(hashOf(base::Instant(1s), 1, swim::Refuted{member("a", 1)}), reference);
 }
 
-TEST(TraceHash, OrderCounts) {
+TEST(TraceHash, DependsOnEventOrder) {
     TraceHash forth;
     forth.add({}, 1, swim::HealthChanged{1});
     forth.add({}, 2, swim::HealthChanged{1});
@@ -42,7 +42,7 @@ TEST(TraceHash, OrderCounts) {
     EXPECT_EQ(forth.events(), 2u);
 }
 
-TEST(TraceHash, TextsAreHashedTheSameEverywhere) {
+TEST(TraceHash, StableHashIsPlatformIndependent) {
     EXPECT_EQ(stableHash(std::string_view("n-0001")), 17088177385498385658u);
     EXPECT_NE(stableHash(std::string_view("")), stableHash(std::string_view("\0", 1)));
 }

@@ -5,8 +5,8 @@
 namespace swimscope::sim {
 namespace {
 
-TEST(Truth, HostsAreFoundByName) {
-    Truth truth;
+TEST(GroundTruth, FindsHostsByName) {
+    GroundTruth truth;
     EXPECT_EQ(truth.add("n-0001"), 1u);
     EXPECT_EQ(truth.add("odd"), 2u);
     EXPECT_EQ(truth.find("n-0001"), 1u);

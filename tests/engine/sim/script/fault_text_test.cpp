@@ -10,17 +10,17 @@ namespace {
 using namespace std::chrono_literals;
 
 /// What is written after being read, line by line.
-std::string again(std::string_view line) {
+std::string roundTrip(std::string_view line) {
     const HostNames names(9);
-    LineReader words(line, names);
+    TokenReader reader(line, names);
     std::string text;
-    for (const Fault& fault : readFaults(words)) {
-        text += (text.empty() ? "" : "; ") + faultText(fault, usualHostName);
+    for (const Fault& fault : readFaults(reader)) {
+        text += (text.empty() ? "" : "; ") + formatFault(fault, defaultHostName);
     }
-    return words.error() ? "error: " + words.error()->english() : text;
+    return reader.error() ? "error: " + reader.error()->english() : text;
 }
 
-TEST(FaultText, EveryFaultIsReadAsItIsWritten) {
+TEST(FaultText, RoundTripsEveryFault) {
     for (const char* line : {
              "kill n-0001",
              "pause n-0002",
@@ -63,31 +63,31 @@ TEST(FaultText, EveryFaultIsReadAsItIsWritten) {
              "key use n-0001 00112233445566778899aabbccddeeff",
              "key remove n-0001 00112233445566778899aabbccddeeff",
          }) {
-        EXPECT_EQ(again(line), line);
+        EXPECT_EQ(roundTrip(line), line);
     }
 }
 
-TEST(FaultText, SeveralHostsAreSeveralFaults) {
-    EXPECT_EQ(again("kill n-0001..n-0003"), "kill n-0001; kill n-0002; kill n-0003");
-    EXPECT_EQ(again("steady n-0001"), "slow n-0001 0s; stutter n-0001 0s 0s");
+TEST(FaultText, ExpandsMultipleHosts) {
+    EXPECT_EQ(roundTrip("kill n-0001..n-0003"), "kill n-0001; kill n-0002; kill n-0003");
+    EXPECT_EQ(roundTrip("steady n-0001"), "slow n-0001 0s; stutter n-0001 0s 0s");
 }
 
-TEST(FaultText, ErrorsSayWhatIsWrong) {
-    EXPECT_EQ(again("explode n-0001"), "error: \"explode\" is nothing that can be done");
-    EXPECT_EQ(again("kill"), "error: a node is missing");
-    EXPECT_EQ(again("cut n-0001"), "error: here a node is missing");
-    EXPECT_EQ(again("slow n-0001 fast"),
+TEST(FaultText, ReportsParseErrors) {
+    EXPECT_EQ(roundTrip("explode n-0001"), "error: \"explode\" is nothing that can be done");
+    EXPECT_EQ(roundTrip("kill"), "error: a node is missing");
+    EXPECT_EQ(roundTrip("cut n-0001"), "error: here a node is missing");
+    EXPECT_EQ(roundTrip("slow n-0001 fast"),
               "error: \"fast\" is no latency such as 5ms, 1ms..5ms or 5ms~40%");
-    EXPECT_EQ(again("heal now"), "error: \"now\" is too much here");
-    EXPECT_EQ(again("key lose n-0001 00"),
+    EXPECT_EQ(roundTrip("heal now"), "error: \"now\" is too much here");
+    EXPECT_EQ(roundTrip("key lose n-0001 00"),
               "error: a key is added, used or removed: key add, key use, key remove");
 }
 
-TEST(FaultText, TimesKeepTheirNanoseconds) {
-    EXPECT_EQ(durationText(90s), "90s");
-    EXPECT_EQ(durationText(1500ms), "1500ms");
-    EXPECT_EQ(durationText(1001ns), "1001ns");
-    EXPECT_EQ(durationText(0ns), "0s");
+TEST(FaultText, KeepsNanosecondPrecision) {
+    EXPECT_EQ(formatScriptDuration(90s), "90s");
+    EXPECT_EQ(formatScriptDuration(1500ms), "1500ms");
+    EXPECT_EQ(formatScriptDuration(1001ns), "1001ns");
+    EXPECT_EQ(formatScriptDuration(0ns), "0s");
 }
 
 }  // namespace

@@ -10,64 +10,64 @@ using namespace std::chrono_literals;
 class ScriptLine : public testing::Test {
 protected:
     ScriptLine() : m_names(20) { m_names.add("newcomer", 21); }
-    LineReader words(std::string_view line) const { return LineReader(line, m_names); }
+    TokenReader makeReader(std::string_view line) const { return TokenReader(line, m_names); }
 
     HostNames m_names;
 };
 
-TEST_F(ScriptLine, HostsAreNamedOneByOneInRangesOrAllAtOnce) {
-    EXPECT_EQ(words("n-0007").host(), 7u);
-    EXPECT_EQ(words("newcomer").host(), 21u);
-    EXPECT_EQ(words("n-0001 n-0003..n-0005 x").hosts(), (std::vector<HostId>{1, 3, 4, 5}));
-    EXPECT_EQ(words("all").hosts().size(), 20u);
+TEST_F(ScriptLine, ParsesHostsRangesAndAll) {
+    EXPECT_EQ(makeReader("n-0007").host(), 7u);
+    EXPECT_EQ(makeReader("newcomer").host(), 21u);
+    EXPECT_EQ(makeReader("n-0001 n-0003..n-0005 x").hosts(), (std::vector<HostId>{1, 3, 4, 5}));
+    EXPECT_EQ(makeReader("all").hosts().size(), 20u);
 }
 
-TEST_F(ScriptLine, UnknownHostsAreErrors) {
+TEST_F(ScriptLine, RejectsUnknownHosts) {
     for (const char* wrong : {"n-0021", "n-00001", "n-7", "n-0000", "bob", "n-0005..n-0003"}) {
-        LineReader line = words(wrong);
+        TokenReader line = makeReader(wrong);
         line.hosts();
         ASSERT_TRUE(line.error()) << wrong;
         EXPECT_NE(line.error()->english().find("there is no node"), std::string::npos);
     }
 }
 
-TEST_F(ScriptLine, LatenciesHaveThreeForms) {
-    EXPECT_EQ(words("5ms").latency(), Latency::constant(5ms));
-    EXPECT_EQ(words("1ms..5ms").latency(), Latency::uniform(1ms, 5ms));
-    EXPECT_EQ(words("5ms~40%").latency(), Latency::lognormal(5ms, 40));
-    LineReader wrong = words("fast");
+TEST_F(ScriptLine, ParsesAllLatencyForms) {
+    EXPECT_EQ(makeReader("5ms").latency(), Latency::constant(5ms));
+    EXPECT_EQ(makeReader("1ms..5ms").latency(), Latency::uniform(1ms, 5ms));
+    EXPECT_EQ(makeReader("5ms~40%").latency(), Latency::lognormal(5ms, 40));
+    TokenReader wrong = makeReader("fast");
     wrong.latency();
     EXPECT_TRUE(wrong.error());
 }
 
-TEST_F(ScriptLine, TheRestOfALineIsAsItWasTyped) {
-    LineReader line = words("say  two  words \r");
+TEST_F(ScriptLine, ReturnsRestOfLineVerbatim) {
+    TokenReader line = makeReader("say  two  words \r");
     EXPECT_TRUE(line.take("say"));
     EXPECT_EQ(line.rest(), "two  words");
-    line.end();
+    line.expectEnd();
     EXPECT_FALSE(line.error());
 }
 
-TEST_F(ScriptLine, TheFirstErrorIsKept) {
-    LineReader line = words("soon 7x");
+TEST_F(ScriptLine, KeepsFirstError) {
+    TokenReader line = makeReader("soon 7x");
     line.duration();
     line.number(base::verbatim("a number"));
-    line.end();
+    line.expectEnd();
     EXPECT_EQ(line.error()->english(), "\"soon\" is no time such as 500ms, 90s or 5m");
 }
 
-TEST_F(ScriptLine, WordsThatAreTooMuchAreErrors) {
-    LineReader line = words("a b");
-    line.word(base::verbatim("x"));
-    line.end();
+TEST_F(ScriptLine, RejectsTrailingTokens) {
+    TokenReader line = makeReader("a b");
+    line.token(base::verbatim("x"));
+    line.expectEnd();
     EXPECT_EQ(line.error()->english(), "\"b\" is too much here");
 }
 
-TEST_F(ScriptLine, StatesAndKeys) {
-    EXPECT_EQ(words("suspect").state(), swim::State::Suspect);
-    EXPECT_EQ(words("gone").state(), std::nullopt);
-    EXPECT_EQ(words("00112233445566778899aabbccddeeff").hex().size(), 16u);
-    LineReader shortKey = words("0011");
+TEST_F(ScriptLine, ParsesStatesAndKeys) {
+    EXPECT_EQ(makeReader("suspect").state(), swim::State::Suspect);
+    EXPECT_EQ(makeReader("gone").state(), std::nullopt);
+    EXPECT_EQ(makeReader("00112233445566778899aabbccddeeff").hex().size(), 16u);
+    TokenReader shortKey = makeReader("0011");
     shortKey.hex();
     EXPECT_TRUE(shortKey.error());
 }

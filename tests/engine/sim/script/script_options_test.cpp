@@ -9,11 +9,11 @@ using namespace std::chrono_literals;
 
 bool set(swim::Options& options, std::string_view name, std::string_view value) {
     const HostNames names(1);
-    LineReader words(value, names);
-    return readOptionValue(options, name, words) && !words.error();
+    TokenReader reader(value, names);
+    return readOptionValue(options, name, reader) && !reader.error();
 }
 
-TEST(ScriptOptions, AreThoseOfTheNode) {
+TEST(ScriptOptions, SetsNodeOptions) {
     swim::Options options;
     EXPECT_TRUE(set(options, "probeInterval", "700ms"));
     EXPECT_TRUE(set(options, "gossipNodes", "5"));
@@ -25,7 +25,7 @@ TEST(ScriptOptions, AreThoseOfTheNode) {
     EXPECT_FALSE(options.disableTcpPings);
 }
 
-TEST(ScriptOptions, WrongOnesAreNotSet) {
+TEST(ScriptOptions, RejectsInvalidNamesAndValues) {
     swim::Options options;
     EXPECT_FALSE(set(options, "probeColour", "1"));
     EXPECT_FALSE(set(options, "probeInterval", "soon"));

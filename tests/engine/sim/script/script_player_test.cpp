@@ -6,7 +6,7 @@ namespace swimscope::sim {
 namespace {
 
 /// Failures of a script that was played to its end.
-std::vector<std::string> played(std::string_view text) {
+std::vector<std::string> runScript(std::string_view text) {
     auto script = readScript(text);
     EXPECT_TRUE(script) << (script ? std::string() : script.error().text());
     Cluster cluster(script->cluster);
@@ -16,8 +16,8 @@ std::vector<std::string> played(std::string_view text) {
     return base::english(player.failures());
 }
 
-TEST(ScriptPlayer, WhatHoldsIsNoFailure) {
-    EXPECT_EQ(played(R"(nodes 6
+TEST(ScriptPlayer, TrueAssertionsPass) {
+    EXPECT_EQ(runScript(R"(nodes 6
 timing local
 start converged
 run 40s
@@ -31,8 +31,8 @@ expect converged
               std::vector<std::string>{});
 }
 
-TEST(ScriptPlayer, WhatDoesNotHoldIsNamedWithItsLine) {
-    const auto failures = played(R"(nodes 3
+TEST(ScriptPlayer, ReportsFailuresWithLineNumbers) {
+    const auto failures = runScript(R"(nodes 3
 timing local
 start converged
 run 5s
@@ -46,8 +46,8 @@ at 4s kill n-0002
     EXPECT_EQ(failures[1], "line 8: n-0002 does not run");
 }
 
-TEST(ScriptPlayer, TheRunJudgesEachChoiceOfAPrediction) {
-    const auto failures = played(R"(nodes 6
+TEST(ScriptPlayer, ChecksEveryPredictionChoice) {
+    const auto failures = runScript(R"(nodes 6
 timing local
 start converged
 run 40s
@@ -66,7 +66,7 @@ at 5s kill n-0003
     EXPECT_EQ(failures[1], "line 11: nobody ever called n-0003 left");
 }
 
-TEST(ScriptPlayer, OneScriptIsOneHash) {
+TEST(ScriptPlayer, SameScriptGivesSameHash) {
     const auto hash = [] {
         auto script = readScript("nodes 6\ntiming local\nat 3s partition n-0001 | n-0002\n");
         Cluster cluster(script->cluster);

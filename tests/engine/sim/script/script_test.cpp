@@ -18,7 +18,7 @@ std::string errorOf(std::string_view text) {
     return script ? std::string("none") : script.error().text();
 }
 
-TEST(Script, TheHeadSaysWhatIsDecidedBeforehand) {
+TEST(Script, ParsesHeader) {
     const Script script = mustRead(R"(# A lesson.
 title A short partition
 title[zh_CN] 短暂分区
@@ -43,8 +43,8 @@ label blue
     EXPECT_EQ(script.duration, 90s);
     EXPECT_EQ(script.cluster.node.gossipNodes, 4u);
     EXPECT_EQ(script.cluster.node.probeTimeout, 200ms);
-    EXPECT_EQ(script.cluster.nodeOf.at(3).probeInterval, 500ms);
-    EXPECT_EQ(script.cluster.nodeOf.at(3).gossipNodes, 4u);
+    EXPECT_EQ(script.cluster.nodeOverrides.at(3).probeInterval, 500ms);
+    EXPECT_EQ(script.cluster.nodeOverrides.at(3).gossipNodes, 4u);
     EXPECT_EQ(script.cluster.link.latency, Latency::uniform(1ms, 5ms));
     EXPECT_DOUBLE_EQ(script.cluster.link.loss, 0.05);
     EXPECT_EQ(script.cluster.link.reorderBy, 30ms);
@@ -52,7 +52,7 @@ label blue
     EXPECT_EQ(script.cluster.secrets.label, "blue");
 }
 
-TEST(Script, EntriesComeInOrderOfTime) {
+TEST(Script, SortsEntriesByTime) {
     const Script script = mustRead(R"(nodes 4
 at 20s kill n-0003
 caption at 5s First
@@ -61,15 +61,15 @@ at 5s pause n-0001
 expect converged
 )");
     ASSERT_EQ(script.entries.size(), 4u);
-    EXPECT_TRUE(std::holds_alternative<Caption>(script.entries[0].what));
+    EXPECT_TRUE(std::holds_alternative<Caption>(script.entries[0].content));
     EXPECT_EQ(script.entries[0].line, 3u);
     EXPECT_EQ(script.entries[1].at, base::Instant(5s));
     EXPECT_EQ(script.entries[2].at, base::Instant(20s));
-    EXPECT_TRUE(std::holds_alternative<Claim>(script.entries[3].what));
-    EXPECT_EQ(script.atTheEnd.size(), 1u);
+    EXPECT_TRUE(std::holds_alternative<ScriptAssertion>(script.entries[3].content));
+    EXPECT_EQ(script.finalAssertions.size(), 1u);
 }
 
-TEST(Script, CaptionsAndQuestionsHaveTranslations) {
+TEST(Script, ParsesTranslations) {
     const Script script = mustRead(R"(caption at 5s Watch n-0003
 caption[zh_CN] at 5s 注意 n-0003
 question at 6s Who is declared dead first?
@@ -79,27 +79,27 @@ choice[zh_CN] 一号
 right n-0003
 )");
     ASSERT_EQ(script.entries.size(), 2u);
-    const auto& caption = std::get<Caption>(script.entries[0].what);
+    const auto& caption = std::get<Caption>(script.entries[0].content);
     EXPECT_EQ(caption.text.at("zh_CN"), "注意 n-0003");
-    const auto& question = std::get<Prediction>(script.entries[1].what);
+    const auto& question = std::get<Prediction>(script.entries[1].content);
     EXPECT_EQ(question.text.size(), 2u);
     ASSERT_EQ(question.choices.size(), 2u);
     EXPECT_EQ(question.choices[0].text.at("zh_CN"), "一号");
-    EXPECT_TRUE(question.choices[1].right);
+    EXPECT_TRUE(question.choices[1].correct);
 }
 
-TEST(Script, NewcomersHaveNames) {
+TEST(Script, ResolvesNamesOfAddedHosts) {
     const Script script = mustRead(R"(nodes 3
 at 20s add later
 at 10s add
 at 25s kill later
 at 26s kill n-0004
 )");
-    EXPECT_EQ(std::get<Kill>(std::get<Fault>(script.entries[2].what)).host, 5u);
-    EXPECT_EQ(std::get<Kill>(std::get<Fault>(script.entries[3].what)).host, 4u);
+    EXPECT_EQ(std::get<Kill>(std::get<Fault>(script.entries[2].content)).host, 5u);
+    EXPECT_EQ(std::get<Kill>(std::get<Fault>(script.entries[3].content)).host, 4u);
 }
 
-TEST(Script, ClaimsHaveManyForms) {
+TEST(Script, ParsesAllAssertionForms) {
     const Script script = mustRead(R"(nodes 5
 expect converged
 expect apart
@@ -111,16 +111,18 @@ expect n-0003 meta role=db
 expect false-deaths at-most 0
 expect heard all good morning
 )");
-    ASSERT_EQ(script.atTheEnd.size(), 9u);
-    const auto claim = [&](std::size_t i) { return std::get<Claim>(script.atTheEnd[i].what); };
-    EXPECT_FALSE(std::get<Converged>(claim(1)).expected);
-    EXPECT_EQ(std::get<Believed>(claim(3)).state, std::nullopt);
-    EXPECT_EQ(std::get<Believed>(claim(3)).observers.size(), 2u);
-    EXPECT_FALSE(std::get<EverBelieved>(claim(5)).expected);
-    EXPECT_EQ(std::get<MessageReached>(claim(8)).text, "good morning");
+    ASSERT_EQ(script.finalAssertions.size(), 9u);
+    const auto assertion = [&](std::size_t i) {
+        return std::get<ScriptAssertion>(script.finalAssertions[i].content);
+    };
+    EXPECT_FALSE(std::get<Converged>(assertion(1)).expected);
+    EXPECT_EQ(std::get<StateReported>(assertion(3)).state, std::nullopt);
+    EXPECT_EQ(std::get<StateReported>(assertion(3)).observers.size(), 2u);
+    EXPECT_FALSE(std::get<StateEverReported>(assertion(5)).expected);
+    EXPECT_EQ(std::get<MessageReached>(assertion(8)).text, "good morning");
 }
 
-TEST(Script, GuidesTheEyeAtATimeOrWithAnEvent) {
+TEST(Script, ParsesTimedAndTriggeredCues) {
     const Script script = mustRead(R"(nodes 5
 at 3s look n-0002
 at 3s seen-by all
@@ -133,20 +135,20 @@ caption when n-0003 suspect It is doubted.
 caption[zh_CN] when n-0003 suspect 它被怀疑。
 )");
     ASSERT_EQ(script.entries.size(), 8u);
-    const auto cue = [&](std::size_t i) { return std::get<Cue>(script.entries[i].what); };
-    EXPECT_EQ(std::get<LookAt>(cue(0)).host, 2u);
-    EXPECT_EQ(std::get<SeenBy>(cue(1)).host, kNoHost);
-    EXPECT_EQ(std::get<ShowView>(cue(2)).view, ShowView::View::SpaceTime);
-    EXPECT_EQ(std::get<MarkKnowers>(cue(3)).about, 2u);
-    EXPECT_TRUE(std::holds_alternative<StopHere>(cue(4)));
-    EXPECT_TRUE(std::holds_alternative<Fault>(script.entries[5].what)) << "done to a node";
-    EXPECT_EQ(std::get<PlayAt>(cue(6)).speed, 0.1);
-    EXPECT_EQ(script.entries[6].when, (Occasion{3, swim::State::Suspect}));
+    const auto cue = [&](std::size_t i) { return std::get<Cue>(script.entries[i].content); };
+    EXPECT_EQ(std::get<SelectNodeCue>(cue(0)).host, 2u);
+    EXPECT_EQ(std::get<ViewpointCue>(cue(1)).host, kNoHost);
+    EXPECT_EQ(std::get<ShowViewCue>(cue(2)).view, ShowViewCue::View::SpaceTime);
+    EXPECT_EQ(std::get<HighlightInformedCue>(cue(3)).subject, 2u);
+    EXPECT_TRUE(std::holds_alternative<PauseCue>(cue(4)));
+    EXPECT_TRUE(std::holds_alternative<Fault>(script.entries[5].content)) << "done to a node";
+    EXPECT_EQ(std::get<SpeedCue>(cue(6)).speed, 0.1);
+    EXPECT_EQ(script.entries[6].trigger, (CueTrigger{3, swim::State::Suspect}));
     EXPECT_EQ(script.entries[6].at, base::Instant(3s)) << "it waits from the line above on";
-    EXPECT_EQ(std::get<Caption>(script.entries[7].what).text.size(), 2u);
+    EXPECT_EQ(std::get<Caption>(script.entries[7].content).text.size(), 2u);
 }
 
-TEST(Script, ChoicesHaveReasonsAndTheEndATask) {
+TEST(Script, ParsesExplanationsAndTask) {
     const Script script = mustRead(R"(nodes 5
 question at 3s And now?
 right it dies
@@ -158,21 +160,21 @@ task Make it live
 done n-0002 runs
 solve at 2s restart n-0002
 )");
-    const auto& choice = std::get<Prediction>(script.entries.at(0).what).choices.at(0);
-    EXPECT_EQ(choice.because.size(), 2u);
-    EXPECT_TRUE(choice.means.has_value());
+    const auto& choice = std::get<Prediction>(script.entries.at(0).content).choices.at(0);
+    EXPECT_EQ(choice.explanation.size(), 2u);
+    EXPECT_TRUE(choice.assertion.has_value());
     ASSERT_TRUE(script.task);
-    EXPECT_EQ(script.task->done.size(), 1u);
+    EXPECT_EQ(script.task->conditions.size(), 1u);
     EXPECT_EQ(script.task->solution.at(0).at, base::Instant(2s));
 }
 
-TEST(Script, WhoCallsDecidesNodesAndSeed) {
+TEST(Script, OverridesNodesAndSeed) {
     const Script script = mustRead("nodes 5\nseed 1\nat 1s kill n-0009\n", {9, 42});
     EXPECT_EQ(script.cluster.nodes, 9u);
     EXPECT_EQ(script.cluster.seed, 42u);
 }
 
-TEST(Script, ErrorsNameTheirLine) {
+TEST(Script, ErrorsIncludeLineNumber) {
     EXPECT_EQ(errorOf("nodes 5\n\n# fine\nat 1s kill n-0009\n"),
               "line 4: there is no node \"n-0009\"");
     EXPECT_EQ(errorOf("nodes none"), "line 1: \"none\" is not a number of nodes");
@@ -202,7 +204,7 @@ TEST(Script, ErrorsNameTheirLine) {
               "line 1: \"gone\" can only be claimed of the present");
 }
 
-TEST(Script, AnythingCanBeThrownAtTheReader) {
+TEST(Script, SurvivesRandomInput) {
     base::Random random(11);
     const std::string alphabet = "at expect n-0001..| kill\n\t[]%~5s#\xff";
     for (int round = 0; round < 3000; ++round) {

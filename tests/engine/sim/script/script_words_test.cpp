@@ -7,7 +7,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST(ScriptWords, Durations) {
+TEST(ScriptValues, ParsesDurations) {
     EXPECT_EQ(readDuration("90s"), 90s);
     EXPECT_EQ(readDuration("1.5s"), 1500ms);
     EXPECT_EQ(readDuration("500ms"), 500ms);
@@ -21,16 +21,16 @@ TEST(ScriptWords, Durations) {
     }
 }
 
-TEST(ScriptWords, Shares) {
-    EXPECT_DOUBLE_EQ(*readShare("5%"), 0.05);
-    EXPECT_DOUBLE_EQ(*readShare("0.25"), 0.25);
-    EXPECT_DOUBLE_EQ(*readShare("100%"), 1);
-    EXPECT_FALSE(readShare("101%"));
-    EXPECT_FALSE(readShare("2"));
-    EXPECT_FALSE(readShare("x%"));
+TEST(ScriptValues, ParsesProbabilities) {
+    EXPECT_DOUBLE_EQ(*readProbability("5%"), 0.05);
+    EXPECT_DOUBLE_EQ(*readProbability("0.25"), 0.25);
+    EXPECT_DOUBLE_EQ(*readProbability("100%"), 1);
+    EXPECT_FALSE(readProbability("101%"));
+    EXPECT_FALSE(readProbability("2"));
+    EXPECT_FALSE(readProbability("x%"));
 }
 
-TEST(ScriptWords, Numbers) {
+TEST(ScriptValues, ParsesNumbers) {
     EXPECT_EQ(readNumber("17"), 17u);
     EXPECT_FALSE(readNumber("-1"));
     EXPECT_FALSE(readNumber("1x"));

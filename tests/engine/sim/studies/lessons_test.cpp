@@ -19,10 +19,10 @@ using namespace std::chrono_literals;
 
 /// At ordinary speed, in seconds of a clock on the wall.
 constexpr double kTimeToRead = 6;
-constexpr std::size_t kLongestCaption = 190;
-constexpr std::size_t kLongestChineseCaption = 3 * 90;
+constexpr std::size_t kMaxCaptionSize = 190;
+constexpr std::size_t kMaxChineseCaptionSize = 3 * 90;
 
-std::string textOf(const std::filesystem::path& path) {
+std::string readFile(const std::filesystem::path& path) {
     std::ifstream file(path);
     std::stringstream text;
     text << file.rdbuf();
@@ -40,7 +40,7 @@ std::vector<std::filesystem::path> lessonFiles() {
     return found;
 }
 
-void expectBothLanguages(const Texts& texts) {
+void expectBothLanguages(const Translations& texts) {
     for (const char* language : {"", "zh_CN"}) {
         const auto found = texts.find(language);
         ASSERT_NE(found, texts.end()) << "no text in language \"" << language << '"';
@@ -51,35 +51,35 @@ void expectBothLanguages(const Texts& texts) {
 class Lesson : public testing::TestWithParam<std::filesystem::path> {
 protected:
     void SetUp() override {
-        auto read = readScript(textOf(GetParam()));
+        auto read = readScript(readFile(GetParam()));
         ASSERT_TRUE(read) << read.error();
         script = *std::move(read);
     }
-    template <typename What>
-    std::vector<std::pair<base::Instant, What>> all() const {
-        std::vector<std::pair<base::Instant, What>> found;
+    template <typename Content>
+    std::vector<std::pair<base::Instant, Content>> entriesOfType() const {
+        std::vector<std::pair<base::Instant, Content>> found;
         for (const ScriptEntry& entry : script.entries) {
-            if (const auto* what = std::get_if<What>(&entry.what)) {
-                found.emplace_back(entry.at, *what);
+            if (const auto* value = std::get_if<Content>(&entry.content)) {
+                found.emplace_back(entry.at, *value);
             }
         }
         return found;
     }
     /// The lesson as it is played: what waits for an event has the time of that event.
-    std::vector<ScriptEntry> played() const {
+    std::vector<ScriptEntry> playedEntries() const {
         auto shared = std::make_shared<Script>(script);
         Execution run(shared, {});
         run.advance({base::Instant(script.duration)}, UINT64_MAX);
         std::vector<ScriptEntry> entries = script.entries;
         for (ScriptEntry& entry : entries) {
-            if (entry.when) {
+            if (entry.trigger) {
                 const auto mark = std::find_if(
-                    run.notes().marks().begin(), run.notes().marks().end(), [&](const Mark& one) {
-                        return one.at >= entry.at && one.host == entry.when->host &&
-                               one.kind == kindOf(entry.when->state);
+                    run.log().marks().begin(), run.log().marks().end(), [&](const Mark& one) {
+                        return one.at >= entry.at && one.host == entry.trigger->host &&
+                               one.kind == kindOf(entry.trigger->state);
                     });
-                EXPECT_NE(mark, run.notes().marks().end()) << "line " << entry.line;
-                entry.at = mark == run.notes().marks().end() ? entry.at : mark->at;
+                EXPECT_NE(mark, run.log().marks().end()) << "line " << entry.line;
+                entry.at = mark == run.log().marks().end() ? entry.at : mark->at;
             }
         }
         std::stable_sort(entries.begin(), entries.end(),
@@ -111,7 +111,7 @@ protected:
         const base::Instant end(script.duration);
         for (base::Instant now = end; now < end + 120s; now += 100ms) {
             run.advance({now}, UINT64_MAX);
-            if (run.player().taskDone()) {
+            if (run.player().isTaskDone()) {
                 return true;
             }
         }
@@ -120,67 +120,67 @@ protected:
     Script script;
 };
 
-TEST_P(Lesson, SpeaksBothLanguages) {
+TEST_P(Lesson, HasBothLanguages) {
     expectBothLanguages(script.title);
-    for (const auto& [at, caption] : all<Caption>()) {
+    for (const auto& [at, caption] : entriesOfType<Caption>()) {
         expectBothLanguages(caption.text);
     }
-    for (const auto& [at, question] : all<Prediction>()) {
+    for (const auto& [at, question] : entriesOfType<Prediction>()) {
         expectBothLanguages(question.text);
         for (const Prediction::Choice& choice : question.choices) {
             expectBothLanguages(choice.text);
-            expectBothLanguages(choice.because);
+            expectBothLanguages(choice.explanation);
         }
     }
     ASSERT_TRUE(script.task);
     expectBothLanguages(script.task->text);
 }
 
-TEST_P(Lesson, IsTrue) {
+TEST_P(Lesson, AssertionsHold) {
     EXPECT_EQ(failuresOf(script), std::vector<std::string>());
 }
 
-TEST_P(Lesson, TheRunBearsOutEveryRightChoice) {
-    for (const auto& [at, question] : all<Prediction>()) {
+TEST_P(Lesson, CorrectChoicesHaveAssertions) {
+    for (const auto& [at, question] : entriesOfType<Prediction>()) {
         for (const Prediction::Choice& choice : question.choices) {
             // About a cluster that is not there; see AThousandNodesTakeTwiceAsLong.
             const bool elsewhere = choice.text.at("") == "about twice as long";
-            EXPECT_TRUE(!choice.right || choice.means || elsewhere) << choice.text.at("");
+            EXPECT_TRUE(!choice.correct || choice.assertion || elsewhere) << choice.text.at("");
         }
     }
 }
 
-TEST_P(Lesson, ItsTaskTakesDoing) {
+TEST_P(Lesson, TaskRequiresItsSolution) {
     ASSERT_TRUE(script.task);
     EXPECT_FALSE(isTaskDone(/*solving=*/false)) << "it is done without anybody doing it";
     EXPECT_TRUE(isTaskDone(/*solving=*/true)) << "its own solution does not do it";
 }
 
-TEST_P(Lesson, GuidesTheEye) {
-    const auto cues = all<Cue>();
+TEST_P(Lesson, SelectsNodeOrViewpoint) {
+    const auto cues = entriesOfType<Cue>();
     EXPECT_TRUE(std::any_of(cues.begin(), cues.end(), [](const auto& cue) {
-        return std::holds_alternative<LookAt>(cue.second) ||
-               std::holds_alternative<SeenBy>(cue.second);
+        return std::holds_alternative<SelectNodeCue>(cue.second) ||
+               std::holds_alternative<ViewpointCue>(cue.second);
     })) << "nobody is shown";
 }
 
-TEST_P(Lesson, CanBeReadWhileItPlays) {
-    EXPECT_GE(all<Caption>().size(), 5u);
-    EXPECT_LE(all<Caption>().size(), 9u);
+TEST_P(Lesson, CaptionsAreReadableDuringPlayback) {
+    EXPECT_GE(entriesOfType<Caption>().size(), 5u);
+    EXPECT_LE(entriesOfType<Caption>().size(), 9u);
     double speed = 1;
-    double shown = kTimeToRead;
+    double secondsVisible = kTimeToRead;
     base::Instant before{};
-    for (const ScriptEntry& entry : played()) {
-        shown += base::toSeconds(entry.at - before) / speed;
+    for (const ScriptEntry& entry : playedEntries()) {
+        secondsVisible += base::toSeconds(entry.at - before) / speed;
         before = entry.at;
-        if (const auto* cue = std::get_if<Cue>(&entry.what)) {
-            const auto* play = std::get_if<PlayAt>(cue);
+        if (const auto* cue = std::get_if<Cue>(&entry.content)) {
+            const auto* play = std::get_if<SpeedCue>(cue);
             speed = play != nullptr ? play->speed : speed;
-        } else if (const auto* caption = std::get_if<Caption>(&entry.what)) {
-            EXPECT_LE(caption->text.at("").size(), kLongestCaption) << caption->text.at("");
-            EXPECT_LE(caption->text.at("zh_CN").size(), kLongestChineseCaption);
-            EXPECT_GE(shown, kTimeToRead) << "before: " << caption->text.at("");
-            shown = 0;
+        } else if (const auto* caption = std::get_if<Caption>(&entry.content)) {
+            EXPECT_LE(caption->text.at("").size(), kMaxCaptionSize) << caption->text.at("");
+            EXPECT_LE(caption->text.at("zh_CN").size(), kMaxChineseCaptionSize);
+            EXPECT_GE(secondsVisible, kTimeToRead) << "before: " << caption->text.at("");
+            secondsVisible = 0;
         }
     }
     EXPECT_EQ(speed, 1) << "it ends at another speed";
@@ -188,30 +188,30 @@ TEST_P(Lesson, CanBeReadWhileItPlays) {
     EXPECT_LE(script.duration, 180s);
 }
 
-TEST_P(Lesson, AsksForAPredictionBeforeSomethingHappens) {
-    const auto questions = all<Prediction>();
+TEST_P(Lesson, AsksForPredictionBeforeFault) {
+    const auto questions = entriesOfType<Prediction>();
     ASSERT_FALSE(questions.empty());
-    const auto faults = all<Fault>();
+    const auto faults = entriesOfType<Fault>();
     for (const auto& [at, question] : questions) {
         EXPECT_GE(question.choices.size(), 2u);
         EXPECT_LE(question.choices.size(), 4u);
         EXPECT_EQ(std::count_if(question.choices.begin(), question.choices.end(),
-                                [](const Prediction::Choice& choice) { return choice.right; }),
+                                [](const Prediction::Choice& choice) { return choice.correct; }),
                   1);
-        EXPECT_GT(question.answered, at) << "the answer comes with the question";
-        EXPECT_LT(question.answered.time_since_epoch(), script.duration);
+        EXPECT_GT(question.answeredAt, at) << "the answer comes with the question";
+        EXPECT_LT(question.answeredAt.time_since_epoch(), script.duration);
     }
     EXPECT_TRUE(std::any_of(faults.begin(), faults.end(), [&](const auto& fault) {
         return fault.first > questions.front().first;
     })) << "nothing is done after the question";
 }
 
-TEST_P(Lesson, ClaimsWhatItTells) {
-    EXPECT_GE(all<Claim>().size() + script.atTheEnd.size(), 3u);
+TEST_P(Lesson, HasAtLeastThreeAssertions) {
+    EXPECT_GE(entriesOfType<ScriptAssertion>().size() + script.finalAssertions.size(), 3u);
 }
 
-TEST_P(Lesson, ACopyWithAMistakeNamesItsLine) {
-    const std::string text = textOf(GetParam()) + "at 5s explode n-0001\n";
+TEST_P(Lesson, SyntaxErrorReportsItsLine) {
+    const std::string text = readFile(GetParam()) + "at 5s explode n-0001\n";
     const auto lines = std::count(text.begin(), text.end(), '\n');
     const auto read = readScript(text);
     ASSERT_FALSE(read);
@@ -226,32 +226,33 @@ INSTANTIATE_TEST_SUITE_P(Demos, Lesson, testing::ValuesIn(lessonFiles()), [](con
     return name;
 });
 
-TEST(Lessons, TheRightChoiceStandsAnywhere) {
-    std::map<std::size_t, std::size_t> places;
+TEST(Lessons, CorrectChoicePositionVaries) {
+    std::map<std::size_t, std::size_t> positionCounts;
     std::size_t questions = 0;
     for (const auto& file : lessonFiles()) {
-        const auto script = readScript(textOf(file));
+        const auto script = readScript(readFile(file));
         ASSERT_TRUE(script) << file;
         for (const ScriptEntry& entry : script->entries) {
-            if (const auto* question = std::get_if<Prediction>(&entry.what)) {
+            if (const auto* question = std::get_if<Prediction>(&entry.content)) {
                 const auto& choices = question->choices;
                 const auto right = std::find_if(choices.begin(), choices.end(),
-                                                [](const auto& one) { return one.right; });
-                ++places[static_cast<std::size_t>(right - choices.begin())];
+                                                [](const auto& one) { return one.correct; });
+                ++positionCounts[static_cast<std::size_t>(right - choices.begin())];
                 ++questions;
             }
         }
     }
-    for (const auto& [place, count] : places) {
-        EXPECT_LE(2 * count, questions) << "place " << place;
+    for (const auto& [position, count] : positionCounts) {
+        EXPECT_LE(2 * count, questions) << "place " << position;
     }
 }
 
-TEST(Lessons, WithoutLifeguardHealthyNodesDieInItsLesson) {
-    const std::string text = textOf(std::filesystem::path(SWIMSCOPE_DEMOS) / "11-lifeguard.demo") +
-                             "option awarenessMaxMultiplier 1\n"
-                             "option suspicionMaxTimeoutMult 1\n"
-                             "option buddySystem no\n";
+TEST(Lessons, LifeguardLessonHasFalseDeathsWithoutLifeguard) {
+    const std::string text =
+        readFile(std::filesystem::path(SWIMSCOPE_DEMOS) / "11-lifeguard.demo") +
+        "option awarenessMaxMultiplier 1\n"
+        "option suspicionMaxTimeoutMult 1\n"
+        "option buddySystem no\n";
     const auto script = readScript(text);
     ASSERT_TRUE(script) << script.error();
     Cluster cluster(script->cluster);
@@ -268,7 +269,7 @@ TEST(Lessons, AThousandNodesTakeTwiceAsLong) {
     EXPECT_LT(time(1000), 2.5 * time(32));
 }
 
-TEST(Lessons, AreFourteen) {
+TEST(Lessons, CountIsFourteen) {
     EXPECT_EQ(lessonFiles().size(), 14u);
 }
 

@@ -7,9 +7,9 @@
 namespace swimscope::sim {
 namespace {
 
-TEST(StudyLifeguard, EachPartHelpsAndTheWholeHelpsMost) {
+TEST(StudyLifeguard, ComponentsReduceFalsePositives) {
     const StudyResult result =
-        studyLifeguard({1, /*quick=*/true}, [](double, const std::string&) {});
+        runLifeguardStudy({1, /*quick=*/true}, [](double, const std::string&) {});
     const StudyTable& table = result.tables.at(0);
     ASSERT_EQ(table.labels, (std::vector<std::string>{"SWIM", "LHA-Probe", "LHA-Suspicion", "Buddy",
                                                       "Lifeguard"}));
@@ -18,13 +18,13 @@ TEST(StudyLifeguard, EachPartHelpsAndTheWholeHelpsMost) {
     EXPECT_LT(positives(1), positives(0));
     EXPECT_LT(positives(2), positives(0));
     EXPECT_LT(positives(4), std::min(positives(1), positives(2)));
-    EXPECT_EQ(result.figures.at(0).first, "falsePositiveRatio");
-    EXPECT_GT(result.figures.at(0).second, 20);
+    EXPECT_EQ(result.metrics.at(0).first, "falsePositiveRatio");
+    EXPECT_GT(result.metrics.at(0).second, 20);
 }
 
-TEST(StudyLifeguard, AStoppedMemberIsFoundByAll) {
+TEST(StudyLifeguard, AllMembersDetectBlockedMember) {
     const StudyResult result =
-        studyLifeguard({2, /*quick=*/true}, [](double, const std::string&) {});
+        runLifeguardStudy({2, /*quick=*/true}, [](double, const std::string&) {});
     for (const auto& row : result.tables.at(1).rows) {
         EXPECT_GT(row[1], 0);
         EXPECT_GE(row[3], row[1]);

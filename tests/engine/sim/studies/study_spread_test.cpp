@@ -5,8 +5,9 @@
 namespace swimscope::sim {
 namespace {
 
-TEST(StudySpread, NewsReachesEverybodyAboutAsFastAsTheFormulaSays) {
-    const StudyResult result = studySpread({1, /*quick=*/true}, [](double, const std::string&) {});
+TEST(StudyDissemination, MatchesFormula) {
+    const StudyResult result =
+        runDisseminationStudy({1, /*quick=*/true}, [](double, const std::string&) {});
     ASSERT_EQ(result.tables.size(), 2u);
     for (const auto& row : result.tables[0].rows) {
         const double loss = row[1];

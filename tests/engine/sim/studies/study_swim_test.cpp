@@ -5,12 +5,13 @@
 namespace swimscope::sim {
 namespace {
 
-TEST(StudySwim, DetectionAndLoadAreThoseOfThePaper) {
+TEST(StudySwim, DetectionAndLoadMatchPaper) {
     double share = 0;
-    const StudyResult result = studySwim({1, /*quick=*/true}, [&](double now, const std::string&) {
-        EXPECT_GE(now, share);
-        share = now;
-    });
+    const StudyResult result =
+        runSwimStudy({1, /*quick=*/true}, [&](double now, const std::string&) {
+            EXPECT_GE(now, share);
+            share = now;
+        });
     EXPECT_GT(share, 0.5);
     ASSERT_EQ(result.tables.size(), 1u);
     for (const auto& row : result.tables[0].rows) {
@@ -23,10 +24,10 @@ TEST(StudySwim, DetectionAndLoadAreThoseOfThePaper) {
     }
 }
 
-TEST(StudySwim, TheSameSeedGivesTheSameTable) {
+TEST(StudySwim, SameSeedGivesSameTable) {
     const auto quiet = [](double, const std::string&) {};
-    EXPECT_EQ(studySwim({7, true}, quiet).tables[0].rows,
-              studySwim({7, true}, quiet).tables[0].rows);
+    EXPECT_EQ(runSwimStudy({7, true}, quiet).tables[0].rows,
+              runSwimStudy({7, true}, quiet).tables[0].rows);
 }
 
 }  // namespace

@@ -7,31 +7,31 @@ namespace {
 
 using swim::State;
 
-TEST(BeliefTally, CountsEachBeliefOnce) {
-    BeliefTally tally;
-    tally.hold(1, 3, State::Suspect);
-    tally.hold(2, 3, State::Suspect);
-    tally.hold(2, 3, State::Dead);
-    EXPECT_EQ(tally.against(3)[1], 1u);
-    EXPECT_EQ(tally.against(3)[2], 1u);
+TEST(StateTally, CountsEachObserverOnce) {
+    StateTally tally;
+    tally.setState(1, 3, State::Suspect);
+    tally.setState(2, 3, State::Suspect);
+    tally.setState(2, 3, State::Dead);
+    EXPECT_EQ(tally.stateCounts(3)[1], 1u);
+    EXPECT_EQ(tally.stateCounts(3)[2], 1u);
     EXPECT_EQ(tally.size(), 2u);
-    tally.hold(1, 3, State::Alive);
-    EXPECT_EQ(tally.against(3)[1], 0u);
-    EXPECT_EQ(tally.heldBy(2).at(3), State::Dead);
+    tally.setState(1, 3, State::Alive);
+    EXPECT_EQ(tally.stateCounts(3)[1], 0u);
+    EXPECT_EQ(tally.statesReportedBy(2).at(3), State::Dead);
 }
 
-TEST(BeliefTally, ForgetsWhoIsGone) {
-    BeliefTally tally;
-    tally.hold(1, 3, State::Dead);
-    tally.hold(1, 2, State::Left);
+TEST(StateTally, ClearsObserver) {
+    StateTally tally;
+    tally.setState(1, 3, State::Dead);
+    tally.setState(1, 2, State::Left);
     const auto changes = tally.changes();
-    tally.forget(1);
-    tally.forget(9);
+    tally.clearObserver(1);
+    tally.clearObserver(9);
     EXPECT_EQ(tally.size(), 0u);
-    EXPECT_EQ(tally.against(3)[2], 0u);
+    EXPECT_EQ(tally.stateCounts(3)[2], 0u);
     EXPECT_GT(tally.changes(), changes);
-    EXPECT_TRUE(tally.heldBy(77).empty());
-    EXPECT_EQ(tally.against(77)[0], 0u);
+    EXPECT_TRUE(tally.statesReportedBy(77).empty());
+    EXPECT_EQ(tally.stateCounts(77)[0], 0u);
 }
 
 }  // namespace

@@ -7,115 +7,117 @@
 namespace swimscope::sim {
 namespace {
 
-const char* const kPlain =
+const char* const kBaselineScript =
     "nodes 8\nseed 7\ntiming local\nstart converged\noption gossipNodes 2\n"
     "option suspicionMult 5 for n-0002\n";
 
-std::shared_ptr<const Script> plain() {
-    return std::make_shared<const Script>(*readScript(kPlain));
+std::shared_ptr<const Script> baselineScript() {
+    return std::make_shared<const Script>(*readScript(kBaselineScript));
 }
 
-std::shared_ptr<const Script> rivalWith(const OptionMap& options) {
-    auto script = withOptions(kPlain, {}, options);
+std::shared_ptr<const Script> variantWith(const OptionMap& options) {
+    auto script = withOptions(kBaselineScript, {}, options);
     EXPECT_TRUE(script) << script.error();
     return script ? *script : nullptr;
 }
 
-std::string refusalOf(const OptionMap& options) {
-    const auto script = withOptions(kPlain, {}, options);
+std::string errorFor(const OptionMap& options) {
+    const auto script = withOptions(kBaselineScript, {}, options);
     return script ? std::string() : script.error().text();
 }
 
 void catchUp(Comparison& comparison, const Timeline& timeline) {
-    comparison.follow(timeline);
-    while (!comparison.work(1000)) {
+    comparison.sync(timeline);
+    while (!comparison.advance(1000)) {
     }
 }
 
-TEST(Comparison, OptionsAreForEveryNode) {
-    const auto script = rivalWith({{"suspicionMult", "2"}, {"timing", "wan"}});
+TEST(Comparison, AppliesOptionsToEveryNode) {
+    const auto script = variantWith({{"suspicionMult", "2"}, {"timing", "wan"}});
     EXPECT_EQ(script->cluster.node.suspicionMult, 2u);
     EXPECT_EQ(script->cluster.node.probeInterval, std::chrono::seconds(5));
     EXPECT_EQ(script->cluster.node.gossipNodes, 2u) << "what the script says itself stays";
-    EXPECT_EQ(script->cluster.nodeOf.at(2).suspicionMult, 2u);
+    EXPECT_EQ(script->cluster.nodeOverrides.at(2).suspicionMult, 2u);
 }
 
-TEST(Comparison, WrongOptionsAreOneSentence) {
-    EXPECT_EQ(refusalOf({{"probeColour", "blue"}}), "there is no option \"probeColour\"");
-    EXPECT_EQ(refusalOf({{"suspicionMult", "0"}}), "the suspicion multipliers must be 1 to 100");
-    EXPECT_EQ(refusalOf({{"timing", "slow"}}), "the timings are lan, wan and local");
-    EXPECT_FALSE(refusalOf({{"gossipNodes", "many"}}).empty());
-    EXPECT_FALSE(refusalOf({{"gossipNodes", "2\nseed 9"}}).empty());
-    EXPECT_FALSE(refusalOf({}).empty());
+TEST(Comparison, RejectsInvalidOptions) {
+    EXPECT_EQ(errorFor({{"probeColour", "blue"}}), "there is no option \"probeColour\"");
+    EXPECT_EQ(errorFor({{"suspicionMult", "0"}}), "the suspicion multipliers must be 1 to 100");
+    EXPECT_EQ(errorFor({{"timing", "slow"}}), "the timings are lan, wan and local");
+    EXPECT_FALSE(errorFor({{"gossipNodes", "many"}}).empty());
+    EXPECT_FALSE(errorFor({{"gossipNodes", "2\nseed 9"}}).empty());
+    EXPECT_FALSE(errorFor({}).empty());
 }
 
-TEST(Comparison, SaysWhatIsDifferent) {
-    Timeline timeline(plain());
-    Comparison comparison(rivalWith({{"gossipNodes", "2"}, {"suspicionMult", "2"}}), {}, timeline);
-    const auto shown = comparison.picture(timeline);
-    EXPECT_EQ(shown->differences, (std::vector<LabDifference>{{"suspicionMult", "3", "2"}}));
-    Comparison same(rivalWith({{"gossipNodes", "2"}}), {}, timeline);
+TEST(Comparison, ListsDifferences) {
+    Timeline timeline(baselineScript());
+    Comparison comparison(variantWith({{"gossipNodes", "2"}, {"suspicionMult", "2"}}), {},
+                          timeline);
+    const auto snapshot = comparison.snapshot(timeline);
+    EXPECT_EQ(snapshot->differences, (std::vector<OptionDifference>{{"suspicionMult", "3", "2"}}));
+    Comparison same(variantWith({{"gossipNodes", "2"}}), {}, timeline);
     EXPECT_FALSE(same.isDifferent());
 }
 
-TEST(Comparison, TheRivalIsDoneTheSameToAtTheSameTime) {
-    Timeline timeline(plain());
-    timeline.advance({second(3)}, kNoLimit);
-    ASSERT_TRUE(timeline.intervene(Fault{Kill{3}}));
-    timeline.advance({second(40)}, kNoLimit);
-    Comparison comparison(rivalWith({{"suspicionMult", "9"}}), {}, timeline);
+TEST(Comparison, AppliesSameActionsAtSameTimes) {
+    Timeline timeline(baselineScript());
+    timeline.advance({atSecond(3)}, kNoLimit);
+    ASSERT_TRUE(timeline.applyAction(Fault{Kill{3}}));
+    timeline.advance({atSecond(40)}, kNoLimit);
+    Comparison comparison(variantWith({{"suspicionMult", "9"}}), {}, timeline);
     catchUp(comparison, timeline);
-    const auto shown = comparison.picture(timeline);
-    EXPECT_EQ(shown->behind, base::Duration{});
-    EXPECT_EQ(shown->there.now.at, second(40));
-    ASSERT_EQ(shown->there.discoveries.size(), 1u);
-    EXPECT_EQ(shown->there.discoveries[0].killed, second(3));
-    EXPECT_LT(*shown->here.discoveries[0].firstDead, *shown->there.discoveries[0].firstDead);
-    EXPECT_TRUE(shown->problems.empty());
+    const auto snapshot = comparison.snapshot(timeline);
+    EXPECT_EQ(snapshot->lag, base::Duration{});
+    EXPECT_EQ(snapshot->variant.now.at, atSecond(40));
+    ASSERT_EQ(snapshot->variant.detections.size(), 1u);
+    EXPECT_EQ(snapshot->variant.detections[0].killed, atSecond(3));
+    EXPECT_LT(*snapshot->baseline.detections[0].firstDead,
+              *snapshot->variant.detections[0].firstDead);
+    EXPECT_TRUE(snapshot->problems.empty());
 }
 
-TEST(Comparison, FollowsBackAndIntoBranches) {
-    Timeline timeline(plain());
-    timeline.advance({second(20)}, kNoLimit);
-    Comparison comparison(rivalWith({{"suspicionMult", "9"}}), {}, timeline);
+TEST(Comparison, FollowsRewindsAndBranches) {
+    Timeline timeline(baselineScript());
+    timeline.advance({atSecond(20)}, kNoLimit);
+    Comparison comparison(variantWith({{"suspicionMult", "9"}}), {}, timeline);
     catchUp(comparison, timeline);
-    ASSERT_TRUE(timeline.seek(1, {second(5)}));
-    while (!timeline.work(1000)) {
+    ASSERT_TRUE(timeline.seek(1, {atSecond(5)}));
+    while (!timeline.advanceSeek(1000)) {
     }
     catchUp(comparison, timeline);
-    EXPECT_EQ(comparison.picture(timeline)->there.now.at, second(5));
-    ASSERT_TRUE(timeline.intervene(Fault{Kill{4}}));
-    timeline.advance({second(12)}, kNoLimit);
+    EXPECT_EQ(comparison.snapshot(timeline)->variant.now.at, atSecond(5));
+    ASSERT_TRUE(timeline.applyAction(Fault{Kill{4}}));
+    timeline.advance({atSecond(12)}, kNoLimit);
     catchUp(comparison, timeline);
-    const auto shown = comparison.picture(timeline);
-    EXPECT_EQ(shown->there.now.at, second(12));
-    ASSERT_EQ(shown->there.discoveries.size(), 1u);
-    EXPECT_EQ(shown->there.discoveries[0].killed, second(5));
+    const auto snapshot = comparison.snapshot(timeline);
+    EXPECT_EQ(snapshot->variant.now.at, atSecond(12));
+    ASSERT_EQ(snapshot->variant.detections.size(), 1u);
+    EXPECT_EQ(snapshot->variant.detections[0].killed, atSecond(5));
 }
 
-TEST(Comparison, LagsAndSaysSo) {
-    Timeline timeline(plain());
-    timeline.advance({second(20)}, kNoLimit);
-    Comparison comparison(rivalWith({{"suspicionMult", "9"}}), {}, timeline);
-    EXPECT_FALSE(comparison.work(10));
-    EXPECT_GT(comparison.picture(timeline)->behind, std::chrono::seconds(15));
+TEST(Comparison, ReportsLag) {
+    Timeline timeline(baselineScript());
+    timeline.advance({atSecond(20)}, kNoLimit);
+    Comparison comparison(variantWith({{"suspicionMult", "9"}}), {}, timeline);
+    EXPECT_FALSE(comparison.advance(10));
+    EXPECT_GT(comparison.snapshot(timeline)->lag, std::chrono::seconds(15));
 }
 
-TEST(Comparison, MessagesTouchedByHandAreLeftAlone) {
-    Timeline timeline(plain());
-    timeline.advance({second(3)}, kNoLimit);
+TEST(Comparison, SkipsPacketActions) {
+    Timeline timeline(baselineScript());
+    timeline.advance({atSecond(3)}, kNoLimit);
     std::uint64_t serial = 0;
     while (serial == 0) {
         timeline.advance({base::Instant::max(), timeline.run().cluster().steps() + 1}, kNoLimit);
         timeline.run().cluster().forEachMessage(
             [&serial](const MessageView& message) { serial = message.serial; });
     }
-    ASSERT_TRUE(timeline.intervene(DropMessage{serial}));
-    timeline.advance({second(10)}, kNoLimit);
-    Comparison comparison(rivalWith({{"suspicionMult", "9"}}), {}, timeline);
+    ASSERT_TRUE(timeline.applyAction(DropMessage{serial}));
+    timeline.advance({atSecond(10)}, kNoLimit);
+    Comparison comparison(variantWith({{"suspicionMult", "9"}}), {}, timeline);
     catchUp(comparison, timeline);
-    EXPECT_EQ(comparison.picture(timeline)->messagesLeftAlone, 1u);
-    EXPECT_TRUE(comparison.picture(timeline)->problems.empty());
+    EXPECT_EQ(comparison.snapshot(timeline)->skippedPacketActions, 1u);
+    EXPECT_TRUE(comparison.snapshot(timeline)->problems.empty());
 }
 
 }  // namespace

@@ -10,13 +10,13 @@ namespace {
 
 constexpr std::string_view kWideLab = "nodes 40\nseed 7\nstart converged\n";
 
-void workOut(DisseminationRun& dissemination, const Timeline& timeline) {
-    dissemination.follow(timeline);
-    while (!dissemination.work(1000)) {
+void runToCompletion(DisseminationRun& dissemination, const Timeline& timeline) {
+    dissemination.sync(timeline);
+    while (!dissemination.advance(1000)) {
     }
 }
 
-const Mark* markOf(const Timeline& timeline, MarkKind kind, HostId host) {
+const Mark* findMark(const Timeline& timeline, MarkKind kind, HostId host) {
     const auto& marks = timeline.branch().marks;
     const auto found = std::find_if(marks.begin(), marks.end(), [&](const Mark& mark) {
         return mark.kind == kind && mark.host == host;
@@ -24,157 +24,157 @@ const Mark* markOf(const Timeline& timeline, MarkKind kind, HostId host) {
     return found == marks.end() ? nullptr : &*found;
 }
 
-std::shared_ptr<const LabDissemination> followed(const Timeline& timeline, MarkKind kind,
-                                                 HostId host) {
-    const Mark* mark = markOf(timeline, kind, host);
+std::shared_ptr<const LabDissemination> trackUpdate(const Timeline& timeline, MarkKind kind,
+                                                    HostId host) {
+    const Mark* mark = findMark(timeline, kind, host);
     if (mark == nullptr) {
         ADD_FAILURE() << "no such mark";
         return std::make_shared<const LabDissemination>();
     }
     DisseminationRun dissemination(timeline, *mark);
-    workOut(dissemination, timeline);
-    return dissemination.picture();
+    runToCompletion(dissemination, timeline);
+    return dissemination.snapshot();
 }
 
-TEST(DisseminationRun, ATextComesToAllAndTheFormulaIsNotFarOff) {
-    Timeline timeline(labScript(kWideLab));
-    timeline.advance({second(5)}, kNoLimit);
-    ASSERT_TRUE(timeline.intervene(Fault{BroadcastText{3, base::toBytes("hello")}}));
-    timeline.advance({second(30)}, kNoLimit);
-    const auto shown = followed(timeline, MarkKind::Touched, 3);
-    EXPECT_FALSE(shown->looking);
-    EXPECT_TRUE(shown->over);
-    EXPECT_EQ(shown->kind, UpdateKind::Text);
-    EXPECT_EQ(shown->text, "hello");
-    EXPECT_EQ(shown->origin, 3u);
-    EXPECT_EQ(shown->began, second(5));
-    EXPECT_EQ(shown->members, 40u);
-    EXPECT_EQ(shown->know, 40u);
+TEST(DisseminationRun, BroadcastReachesAllCloseToFormula) {
+    Timeline timeline(parseLabScript(kWideLab));
+    timeline.advance({atSecond(5)}, kNoLimit);
+    ASSERT_TRUE(timeline.applyAction(Fault{BroadcastText{3, base::toBytes("hello")}}));
+    timeline.advance({atSecond(30)}, kNoLimit);
+    const auto snapshot = trackUpdate(timeline, MarkKind::OtherFault, 3);
+    EXPECT_FALSE(snapshot->searchProgress);
+    EXPECT_TRUE(snapshot->finished);
+    EXPECT_EQ(snapshot->kind, UpdateKind::Text);
+    EXPECT_EQ(snapshot->text, "hello");
+    EXPECT_EQ(snapshot->origin, 3u);
+    EXPECT_EQ(snapshot->startedAt, atSecond(5));
+    EXPECT_EQ(snapshot->members, 40u);
+    EXPECT_EQ(snapshot->informed, 40u);
     // Its run has ended, and the cluster with it.
-    EXPECT_EQ(shown->knowers->size(), 40u);
-    ASSERT_TRUE(shown->half && shown->most && shown->all);
-    EXPECT_LE(*shown->half, *shown->most);
-    EXPECT_LE(*shown->most, *shown->all);
-    EXPECT_LT(*shown->all, std::chrono::seconds(5));
-    EXPECT_GT(shown->theory.half, base::Duration{});
-    EXPECT_LT(shown->theory.half, *shown->all);
-    ASSERT_TRUE(shown->told);
-    EXPECT_GT(*shown->told, 40u);
-    EXPECT_LE(*shown->told, 40u * shown->theory.retransmitLimit);
+    EXPECT_EQ(snapshot->informedHosts->size(), 40u);
+    ASSERT_TRUE(snapshot->timeToHalf && snapshot->timeTo99Percent && snapshot->timeToAll);
+    EXPECT_LE(*snapshot->timeToHalf, *snapshot->timeTo99Percent);
+    EXPECT_LE(*snapshot->timeTo99Percent, *snapshot->timeToAll);
+    EXPECT_LT(*snapshot->timeToAll, std::chrono::seconds(5));
+    EXPECT_GT(snapshot->theory.timeToHalf, base::Duration{});
+    EXPECT_LT(snapshot->theory.timeToHalf, *snapshot->timeToAll);
+    ASSERT_TRUE(snapshot->transmissions);
+    EXPECT_GT(*snapshot->transmissions, 40u);
+    EXPECT_LE(*snapshot->transmissions, 40u * snapshot->theory.retransmitLimit);
 }
 
-TEST(DisseminationRun, CountsTheTeller) {
-    Timeline timeline(labScript(kWideLab));
-    ASSERT_TRUE(timeline.intervene(Fault{BroadcastText{3, base::toBytes("hello")}}));
-    timeline.advance({second(10)}, kNoLimit);
-    const auto shown = followed(timeline, MarkKind::Touched, 3);
-    ASSERT_FALSE(shown->heard->empty());
-    EXPECT_EQ(shown->heard->front(), (Hearing{base::Duration{}, 1, 40}));
-    for (std::size_t i = 1; i < shown->heard->size(); ++i) {
-        EXPECT_GE((*shown->heard)[i].know, (*shown->heard)[i - 1].know);
+TEST(DisseminationRun, CountsOriginAsInformed) {
+    Timeline timeline(parseLabScript(kWideLab));
+    ASSERT_TRUE(timeline.applyAction(Fault{BroadcastText{3, base::toBytes("hello")}}));
+    timeline.advance({atSecond(10)}, kNoLimit);
+    const auto snapshot = trackUpdate(timeline, MarkKind::OtherFault, 3);
+    ASSERT_FALSE(snapshot->samples->empty());
+    EXPECT_EQ(snapshot->samples->front(), (CoverageSample{base::Duration{}, 1, 40}));
+    for (std::size_t i = 1; i < snapshot->samples->size(); ++i) {
+        EXPECT_GE((*snapshot->samples)[i].informed, (*snapshot->samples)[i - 1].informed);
     }
 }
 
-TEST(DisseminationRun, ADeathIsKnownToAllThatRun) {
-    Timeline timeline(labScript(kWideLab));
-    ASSERT_TRUE(timeline.intervene(Fault{Kill{5}}));
-    timeline.advance({second(60)}, kNoLimit);
-    const auto suspicion = followed(timeline, MarkKind::Suspected, 5);
+TEST(DisseminationRun, DeathReachesAllRunningNodes) {
+    Timeline timeline(parseLabScript(kWideLab));
+    ASSERT_TRUE(timeline.applyAction(Fault{Kill{5}}));
+    timeline.advance({atSecond(60)}, kNoLimit);
+    const auto suspicion = trackUpdate(timeline, MarkKind::Suspected, 5);
     EXPECT_EQ(suspicion->kind, UpdateKind::Suspect);
     EXPECT_EQ(suspicion->members, 39u);
-    EXPECT_EQ(suspicion->know, 39u);
-    const auto death = followed(timeline, MarkKind::Died, 5);
+    EXPECT_EQ(suspicion->informed, 39u);
+    const auto death = trackUpdate(timeline, MarkKind::Died, 5);
     EXPECT_EQ(death->kind, UpdateKind::Dead);
     EXPECT_EQ(death->subject, 5u);
-    EXPECT_EQ(death->know, 39u);
+    EXPECT_EQ(death->informed, 39u);
     EXPECT_EQ(death->incarnation, 1u);
 }
 
-TEST(DisseminationRun, ARefutationBeginsAtWhomItIsAbout) {
-    Timeline timeline(labScript(kWideLab));
-    ASSERT_TRUE(timeline.intervene(Fault{Pause{5}}));
-    timeline.advance({second(6)}, kNoLimit);
-    ASSERT_TRUE(timeline.intervene(Fault{Resume{5}}));
-    timeline.advance({second(40)}, kNoLimit);
-    const auto shown = followed(timeline, MarkKind::Refuted, 5);
-    EXPECT_EQ(shown->kind, UpdateKind::Alive);
-    EXPECT_EQ(shown->origin, 5u);
-    EXPECT_GT(shown->incarnation, 1u);
-    EXPECT_EQ(shown->know, 40u);
-    EXPECT_EQ(shown->heard->front().know, 1u);
-    EXPECT_LE(shown->began, markOf(timeline, MarkKind::Refuted, 5)->at);
+TEST(DisseminationRun, RefutationStartsAtSubject) {
+    Timeline timeline(parseLabScript(kWideLab));
+    ASSERT_TRUE(timeline.applyAction(Fault{Pause{5}}));
+    timeline.advance({atSecond(6)}, kNoLimit);
+    ASSERT_TRUE(timeline.applyAction(Fault{Resume{5}}));
+    timeline.advance({atSecond(40)}, kNoLimit);
+    const auto snapshot = trackUpdate(timeline, MarkKind::Refuted, 5);
+    EXPECT_EQ(snapshot->kind, UpdateKind::Alive);
+    EXPECT_EQ(snapshot->origin, 5u);
+    EXPECT_GT(snapshot->incarnation, 1u);
+    EXPECT_EQ(snapshot->informed, 40u);
+    EXPECT_EQ(snapshot->samples->front().informed, 1u);
+    EXPECT_LE(snapshot->startedAt, findMark(timeline, MarkKind::Refuted, 5)->at);
 }
 
-TEST(DisseminationRun, AGoodbyeAndMetadataAreUpdatesToo) {
-    Timeline timeline(labScript(kWideLab));
-    ASSERT_TRUE(timeline.intervene(Fault{SetMeta{4, base::toBytes("rack=2")}}));
-    timeline.advance({second(10)}, kNoLimit);
-    ASSERT_TRUE(timeline.intervene(Fault{Leave{6}}));
-    timeline.advance({second(30)}, kNoLimit);
-    const auto meta = followed(timeline, MarkKind::Touched, 4);
+TEST(DisseminationRun, TracksLeaveAndMetadata) {
+    Timeline timeline(parseLabScript(kWideLab));
+    ASSERT_TRUE(timeline.applyAction(Fault{SetMeta{4, base::toBytes("rack=2")}}));
+    timeline.advance({atSecond(10)}, kNoLimit);
+    ASSERT_TRUE(timeline.applyAction(Fault{LeaveGracefully{6}}));
+    timeline.advance({atSecond(30)}, kNoLimit);
+    const auto meta = trackUpdate(timeline, MarkKind::OtherFault, 4);
     EXPECT_EQ(meta->kind, UpdateKind::Meta);
-    EXPECT_EQ(meta->know, 40u);
-    const auto goodbye = followed(timeline, MarkKind::Left, 6);
-    EXPECT_EQ(goodbye->kind, UpdateKind::Left);
-    EXPECT_EQ(goodbye->know, 39u);
+    EXPECT_EQ(meta->informed, 40u);
+    const auto leave = trackUpdate(timeline, MarkKind::Left, 6);
+    EXPECT_EQ(leave->kind, UpdateKind::Left);
+    EXPECT_EQ(leave->informed, 39u);
 }
 
-TEST(DisseminationRun, FollowsTheNewestAsItGoesOn) {
-    Timeline timeline(labScript(kWideLab));
-    timeline.advance({second(5)}, kNoLimit);
-    ASSERT_TRUE(timeline.intervene(Fault{BroadcastText{3, base::toBytes("hello")}}));
+TEST(DisseminationRun, ContinuesAsTimelineAdvances) {
+    Timeline timeline(parseLabScript(kWideLab));
+    timeline.advance({atSecond(5)}, kNoLimit);
+    ASSERT_TRUE(timeline.applyAction(Fault{BroadcastText{3, base::toBytes("hello")}}));
     DisseminationRun dissemination(timeline, timeline.branch().marks.back());
-    workOut(dissemination, timeline);
-    EXPECT_EQ(dissemination.picture()->know, 1u);
-    timeline.advance({second(5.3)}, kNoLimit);
-    ASSERT_TRUE(timeline.intervene(Fault{Kill{9}}));
-    timeline.advance({second(30)}, kNoLimit);
-    workOut(dissemination, timeline);
-    const auto shown = dissemination.picture();
-    EXPECT_TRUE(shown->over);
-    EXPECT_EQ(shown->members, 39u);
-    EXPECT_EQ(shown->know, 39u);
+    runToCompletion(dissemination, timeline);
+    EXPECT_EQ(dissemination.snapshot()->informed, 1u);
+    timeline.advance({atSecond(5.3)}, kNoLimit);
+    ASSERT_TRUE(timeline.applyAction(Fault{Kill{9}}));
+    timeline.advance({atSecond(30)}, kNoLimit);
+    runToCompletion(dissemination, timeline);
+    const auto snapshot = dissemination.snapshot();
+    EXPECT_TRUE(snapshot->finished);
+    EXPECT_EQ(snapshot->members, 39u);
+    EXPECT_EQ(snapshot->informed, 39u);
 }
 
-TEST(DisseminationRun, WhatAnotherBranchNeverHadIsMissingThere) {
-    Timeline timeline(labScript(kWideLab));
-    timeline.advance({second(5)}, kNoLimit);
-    ASSERT_TRUE(timeline.intervene(Fault{BroadcastText{3, base::toBytes("hello")}}));
+TEST(DisseminationRun, UpdateIsNotFoundOnOtherBranch) {
+    Timeline timeline(parseLabScript(kWideLab));
+    timeline.advance({atSecond(5)}, kNoLimit);
+    ASSERT_TRUE(timeline.applyAction(Fault{BroadcastText{3, base::toBytes("hello")}}));
     const Mark mark = timeline.branch().marks.back();
-    timeline.advance({second(20)}, kNoLimit);
+    timeline.advance({atSecond(20)}, kNoLimit);
     DisseminationRun dissemination(timeline, mark);
-    workOut(dissemination, timeline);
+    runToCompletion(dissemination, timeline);
     ASSERT_TRUE(timeline.undo());
-    while (!timeline.work(1000)) {
+    while (!timeline.advanceSeek(1000)) {
     }
-    timeline.advance({second(20)}, kNoLimit);
-    workOut(dissemination, timeline);
-    EXPECT_TRUE(dissemination.picture()->missing);
-    ASSERT_TRUE(timeline.seek(1, {second(20)}));
-    while (!timeline.work(1000)) {
+    timeline.advance({atSecond(20)}, kNoLimit);
+    runToCompletion(dissemination, timeline);
+    EXPECT_TRUE(dissemination.snapshot()->notFound);
+    ASSERT_TRUE(timeline.seek(1, {atSecond(20)}));
+    while (!timeline.advanceSeek(1000)) {
     }
-    workOut(dissemination, timeline);
-    EXPECT_FALSE(dissemination.picture()->missing);
-    EXPECT_EQ(dissemination.picture()->know, 40u);
+    runToCompletion(dissemination, timeline);
+    EXPECT_FALSE(dissemination.snapshot()->notFound);
+    EXPECT_EQ(dissemination.snapshot()->informed, 40u);
 }
 
-TEST(DisseminationRun, SaysHowFarTheSearchIs) {
-    Timeline timeline(labScript(kWideLab));
-    timeline.advance({second(20)}, kNoLimit);
-    ASSERT_TRUE(timeline.intervene(Fault{BroadcastText{3, base::toBytes("hello")}}));
+TEST(DisseminationRun, ReportsSearchProgress) {
+    Timeline timeline(parseLabScript(kWideLab));
+    timeline.advance({atSecond(20)}, kNoLimit);
+    ASSERT_TRUE(timeline.applyAction(Fault{BroadcastText{3, base::toBytes("hello")}}));
     DisseminationRun dissemination(timeline, timeline.branch().marks.back());
-    EXPECT_FALSE(dissemination.work(500));
-    const auto shown = dissemination.picture();
-    ASSERT_TRUE(shown->looking);
-    EXPECT_GT(*shown->looking, 0);
-    EXPECT_LT(*shown->looking, 1);
+    EXPECT_FALSE(dissemination.advance(500));
+    const auto snapshot = dissemination.snapshot();
+    ASSERT_TRUE(snapshot->searchProgress);
+    EXPECT_GT(*snapshot->searchProgress, 0);
+    EXPECT_LT(*snapshot->searchProgress, 1);
 }
 
-TEST(DisseminationRun, AMarkThatIsNoNewsIsMissing) {
-    Timeline timeline(labScript(kWideLab));
-    ASSERT_TRUE(timeline.intervene(Fault{Pause{3}}));
-    timeline.advance({second(2)}, kNoLimit);
-    EXPECT_TRUE(followed(timeline, MarkKind::Touched, 3)->missing);
+TEST(DisseminationRun, MarkWithoutUpdateIsNotFound) {
+    Timeline timeline(parseLabScript(kWideLab));
+    ASSERT_TRUE(timeline.applyAction(Fault{Pause{3}}));
+    timeline.advance({atSecond(2)}, kNoLimit);
+    EXPECT_TRUE(trackUpdate(timeline, MarkKind::OtherFault, 3)->notFound);
 }
 
 }  // namespace

@@ -10,35 +10,35 @@ namespace {
 
 void play(Execution& run, DisseminationTracker& tracker, base::Instant until) {
     while (!run.advance({until}, 1)) {
-        tracker.look();
+        tracker.update();
     }
-    tracker.look();
+    tracker.update();
 }
 
-TEST(DisseminationTracker, DatagramsThatCannotBeReadAreNotCounted) {
-    Execution run(labScript("nodes 8\nseed 7\nstart converged\n"
-                            "secret 000102030405060708090a0b0c0d0e0f\n"),
+TEST(DisseminationTracker, DoesNotCountEncryptedPackets) {
+    Execution run(parseLabScript("nodes 8\nseed 7\nstart converged\n"
+                                 "secret 000102030405060708090a0b0c0d0e0f\n"),
                   {});
-    DisseminationTracker tracker(run.cluster(), Mark{{}, 0, MarkKind::Touched, 2, kNoHost});
-    run.watch(&tracker);
-    ASSERT_TRUE(run.intervene(Fault{BroadcastText{2, base::toBytes("hello")}}));
-    play(run, tracker, second(10));
-    run.unwatch(&tracker);
+    DisseminationTracker tracker(run.cluster(), Mark{{}, 0, MarkKind::OtherFault, 2, kNoHost});
+    run.addListener(&tracker);
+    ASSERT_TRUE(run.applyAction(Fault{BroadcastText{2, base::toBytes("hello")}}));
+    play(run, tracker, atSecond(10));
+    run.removeListener(&tracker);
     EXPECT_TRUE(tracker.found());
-    EXPECT_EQ(tracker.heard().back().know, 8u);
-    EXPECT_FALSE(tracker.told());
+    EXPECT_EQ(tracker.samples().back().informed, 8u);
+    EXPECT_FALSE(tracker.transmissions());
 }
 
-TEST(DisseminationTracker, WhoeverStopsRunningIsNobodyToTell) {
-    Execution run(labScript(), {});
-    DisseminationTracker tracker(run.cluster(), Mark{{}, 0, MarkKind::Touched, 2, kNoHost});
-    run.watch(&tracker);
-    ASSERT_TRUE(run.intervene(Fault{BroadcastText{2, base::toBytes("hello")}}));
-    ASSERT_TRUE(run.intervene(Fault{Kill{3}}));
-    play(run, tracker, second(10));
-    run.unwatch(&tracker);
-    EXPECT_EQ(tracker.heard().back().members, 7u);
-    EXPECT_EQ(tracker.heard().back().know, 7u);
+TEST(DisseminationTracker, ExcludesKilledHosts) {
+    Execution run(parseLabScript(), {});
+    DisseminationTracker tracker(run.cluster(), Mark{{}, 0, MarkKind::OtherFault, 2, kNoHost});
+    run.addListener(&tracker);
+    ASSERT_TRUE(run.applyAction(Fault{BroadcastText{2, base::toBytes("hello")}}));
+    ASSERT_TRUE(run.applyAction(Fault{Kill{3}}));
+    play(run, tracker, atSecond(10));
+    run.removeListener(&tracker);
+    EXPECT_EQ(tracker.samples().back().members, 7u);
+    EXPECT_EQ(tracker.samples().back().informed, 7u);
 }
 
 }  // namespace

@@ -8,19 +8,19 @@
 namespace swimscope::sim {
 namespace {
 
-TEST(LabTruth, SaysHowAHostIsWhateverAnybodyBelieves) {
-    Timeline timeline(labScript());
-    timeline.advance({second(1)}, kNoLimit);
+TEST(HostStatus, ReflectsAppliedFaults) {
+    Timeline timeline(parseLabScript());
+    timeline.advance({atSecond(1)}, kNoLimit);
     const Cluster& cluster = timeline.run().cluster();
-    EXPECT_EQ(truthOf(cluster, 1), LabTruth::Running);
-    ASSERT_TRUE(timeline.intervene(Fault{Kill{1}}));
-    ASSERT_TRUE(timeline.intervene(Fault{Pause{2}}));
-    ASSERT_TRUE(timeline.intervene(Fault{Slow{3, Latency{}}}));
-    EXPECT_EQ(truthOf(cluster, 1), LabTruth::Killed);
-    EXPECT_EQ(truthOf(cluster, 2), LabTruth::Paused);
-    ASSERT_TRUE(timeline.intervene(Fault{Partition{{{4}}}}));
-    EXPECT_EQ(truthOf(cluster, 4), LabTruth::CutOff);
-    EXPECT_EQ(truthOf(cluster, 5), LabTruth::Running);
+    EXPECT_EQ(hostStatus(cluster, 1), HostStatus::Running);
+    ASSERT_TRUE(timeline.applyAction(Fault{Kill{1}}));
+    ASSERT_TRUE(timeline.applyAction(Fault{Pause{2}}));
+    ASSERT_TRUE(timeline.applyAction(Fault{Slow{3, Latency{}}}));
+    EXPECT_EQ(hostStatus(cluster, 1), HostStatus::Killed);
+    EXPECT_EQ(hostStatus(cluster, 2), HostStatus::Paused);
+    ASSERT_TRUE(timeline.applyAction(Fault{Partition{{{4}}}}));
+    EXPECT_EQ(hostStatus(cluster, 4), HostStatus::Isolated);
+    EXPECT_EQ(hostStatus(cluster, 5), HostStatus::Running);
 }
 
 }  // namespace

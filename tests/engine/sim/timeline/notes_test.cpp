@@ -8,54 +8,55 @@ namespace swimscope::sim {
 namespace {
 
 /// Three nodes that know each other.
-Cluster three() {
+Cluster makeThreeNodeCluster() {
     ClusterOptions options;
     options.nodes = 3;
     options.converged = true;
     return Cluster(options);
 }
 
-swim::Member memberOf(const std::string& name) {
+swim::Member memberWithName(const std::string& name) {
     swim::Member member;
-    member.identity = swim::Identity::of({name});
+    member.identity = swim::Identity::create({name});
     return member;
 }
 
-TEST(Notes, TheFirstToSuspectIsMarkedAndEveryBeliefIsKept) {
-    const Cluster cluster = three();
-    Notes notes(cluster);
-    notes.heard(1, swim::Suspected{memberOf("n-0003"), "n-0001", {}});
-    notes.heard(2, swim::Suspected{memberOf("n-0003"), "n-0001", {}});
-    ASSERT_EQ(notes.marks().size(), 1u);
-    EXPECT_EQ(notes.marks()[0],
+TEST(LabJournal, MarksFirstSuspicionAndCountsAll) {
+    const Cluster cluster = makeThreeNodeCluster();
+    LabJournal journal(cluster);
+    journal.handleEvent(1, swim::Suspected{memberWithName("n-0003"), "n-0001", {}});
+    journal.handleEvent(2, swim::Suspected{memberWithName("n-0003"), "n-0001", {}});
+    ASSERT_EQ(journal.marks().size(), 1u);
+    EXPECT_EQ(journal.marks()[0],
               (Mark{cluster.now(), cluster.steps(), MarkKind::Suspected, /*host=*/3,
                     /*observer=*/1}));
-    EXPECT_EQ(notes.beliefs().against(3)[static_cast<std::size_t>(swim::State::Suspect)], 2u);
+    EXPECT_EQ(journal.stateTally().stateCounts(3)[static_cast<std::size_t>(swim::State::Suspect)],
+              2u);
 }
 
-TEST(Notes, WhoeverLeavesIsNotListenedTo) {
-    Cluster cluster = three();
-    ASSERT_TRUE(cluster.apply(Leave{1}));
-    Notes notes(cluster);
-    notes.heard(1, swim::Died{memberOf("n-0003"), "n-0001"});
-    EXPECT_TRUE(notes.marks().empty());
-    EXPECT_EQ(notes.beliefs().size(), 0u);
+TEST(LabJournal, IgnoresLeavingObserver) {
+    Cluster cluster = makeThreeNodeCluster();
+    ASSERT_TRUE(cluster.apply(LeaveGracefully{1}));
+    LabJournal journal(cluster);
+    journal.handleEvent(1, swim::Died{memberWithName("n-0003"), "n-0001"});
+    EXPECT_TRUE(journal.marks().empty());
+    EXPECT_EQ(journal.stateTally().size(), 0u);
 }
 
-TEST(Notes, StrangersAreNotKept) {
-    const Cluster cluster = three();
-    Notes notes(cluster);
-    notes.heard(1, swim::Died{memberOf("nobody"), "n-0001"});
-    EXPECT_TRUE(notes.marks().empty());
+TEST(LabJournal, IgnoresUnknownMembers) {
+    const Cluster cluster = makeThreeNodeCluster();
+    LabJournal journal(cluster);
+    journal.handleEvent(1, swim::Died{memberWithName("nobody"), "n-0001"});
+    EXPECT_TRUE(journal.marks().empty());
 }
 
-TEST(Notes, AKilledHostBelievesNothingAnyMore) {
-    const Cluster cluster = three();
-    Notes notes(cluster);
-    notes.heard(1, swim::Died{memberOf("n-0003"), "n-0001"});
-    notes.applied(Kill{1});
-    EXPECT_EQ(notes.beliefs().size(), 0u);
-    EXPECT_EQ(notes.marks().back().kind, MarkKind::Killed);
+TEST(LabJournal, KillClearsStatesReportedByHost) {
+    const Cluster cluster = makeThreeNodeCluster();
+    LabJournal journal(cluster);
+    journal.handleEvent(1, swim::Died{memberWithName("n-0003"), "n-0001"});
+    journal.handleFault(Kill{1});
+    EXPECT_EQ(journal.stateTally().size(), 0u);
+    EXPECT_EQ(journal.marks().back().kind, MarkKind::Killed);
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ LabMessage numberedMessage(std::uint64_t serial) {
     return message;
 }
 
-TEST(RecentMessages, AreInTheOrderOfSending) {
+TEST(RecentMessages, KeepsSendOrder) {
     RecentMessages recent;
     EXPECT_TRUE(recent.all().empty());
     recent.add(numberedMessage(1));
@@ -20,7 +20,7 @@ TEST(RecentMessages, AreInTheOrderOfSending) {
     EXPECT_EQ(recent.all()[0].serial, 1u);
 }
 
-TEST(RecentMessages, TheOldestGoFirst) {
+TEST(RecentMessages, EvictsOldestFirst) {
     RecentMessages recent;
     for (std::uint64_t i = 1; i <= kMaxRecentMessages + 10; ++i) {
         recent.add(numberedMessage(i));

@@ -8,11 +8,11 @@ namespace swimscope::sim {
 namespace {
 
 SavedRun killedRun() {
-    Execution run(labScript(), {});
-    run.advance({second(3.25)}, kNoLimit);
-    EXPECT_TRUE(run.intervene(Fault{Kill{3}}));
-    run.advance({second(20)}, kNoLimit);
-    return savedRun(run, "a kill", std::string(kSmallLab), {});
+    Execution run(parseLabScript(), {});
+    run.advance({atSecond(3.25)}, kNoLimit);
+    EXPECT_TRUE(run.applyAction(Fault{Kill{3}}));
+    run.advance({atSecond(20)}, kNoLimit);
+    return makeSavedRun(run, "a kill", std::string(kSmallLab), {});
 }
 
 std::string runErrorOf(std::string_view text) {
@@ -20,39 +20,39 @@ std::string runErrorOf(std::string_view text) {
     return run ? std::string() : run.error().text();
 }
 
-TEST(RunText, ReplaysToTheSameHash) {
+TEST(RunText, ReplaysToSameHash) {
     const SavedRun saved = killedRun();
     const auto opened = readRun(writeRun(saved));
     ASSERT_TRUE(opened) << opened.error();
     EXPECT_EQ(writeRun(*opened), writeRun(saved));
-    const auto script = scriptOf(*opened);
+    const auto script = parseSavedScript(*opened);
     ASSERT_TRUE(script) << script.error();
-    Execution again(*script, opened->interventions);
-    again.advance(Goal::at(opened->end), kNoLimit);
+    Execution again(*script, opened->actions);
+    again.advance(RunGoal::at(opened->end), kNoLimit);
     EXPECT_EQ(again.cluster().traceHash(), opened->hash);
-    EXPECT_EQ(again.place(), opened->end);
+    EXPECT_EQ(again.position(), opened->end);
 }
 
-TEST(RunText, ReadsAsPeopleRead) {
+TEST(RunText, WritesReadableText) {
     const std::string text = writeRun(killedRun());
     EXPECT_TRUE(text.starts_with("swimscope run 1\nname a kill\nintervention ")) << text;
     EXPECT_NE(text.find(" 3.25s kill n-0003\nend "), std::string::npos) << text;
     EXPECT_TRUE(text.ends_with("script\n" + std::string(kSmallLab))) << text;
 }
 
-TEST(RunText, OverridesAreCarriedAlong) {
+TEST(RunText, PreservesOverrides) {
     SavedRun saved;
     saved.overrides = {12, 99};
     saved.script = kSmallLab;
     const auto opened = readRun(writeRun(saved));
     ASSERT_TRUE(opened) << opened.error();
-    const auto script = scriptOf(*opened);
+    const auto script = parseSavedScript(*opened);
     ASSERT_TRUE(script);
     EXPECT_EQ((*script)->cluster.nodes, 12u);
     EXPECT_EQ((*script)->cluster.seed, 99u);
 }
 
-TEST(RunText, AnErrorNamesItsLine) {
+TEST(RunText, ErrorsIncludeLineNumber) {
     EXPECT_EQ(runErrorOf("nodes 5\n"), "line 1: a saved run begins with \"swimscope run 1\"");
     EXPECT_TRUE(
         runErrorOf("swimscope run 1\n\nwalk\n").starts_with("line 3: no line of a saved run"));
@@ -69,8 +69,8 @@ TEST(RunText, AnErrorNamesItsLine) {
                     .starts_with("line 3: "));
 }
 
-TEST(RunText, AHashIsSixteenDigits) {
-    EXPECT_EQ(hashText(0xab), "00000000000000ab");
+TEST(RunText, FormatsHashAsSixteenDigits) {
+    EXPECT_EQ(formatHash(0xab), "00000000000000ab");
 }
 
 }  // namespace

@@ -12,26 +12,29 @@ namespace {
 
 constexpr std::string_view kTenNodes = "nodes 10\nseed 7\ntiming local\nstart converged\n";
 
-std::shared_ptr<const MessageTrace> workedOut(TraceRecorder& recorder, const Timeline& timeline) {
-    recorder.follow(timeline);
-    while (!recorder.work(100)) {
-        EXPECT_TRUE(recorder.picture()->progress);
+std::shared_ptr<const MessageTrace> recordToCompletion(TraceRecorder& recorder,
+                                                       const Timeline& timeline) {
+    recorder.sync(timeline);
+    while (!recorder.advance(100)) {
+        EXPECT_TRUE(recorder.snapshot()->progress);
     }
-    return recorder.picture();
+    return recorder.snapshot();
 }
 
 /// What a watcher on a straight run saw.
-class Straight final : public RunListener {
+class ReferenceListener final : public RunListener {
 public:
     using Key = std::tuple<std::uint64_t, HostId, HostId, base::Instant>;
-    explicit Straight(const Cluster& cluster) : m_cluster(cluster) {}
-    void sent(const MessageView& view) override {
+    explicit ReferenceListener(const Cluster& cluster) : m_cluster(cluster) {}
+    void onMessageSent(const MessageView& view) override {
         if (view.serial != 0) {
             all.insert({view.serial, view.from, view.to, view.sent});
         }
     }
-    void arrived(const MessageView& view) override { landed[view.serial] = m_cluster.now(); }
-    void reported(const observe::Report& report) override {
+    void onMessageArrived(const MessageView& view) override {
+        arrivals[view.serial] = m_cluster.now();
+    }
+    void onEvent(const observe::EventRecord& report) override {
         const auto* event = std::get_if<swim::Event>(&report.event);
         const auto* died = event ? std::get_if<swim::Died>(event) : nullptr;
         if (died && died->member.name() == m_cluster.host(3).name()) {
@@ -39,104 +42,105 @@ public:
         }
     }
     std::set<Key> all;
-    std::map<std::uint64_t, base::Instant> landed;
+    std::map<std::uint64_t, base::Instant> arrivals;
     std::set<std::pair<HostId, base::Instant>> deaths;
 
 private:
     const Cluster& m_cluster;
 };
 
-TEST(MessageTrace, IsWhatAWatcherOfAStraightRunSaw) {
-    Timeline timeline(labScript(kTenNodes));
-    timeline.advance({second(2)}, kNoLimit);
-    ASSERT_TRUE(timeline.intervene(Fault{Kill{3}}));
-    timeline.advance({second(20)}, kNoLimit);
+TEST(MessageTrace, MatchesReferenceRun) {
+    Timeline timeline(parseLabScript(kTenNodes));
+    timeline.advance({atSecond(2)}, kNoLimit);
+    ASSERT_TRUE(timeline.applyAction(Fault{Kill{3}}));
+    timeline.advance({atSecond(20)}, kNoLimit);
     const std::uint64_t hash = timeline.run().cluster().traceHash();
 
-    TraceRecorder recorder(timeline, {second(1), second(15), 3});
-    const auto told = workedOut(recorder, timeline);
+    TraceRecorder recorder(timeline, {atSecond(1), atSecond(15), 3});
+    const auto trace = recordToCompletion(recorder, timeline);
     EXPECT_EQ(timeline.run().cluster().traceHash(), hash);
-    EXPECT_EQ(told->until, second(15));
-    EXPECT_EQ(told->messagesLeftOut, 0u);
+    EXPECT_EQ(trace->until, atSecond(15));
+    EXPECT_EQ(trace->omittedMessages, 0u);
 
-    Execution run(labScript(kTenNodes), timeline.branch().interventions);
-    Straight straight(run.cluster());
-    run.watch(&straight);
-    run.advance({second(15)}, kNoLimit);
-    run.unwatch(&straight);
-    std::set<Straight::Key> all;
-    for (const TraceMessage& one : told->messages) {
+    Execution run(parseLabScript(kTenNodes), timeline.branch().actions);
+    ReferenceListener reference(run.cluster());
+    run.addListener(&reference);
+    run.advance({atSecond(15)}, kNoLimit);
+    run.removeListener(&reference);
+    std::set<ReferenceListener::Key> all;
+    for (const TraceMessage& one : trace->messages) {
         if (one.serial == 0) {
             continue;
         }
         all.insert({one.serial, one.from, one.to, one.sent});
-        if (const auto landed = straight.landed.find(one.serial); landed != straight.landed.end()) {
+        if (const auto arrival = reference.arrivals.find(one.serial);
+            arrival != reference.arrivals.end()) {
             EXPECT_FALSE(one.lost);
-            EXPECT_EQ(one.arrival, landed->second);
+            EXPECT_EQ(one.arrival, arrival->second);
         }
     }
-    std::erase_if(straight.all, [&](const Straight::Key& key) {
-        const auto landed = straight.landed.find(std::get<0>(key));
-        return std::get<3>(key) < second(1) &&
-               (landed == straight.landed.end() || landed->second < second(1));
+    std::erase_if(reference.all, [&](const ReferenceListener::Key& key) {
+        const auto arrival = reference.arrivals.find(std::get<0>(key));
+        return std::get<3>(key) < atSecond(1) &&
+               (arrival == reference.arrivals.end() || arrival->second < atSecond(1));
     });
-    for (const Straight::Key& key : straight.all) {
+    for (const ReferenceListener::Key& key : reference.all) {
         EXPECT_TRUE(all.contains(key)) << std::get<0>(key);
     }
     std::set<std::pair<HostId, base::Instant>> deaths;
-    for (const TraceBelief& belief : told->beliefs) {
-        if (belief.state == swim::State::Dead) {
-            deaths.insert({belief.observer, belief.at});
+    for (const TraceStateChange& change : trace->stateChanges) {
+        if (change.state == swim::State::Dead) {
+            deaths.insert({change.observer, change.at});
         }
     }
     EXPECT_EQ(deaths.size(), 9u);
-    EXPECT_EQ(deaths, straight.deaths);
+    EXPECT_EQ(deaths, reference.deaths);
 }
 
-TEST(MessageTrace, GoesOnWithTheRunAndWithTheWindow) {
-    Timeline timeline(labScript(kTenNodes));
-    timeline.advance({second(5)}, kNoLimit);
-    TraceRecorder recorder(timeline, {second(4), second(7), 3});
-    const auto first = workedOut(recorder, timeline);
-    EXPECT_EQ(first->until, second(5));
-    EXPECT_EQ(workedOut(recorder, timeline), first);
-    timeline.advance({second(8)}, kNoLimit);
-    const auto later = workedOut(recorder, timeline);
-    EXPECT_EQ(later->until, second(7));
-    EXPECT_GT(later->number, first->number);
-    recorder.tell(timeline, {second(5), second(8), 3});
-    EXPECT_TRUE(recorder.work(kNoLimit));
-    const auto moved = recorder.picture();
+TEST(MessageTrace, AdvancesWithRunAndWindow) {
+    Timeline timeline(parseLabScript(kTenNodes));
+    timeline.advance({atSecond(5)}, kNoLimit);
+    TraceRecorder recorder(timeline, {atSecond(4), atSecond(7), 3});
+    const auto first = recordToCompletion(recorder, timeline);
+    EXPECT_EQ(first->until, atSecond(5));
+    EXPECT_EQ(recordToCompletion(recorder, timeline), first);
+    timeline.advance({atSecond(8)}, kNoLimit);
+    const auto later = recordToCompletion(recorder, timeline);
+    EXPECT_EQ(later->until, atSecond(7));
+    EXPECT_GT(later->revision, first->revision);
+    recorder.setWindow(timeline, {atSecond(5), atSecond(8), 3});
+    EXPECT_TRUE(recorder.advance(kNoLimit));
+    const auto moved = recorder.snapshot();
 
-    TraceRecorder fresh(timeline, {second(5), second(8), 3});
-    const auto anew = workedOut(fresh, timeline);
-    EXPECT_EQ(moved->messages, anew->messages);
-    EXPECT_EQ(moved->truths, anew->truths);
-    EXPECT_EQ(moved->beliefs.size(), anew->beliefs.size());
+    TraceRecorder fresh(timeline, {atSecond(5), atSecond(8), 3});
+    const auto rebuilt = recordToCompletion(fresh, timeline);
+    EXPECT_EQ(moved->messages, rebuilt->messages);
+    EXPECT_EQ(moved->statusChanges, rebuilt->statusChanges);
+    EXPECT_EQ(moved->stateChanges.size(), rebuilt->stateChanges.size());
 }
 
-TEST(MessageTrace, IsOfTheBranchThatIsShown) {
-    Timeline timeline(labScript(kTenNodes));
-    timeline.advance({second(10)}, kNoLimit);
-    TraceRecorder recorder(timeline, {second(1), second(9), 3});
-    const auto quiet = workedOut(recorder, timeline);
-    ASSERT_TRUE(timeline.seek(timeline.branch().id, {second(3)}));
-    while (!timeline.work(1000)) {
+TEST(MessageTrace, FollowsCurrentBranch) {
+    Timeline timeline(parseLabScript(kTenNodes));
+    timeline.advance({atSecond(10)}, kNoLimit);
+    TraceRecorder recorder(timeline, {atSecond(1), atSecond(9), 3});
+    const auto quiet = recordToCompletion(recorder, timeline);
+    ASSERT_TRUE(timeline.seek(timeline.branch().id, {atSecond(3)}));
+    while (!timeline.advanceSeek(1000)) {
     }
-    ASSERT_TRUE(timeline.intervene(Fault{Kill{3}}));
-    timeline.advance({second(10)}, kNoLimit);
-    const auto troubled = workedOut(recorder, timeline);
-    EXPECT_GT(troubled->beliefs.size(), quiet->beliefs.size());
-    EXPECT_EQ(troubled->until, second(9));
+    ASSERT_TRUE(timeline.applyAction(Fault{Kill{3}}));
+    timeline.advance({atSecond(10)}, kNoLimit);
+    const auto withKill = recordToCompletion(recorder, timeline);
+    EXPECT_GT(withKill->stateChanges.size(), quiet->stateChanges.size());
+    EXPECT_EQ(withKill->until, atSecond(9));
 }
 
-TEST(MessageTrace, TheBeginningOfARunHasOneToo) {
-    Timeline timeline(labScript("nodes 6\nseed 7\ntiming local\n"));
-    timeline.advance({second(3)}, kNoLimit);
-    TraceRecorder recorder(timeline, {base::Instant{}, second(3), 5});
-    const auto told = workedOut(recorder, timeline);
-    EXPECT_FALSE(told->messages.empty());
-    EXPECT_TRUE(std::any_of(told->messages.begin(), told->messages.end(), [](const auto& one) {
+TEST(MessageTrace, CoversStartOfRun) {
+    Timeline timeline(parseLabScript("nodes 6\nseed 7\ntiming local\n"));
+    timeline.advance({atSecond(3)}, kNoLimit);
+    TraceRecorder recorder(timeline, {base::Instant{}, atSecond(3), 5});
+    const auto trace = recordToCompletion(recorder, timeline);
+    EXPECT_FALSE(trace->messages.empty());
+    EXPECT_TRUE(std::any_of(trace->messages.begin(), trace->messages.end(), [](const auto& one) {
         return one.kind == MessageKind::Stream && one.arrival && *one.arrival > one.sent;
     }));
 }

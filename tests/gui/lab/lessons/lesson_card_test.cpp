@@ -23,10 +23,10 @@ namespace {
 using swimscope::gui::LabModel;
 using swimscope::gui::LessonCard;
 using swimscope::gui::PredictionPanel;
+using swimscope::gui::test::findUnnamedWidgets;
 using swimscope::gui::test::labFrame;
 using swimscope::gui::test::lessonFrame;
 using swimscope::gui::test::lessonScript;
-using swimscope::gui::test::nameless;
 namespace sim = swimscope::sim;
 
 class LessonCardTest : public QObject {
@@ -43,157 +43,159 @@ class LessonCardTest : public QObject {
     const std::shared_ptr<const sim::Script> m_script = lessonScript();
 
     /// Halted at the question.
-    static void ask(LabModel& model, const std::shared_ptr<const sim::Script>& script) {
-        model.show(lessonFrame(script, 4, true));
-        model.show(lessonFrame(script, 5, true));
-        model.show(lessonFrame(script, 5, false));
+    static void runToQuestion(LabModel& model, const std::shared_ptr<const sim::Script>& script) {
+        model.setFrame(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 5, true));
+        model.setFrame(lessonFrame(script, 5, false));
     }
 
 private Q_SLOTS:
     void init() { QLocale::setDefault(QLocale(QStringLiteral("en_US"))); }
     void cleanup() { QLocale::setDefault(QLocale::c()); }
 
-    void aScriptWithoutWordsHasNoCard() {
+    void hiddenWithoutCaptions() {
         LabModel model;
         LessonCard card(model);
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         QVERIFY(card.isHidden());
-        model.show(lessonFrame(lessonScript(), 3, false));
+        model.setFrame(lessonFrame(lessonScript(), 3, false));
         QVERIFY(!card.isHidden());
         QCOMPARE(text(card, "lessonTitle"), QStringLiteral("A crash"));
         QCOMPARE(text(card, "lessonCaption"), QStringLiteral("Three nodes."));
         QCOMPARE(text(card, "lessonStep"), QStringLiteral("Step 1 of 3"));
     }
 
-    void aPredictionIsMadeAndJudgedWhenItIsShown() {
+    void gradesPredictionWhenRevealed() {
         LabModel model;
         LessonCard card(model);
-        ask(model, m_script);
+        runToQuestion(model, m_script);
         QCOMPARE(text(card, "lessonQuestion"), QStringLiteral("What will they call it first?"));
-        QCOMPARE(nameless(card), QStringList());
+        QCOMPARE(findUnnamedWidgets(card), QStringList());
         find<QRadioButton>(card, "lessonChoice0").click();
         QSignalSpy requested(&model, &LabModel::requested);
         find<QPushButton>(card, "lessonPlayOn").click();
-        QVERIFY(std::holds_alternative<sim::GoOn>(requested.at(0).at(0).value<sim::LabCommand>()));
+        QVERIFY(std::holds_alternative<sim::ResumePlayback>(
+            requested.at(0).at(0).value<sim::LabCommand>()));
         QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("The run shows it at 10.0 s."));
         QVERIFY(!find<QRadioButton>(card, "lessonChoice1").isEnabled());
-        model.show(lessonFrame(m_script, 10, true));
-        QVERIFY(std::holds_alternative<sim::Halt>(requested.at(1).at(0).value<sim::LabCommand>()));
-        model.show(lessonFrame(m_script, 10, false));
+        model.setFrame(lessonFrame(m_script, 10, true));
+        QVERIFY(std::holds_alternative<sim::PausePlayback>(
+            requested.at(1).at(0).value<sim::LabCommand>()));
+        model.setFrame(lessonFrame(m_script, 10, false));
         QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Not so. Right was: suspect"));
         QCOMPARE(text(card, "lessonBecause"),
                  QStringLiteral("Silence is no proof.\nIt may still speak up."));
         find<QPushButton>(card, "lessonPlayOn").click();
-        model.show(lessonFrame(m_script, 13, true));
+        model.setFrame(lessonFrame(m_script, 13, true));
         QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Not so. Right was: suspect"));
         QVERIFY(!find<QPushButton>(card, "lessonPlayOn").isVisibleTo(&card));
     }
 
-    void aChoiceIsWholeAtAnyZoom() {
+    void choiceIsNotClippedAtAnyZoom() {
         LabModel model;
         LessonCard card(model);
-        ask(model, m_script);
+        runToQuestion(model, m_script);
         for (const int percent : {150, 80, 100}) {
-            swimscope::gui::Zoom::instance().set(percent);
+            swimscope::gui::Zoom::instance().setPercent(percent);
             QVERIFY(find<QRadioButton>(card, "lessonChoice0").height() >=
                     swimscope::gui::indicatorSize());
         }
     }
 
-    void theEndIsATaskAndTheNextLesson() {
+    void endShowsTaskAndNextLesson() {
         LabModel model;
         LessonCard card(model);
         card.prediction().setHasNext(true);
-        model.show(lessonFrame(m_script, 59, false));
+        model.setFrame(lessonFrame(m_script, 59, false));
         QVERIFY(!find<QPushButton>(card, "lessonNext").isVisibleTo(&card));
-        model.show(lessonFrame(m_script, 60, false));
+        model.setFrame(lessonFrame(m_script, 60, false));
         QCOMPARE(text(card, "lessonQuestion"), QStringLiteral("Now you: Bring it back."));
-        QCOMPARE(nameless(card), QStringList());
+        QCOMPARE(findUnnamedWidgets(card), QStringList());
         auto done = lessonFrame(m_script, 70, true);
         done->taskDone = true;
-        model.show(done);
-        model.show(lessonFrame(m_script, 71, true));
+        model.setFrame(done);
+        model.setFrame(lessonFrame(m_script, 71, true));
         QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Done. Well done!"));
-        QSignalSpy next(&card.prediction(), &PredictionPanel::nextWanted);
+        QSignalSpy next(&card.prediction(), &PredictionPanel::nextLessonRequested);
         find<QPushButton>(card, "lessonNext").click();
         QCOMPARE(next.size(), 1);
     }
 
-    void theRightOneIsRight() {
+    void acceptsCorrectAnswer() {
         LabModel model;
         LessonCard card(model);
-        ask(model, m_script);
+        runToQuestion(model, m_script);
         find<QRadioButton>(card, "lessonChoice1").click();
         find<QPushButton>(card, "lessonPlayOn").click();
-        model.show(lessonFrame(m_script, 11, true));
+        model.setFrame(lessonFrame(m_script, 11, true));
         QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Right."));
     }
 
-    void whoDoesNotPredictMayStillDoSoAndIsToldInTheEnd() {
+    void allowsLateAnswerUntilRevealed() {
         LabModel model;
         LessonCard card(model);
-        ask(model, m_script);
+        runToQuestion(model, m_script);
         find<QPushButton>(card, "lessonPlayOn").click();
-        model.show(lessonFrame(m_script, 6, true));
+        model.setFrame(lessonFrame(m_script, 6, true));
         QCOMPARE(text(card, "lessonVerdict"), QString());
         QVERIFY(find<QRadioButton>(card, "lessonChoice1").isEnabled());
-        model.show(lessonFrame(m_script, 11, true));
+        model.setFrame(lessonFrame(m_script, 11, true));
         QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("It was: suspect"));
         QVERIFY(!find<QRadioButton>(card, "lessonChoice1").isEnabled());
-        model.show(lessonFrame(m_script, 2, false));
-        ask(model, m_script);
+        model.setFrame(lessonFrame(m_script, 2, false));
+        runToQuestion(model, m_script);
         find<QPushButton>(card, "lessonPlayOn").click();
-        model.show(lessonFrame(m_script, 6, true));
+        model.setFrame(lessonFrame(m_script, 6, true));
         find<QRadioButton>(card, "lessonChoice1").click();
         QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("The run shows it at 10.0 s."));
     }
 
-    void aClickOnTheTextOfAChoiceChoosesIt() {
+    void clickingLabelSelectsChoice() {
         LabModel model;
         LessonCard card(model);
-        ask(model, m_script);
+        runToQuestion(model, m_script);
         card.show();
         QTest::mouseClick(&find<QLabel>(card, "lessonChoiceText1"), Qt::LeftButton);
         QVERIFY(find<QRadioButton>(card, "lessonChoice1").isChecked());
     }
 
-    void aFoldedCardOpensForAQuestion() {
+    void collapsedCardExpandsForQuestion() {
         LabModel model;
         LessonCard card(model);
         const auto script = lessonScript();
-        model.show(lessonFrame(script, 3, false));
+        model.setFrame(lessonFrame(script, 3, false));
         find<QToolButton>(card, "lessonFold").click();
         QVERIFY(card.collapsed());
-        ask(model, script);
+        runToQuestion(model, script);
         QVERIFY(!card.collapsed());
     }
 
-    void claimsAndProblemsAreSaid() {
+    void showsPassedAndFailedAssertions() {
         LabModel model;
         LessonCard card(model);
         auto frame = lessonFrame(lessonScript(), 15, false);
         frame->problems = {
             swimscope::base::verbatim("line 9: 2 of 3 nodes list exactly those that run")};
-        model.show(frame);
+        model.setFrame(frame);
         QCOMPARE(text(card, "lessonHeld"),
                  QStringLiteral("1 of 3 held, at 12.0 s: n-02 is suspect for everybody"));
         QVERIFY(text(card, "lessonProblems").contains(QLatin1String("line 9")));
     }
 
-    void speaksChineseAfterASwitch() {
+    void retranslatesOnLanguageChange() {
         LabModel model;
         LessonCard card(model);
-        model.show(lessonFrame(lessonScript(), 3, false));
+        model.setFrame(lessonFrame(lessonScript(), 3, false));
         QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
         QEvent change(QEvent::LanguageChange);
         QCoreApplication::sendEvent(&card, &change);
         QCOMPARE(text(card, "lessonCaption"), QStringLiteral("三个节点。"));
     }
 
-    void theWholeCanBeRead() {
+    void opensTranscript() {
         LabModel model;
         LessonCard card(model);
-        model.show(lessonFrame(lessonScript(), 3, false));
+        model.setFrame(lessonFrame(lessonScript(), 3, false));
         find<QToolButton>(card, "lessonAsText").click();
         auto& whole = find<QDialog>(card, "lessonWhole");
         QVERIFY(whole.isVisible());

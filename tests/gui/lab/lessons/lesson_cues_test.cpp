@@ -19,86 +19,90 @@ namespace sim = swimscope::sim;
 class LessonCuesTest : public QObject {
     Q_OBJECT
 
-    static std::shared_ptr<const sim::Script> with(std::vector<sim::ScriptEntry> cues) {
+    static std::shared_ptr<const sim::Script> scriptWithCues(std::vector<sim::ScriptEntry> cues) {
         auto script = std::make_shared<sim::Script>(*lessonScript());
         script->entries.insert(script->entries.end(), cues.begin(), cues.end());
         return script;
     }
 
 private Q_SLOTS:
-    void aLessonBeginsWithItsOwnView() {
+    void lessonRequestsInitialView() {
         LabModel model;
         LessonCues cues(model);
-        std::vector<sim::ShowView::View> views;
-        connect(&cues, &LessonCues::viewWanted, this,
-                [&](sim::ShowView::View view) { views.push_back(view); });
-        model.show(lessonFrame(lessonScript(), 0, false));
-        model.show(lessonFrame(
-            with({{{}, 20, sim::Cue(sim::ShowView{sim::ShowView::View::SpaceTime})}}), 0, false));
+        std::vector<sim::ShowViewCue::View> views;
+        connect(&cues, &LessonCues::viewRequested, this,
+                [&](sim::ShowViewCue::View view) { views.push_back(view); });
+        model.setFrame(lessonFrame(lessonScript(), 0, false));
+        model.setFrame(lessonFrame(
+            scriptWithCues(
+                {{{}, 20, sim::Cue(sim::ShowViewCue{sim::ShowViewCue::View::SpaceTime})}}),
+            0, false));
         QCOMPARE(views.size(), std::size_t{2});
-        QVERIFY(views[0] == sim::ShowView::View::Map);
-        QVERIFY(views[1] == sim::ShowView::View::SpaceTime);
+        QVERIFY(views[0] == sim::ShowViewCue::View::Map);
+        QVERIFY(views[1] == sim::ShowViewCue::View::SpaceTime);
     }
 
-    void nodesAreSelectedWhileItPlays() {
+    void selectsNodesOnlyWhileRunning() {
         LabModel model;
         LessonCues cues(model);
-        const auto script = with({{lessonSecond(3), 20, sim::Cue(sim::LookAt{2})}});
-        model.show(lessonFrame(script, 2, false));
-        model.show(lessonFrame(script, 4, false));
+        const auto script =
+            scriptWithCues({{lessonSecond(3), 20, sim::Cue(sim::SelectNodeCue{2})}});
+        model.setFrame(lessonFrame(script, 2, false));
+        model.setFrame(lessonFrame(script, 4, false));
         QCOMPARE(model.current(), sim::kNoHost);
-        model.show(lessonFrame(script, 2, true));
-        model.show(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 2, true));
+        model.setFrame(lessonFrame(script, 4, true));
         QCOMPARE(model.current(), sim::HostId{2});
     }
 
-    void aJumpEndsAtTheSpeedOfThePlace() {
+    void seekRestoresScriptedSpeed() {
         LabModel model;
         LessonCues cues(model);
-        const auto script = with({{lessonSecond(3), 20, sim::Cue(sim::PlayAt{0.1})}});
+        const auto script = scriptWithCues({{lessonSecond(3), 20, sim::Cue(sim::SpeedCue{0.1})}});
         QSignalSpy requested(&model, &LabModel::requested);
-        model.show(lessonFrame(script, 2, true));
-        model.show(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 2, true));
+        model.setFrame(lessonFrame(script, 4, true));
         for (const bool seeking : {true, false}) {
             auto frame = lessonFrame(script, 1, false);
             frame->speed = 0.1;
-            frame->seeking = seeking ? std::optional(0.5) : std::nullopt;
-            model.show(frame);
+            frame->seekProgress = seeking ? std::optional(0.5) : std::nullopt;
+            model.setFrame(frame);
         }
         QCOMPARE(requested.size(), 2);
         const auto command = requested[1][0].value<sim::LabCommand>();
         QCOMPARE(std::get<sim::SetSpeed>(command).factor, 1.0);
     }
 
-    void whoIsLedToAStepSeesWhatItSpeaksOf() {
+    void seekToAppliesLatestCues() {
         LabModel model;
         LessonCues cues(model);
-        const auto script = with({{lessonSecond(1), 20, sim::Cue(sim::LookAt{1})},
-                                  {lessonSecond(3), 21, sim::Cue(sim::LookAt{2})},
-                                  {lessonSecond(5), 22, sim::Cue(sim::LookAt{3})}});
-        model.show(lessonFrame(script, 0, false));
-        cues.leadTo(lessonSecond(4));
+        const auto script =
+            scriptWithCues({{lessonSecond(1), 20, sim::Cue(sim::SelectNodeCue{1})},
+                            {lessonSecond(3), 21, sim::Cue(sim::SelectNodeCue{2})},
+                            {lessonSecond(5), 22, sim::Cue(sim::SelectNodeCue{3})}});
+        model.setFrame(lessonFrame(script, 0, false));
+        cues.seekTo(lessonSecond(4));
         QCOMPARE(model.current(), sim::kNoHost);
-        model.show(lessonFrame(script, 4, false));
+        model.setFrame(lessonFrame(script, 4, false));
         QCOMPARE(model.current(), sim::HostId{2});
-        cues.leadTo(lessonSecond(2));
-        model.show(lessonFrame(script, 2, false));
+        cues.seekTo(lessonSecond(2));
+        model.setFrame(lessonFrame(script, 2, false));
         QCOMPARE(model.current(), sim::HostId{1});
         model.select({3});
-        model.show(lessonFrame(script, 4, false));
+        model.setFrame(lessonFrame(script, 4, false));
         QCOMPARE(model.current(), sim::HostId{3});
     }
 
-    void whoHasChosenASpeedKeepsIt() {
+    void keepsUserSelectedSpeed() {
         LabModel model;
         LessonCues cues(model);
-        const auto script = with({{lessonSecond(3), 20, sim::Cue(sim::PlayAt{0.1})}});
+        const auto script = scriptWithCues({{lessonSecond(3), 20, sim::Cue(sim::SpeedCue{0.1})}});
         QSignalSpy requested(&model, &LabModel::requested);
         for (const double speed : {10.0, 1.0}) {
             for (const int second : {2, 4}) {
                 auto frame = lessonFrame(script, second, true);
                 frame->speed = speed;
-                model.show(frame);
+                model.setFrame(frame);
             }
         }
         QCOMPARE(requested.size(), 1);

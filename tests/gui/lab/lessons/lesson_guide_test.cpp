@@ -19,7 +19,7 @@ namespace sim = swimscope::sim;
 class LessonGuideTest : public QObject {
     Q_OBJECT
 
-    static QString captionOf(const LessonGuide& guide) {
+    static QString captionText(const LessonGuide& guide) {
         return guide.caption() == nullptr ? QString()
                                           : QString::fromStdString(guide.caption()->text.at(""));
     }
@@ -28,187 +28,187 @@ class LessonGuideTest : public QObject {
     }
 
 private Q_SLOTS:
-    void captionsHoldUntilTheNext() {
+    void captionPersistsUntilNext() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.show(lessonFrame(script, 0, false));
-        QVERIFY(guide.tells());
-        QCOMPARE(captionOf(guide), QString());
-        model.show(lessonFrame(script, 3, false));
-        QCOMPARE(captionOf(guide), QStringLiteral("Three nodes."));
+        model.setFrame(lessonFrame(script, 0, false));
+        QVERIFY(guide.hasSteps());
+        QCOMPARE(captionText(guide), QString());
+        model.setFrame(lessonFrame(script, 3, false));
+        QCOMPARE(captionText(guide), QStringLiteral("Three nodes."));
         QCOMPARE(guide.step(), std::size_t(1));
-        QCOMPARE(guide.steps(), std::size_t(3));
-        model.show(lessonFrame(script, 11, false));
-        QCOMPARE(captionOf(guide), QStringLiteral("It has crashed."));
-        model.show(lessonFrame(script, 3, false));
-        QCOMPARE(captionOf(guide), QStringLiteral("Three nodes."));
+        QCOMPARE(guide.stepCount(), std::size_t(3));
+        model.setFrame(lessonFrame(script, 11, false));
+        QCOMPARE(captionText(guide), QStringLiteral("It has crashed."));
+        model.setFrame(lessonFrame(script, 3, false));
+        QCOMPARE(captionText(guide), QStringLiteral("Three nodes."));
     }
 
-    void aQuestionStopsTheRunOnce() {
+    void questionPausesRunOnce() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.show(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 4, true));
         QSignalSpy requested(&model, &LabModel::requested);
-        model.show(lessonFrame(script, 5, true));
-        model.show(lessonFrame(script, 5, true));
+        model.setFrame(lessonFrame(script, 5, true));
+        model.setFrame(lessonFrame(script, 5, true));
         QCOMPARE(requested.size(), 1);
-        QVERIFY(std::holds_alternative<sim::Halt>(requestAt(requested, 0)));
-        QVERIFY(guide.waits() && guide.question() != nullptr);
-        model.show(lessonFrame(script, 5, false));
-        guide.answerWith(0);
-        guide.playOn();
-        QVERIFY(std::holds_alternative<sim::GoOn>(requestAt(requested, 1)));
-        model.show(lessonFrame(script, 6, true));
-        QVERIFY(!guide.waits());
+        QVERIFY(std::holds_alternative<sim::PausePlayback>(requestAt(requested, 0)));
+        QVERIFY(guide.isAwaitingAnswer() && guide.question() != nullptr);
+        model.setFrame(lessonFrame(script, 5, false));
+        guide.setAnswer(0);
+        guide.resume();
+        QVERIFY(std::holds_alternative<sim::ResumePlayback>(requestAt(requested, 1)));
+        model.setFrame(lessonFrame(script, 6, true));
+        QVERIFY(!guide.isAwaitingAnswer());
         QCOMPARE(guide.answer(), std::optional(0));
         QCOMPARE(requested.size(), 2);
     }
 
-    void whoPredictedIsStoppedForTheReasons() {
+    void pausesForExplanationAfterAnswer() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.show(lessonFrame(script, 4, true));
-        model.show(lessonFrame(script, 5, true));
-        model.show(lessonFrame(script, 5, false));
-        guide.answerWith(0);
-        guide.playOn();
-        model.show(lessonFrame(script, 6, true));
+        model.setFrame(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 5, true));
+        model.setFrame(lessonFrame(script, 5, false));
+        guide.setAnswer(0);
+        guide.resume();
+        model.setFrame(lessonFrame(script, 6, true));
         QSignalSpy requested(&model, &LabModel::requested);
-        model.show(lessonFrame(script, 10, true));
-        QVERIFY(guide.explains() && !guide.waits());
-        QVERIFY(std::holds_alternative<sim::Halt>(requestAt(requested, 0)));
-        model.show(lessonFrame(script, 10, false));
-        guide.playOn();
-        model.show(lessonFrame(script, 11, true));
-        QVERIFY(!guide.explains());
+        model.setFrame(lessonFrame(script, 10, true));
+        QVERIFY(guide.isShowingExplanation() && !guide.isAwaitingAnswer());
+        QVERIFY(std::holds_alternative<sim::PausePlayback>(requestAt(requested, 0)));
+        model.setFrame(lessonFrame(script, 10, false));
+        guide.resume();
+        model.setFrame(lessonFrame(script, 11, true));
+        QVERIFY(!guide.isShowingExplanation());
         QCOMPARE(requested.size(), 2);
     }
 
-    void whatWaitsForAnEventComesWithIt() {
+    void triggeredStepWaitsForEvent() {
         LabModel model;
         LessonGuide guide(model);
         auto script = std::make_shared<sim::Script>(*lessonScript());
-        script->entries[2].when = sim::Occasion{2, swimscope::swim::State::Suspect};
-        model.show(lessonFrame(script, 13, false));
-        QCOMPARE(captionOf(guide), QStringLiteral("Three nodes."));
-        QVERIFY(!guide.timeOf(2));
+        script->entries[2].trigger = sim::CueTrigger{2, swimscope::swim::State::Suspect};
+        model.setFrame(lessonFrame(script, 13, false));
+        QCOMPARE(captionText(guide), QStringLiteral("Three nodes."));
+        QVERIFY(!guide.stepTime(2));
         auto frame = lessonFrame(script, 14, false);
         frame->marks = std::make_shared<const std::vector<sim::Mark>>(
             std::vector<sim::Mark>{{lessonSecond(14), 1, sim::MarkKind::Suspected, 2, 1}});
-        model.show(frame);
-        QCOMPARE(captionOf(guide), QStringLiteral("It has crashed."));
-        QVERIFY(guide.timeOf(2) == lessonSecond(14));
+        model.setFrame(frame);
+        QCOMPARE(captionText(guide), QStringLiteral("It has crashed."));
+        QVERIFY(guide.stepTime(2) == lessonSecond(14));
     }
 
-    void aRunThatGoesTooFastIsTakenBack() {
+    void seeksBackAfterOvershoot() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.show(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 4, true));
         QSignalSpy requested(&model, &LabModel::requested);
-        model.show(lessonFrame(script, 8, true));
+        model.setFrame(lessonFrame(script, 8, true));
         QVERIFY(std::get<sim::SeekTime>(requestAt(requested, 0)).to == lessonSecond(5));
     }
 
-    void whoGoesBackToBeforeAQuestionIsAskedAnew() {
+    void rewindingClearsAnswer() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.show(lessonFrame(script, 4, true));
-        model.show(lessonFrame(script, 5, true));
-        guide.answerWith(1);
-        guide.playOn();
-        model.show(lessonFrame(script, 9, true));
+        model.setFrame(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 5, true));
+        guide.setAnswer(1);
+        guide.resume();
+        model.setFrame(lessonFrame(script, 9, true));
         QSignalSpy requested(&model, &LabModel::requested);
-        model.show(lessonFrame(script, 6, true));
+        model.setFrame(lessonFrame(script, 6, true));
         QCOMPARE(requested.size(), 0);
         QCOMPARE(guide.answer(), std::optional(1));
-        model.show(lessonFrame(script, 2, true));
-        model.show(lessonFrame(script, 5, true));
+        model.setFrame(lessonFrame(script, 2, true));
+        model.setFrame(lessonFrame(script, 5, true));
         QCOMPARE(requested.size(), 1);
-        QVERIFY(guide.waits());
+        QVERIFY(guide.isAwaitingAnswer());
         QCOMPARE(guide.answer(), std::optional<int>());
     }
 
-    void theRunAnswersWhenItHasShownIt() {
+    void revealsAnswerAtScriptedTime() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
         QSignalSpy changed(&guide, &LessonGuide::changed);
-        model.show(lessonFrame(script, 9, false));
-        QVERIFY(guide.question() != nullptr && !guide.answered());
-        model.show(lessonFrame(script, 13, false));
-        QVERIFY(guide.question() != nullptr && guide.answered());
+        model.setFrame(lessonFrame(script, 9, false));
+        QVERIFY(guide.question() != nullptr && !guide.isAnswerRevealed());
+        model.setFrame(lessonFrame(script, 13, false));
+        QVERIFY(guide.question() != nullptr && guide.isAnswerRevealed());
         QVERIFY(!changed.isEmpty());
-        model.show(lessonFrame(script, 3, false));
-        QVERIFY(guide.question() == nullptr && !guide.answered());
+        model.setFrame(lessonFrame(script, 3, false));
+        QVERIFY(guide.question() == nullptr && !guide.isAnswerRevealed());
     }
 
-    void whoRunsItOnByOtherMeansIsNotHeldUp() {
+    void externalResumeEndsPause() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.show(lessonFrame(script, 4, true));
-        model.show(lessonFrame(script, 5, true));
-        model.show(lessonFrame(script, 5, false));
+        model.setFrame(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 5, true));
+        model.setFrame(lessonFrame(script, 5, false));
         QSignalSpy requested(&model, &LabModel::requested);
-        model.show(lessonFrame(script, 6, true));
-        QVERIFY(!guide.waits());
+        model.setFrame(lessonFrame(script, 6, true));
+        QVERIFY(!guide.isAwaitingAnswer());
         QCOMPARE(requested.size(), 0);
     }
 
-    void jumpsAndRealSocketsAreNotStopped() {
+    void doesNotPauseSeeksOrLiveLabs() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.show(lessonFrame(script, 4, false));
+        model.setFrame(lessonFrame(script, 4, false));
         QSignalSpy requested(&model, &LabModel::requested);
-        model.show(lessonFrame(script, 20, false));
+        model.setFrame(lessonFrame(script, 20, false));
         auto live = lessonFrame(lessonScript(), 4, true);
         live->live = true;
-        model.show(live);
+        model.setFrame(live);
         auto later = lessonFrame(live->script, 6, true);
         later->live = true;
-        model.show(later);
+        model.setFrame(later);
         QCOMPARE(requested.size(), 0);
     }
 
-    void theEndOfTheLessonStopsTheRunOnce() {
+    void lessonEndPausesRunOnce() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
         const auto end = static_cast<int>(swimscope::base::toSeconds(script->duration));
-        model.show(lessonFrame(script, end - 1, true));
-        guide.answerWith(0);
-        guide.playOn();
-        model.show(lessonFrame(script, end - 1, true));
-        QVERIFY(!guide.over());
+        model.setFrame(lessonFrame(script, end - 1, true));
+        guide.setAnswer(0);
+        guide.resume();
+        model.setFrame(lessonFrame(script, end - 1, true));
+        QVERIFY(!guide.isFinished());
         QSignalSpy requested(&model, &LabModel::requested);
-        model.show(lessonFrame(script, end, true));
-        QVERIFY(guide.over());
-        QVERIFY(std::holds_alternative<sim::Halt>(requestAt(requested, 0)));
-        QCOMPARE(guide.held().size(), guide.claims());
-        model.show(lessonFrame(script, end, false));
-        model.show(lessonFrame(script, end + 1, true));
+        model.setFrame(lessonFrame(script, end, true));
+        QVERIFY(guide.isFinished());
+        QVERIFY(std::holds_alternative<sim::PausePlayback>(requestAt(requested, 0)));
+        QCOMPARE(guide.passedAssertions().size(), guide.assertionCount());
+        model.setFrame(lessonFrame(script, end, false));
+        model.setFrame(lessonFrame(script, end + 1, true));
         QCOMPARE(requested.size(), 1);
     }
 
-    void claimsThatHeldAreCounted() {
+    void countsPassedAssertions() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.show(lessonFrame(script, 13, false));
-        QCOMPARE(guide.held().size(), std::size_t(1));
-        QCOMPARE(guide.claims(), std::size_t(3));
+        model.setFrame(lessonFrame(script, 13, false));
+        QCOMPARE(guide.passedAssertions().size(), std::size_t(1));
+        QCOMPARE(guide.assertionCount(), std::size_t(3));
         auto frame = lessonFrame(script, 15, false);
         frame->problems = {
             swimscope::base::verbatim("line 9: 2 of 3 nodes list exactly those that run")};
         QSignalSpy changed(&guide, &LessonGuide::changed);
-        model.show(frame);
-        QCOMPARE(guide.held().size(), std::size_t(1));
+        model.setFrame(frame);
+        QCOMPARE(guide.passedAssertions().size(), std::size_t(1));
         QCOMPARE(changed.size(), 1);
     }
 };

@@ -11,18 +11,18 @@ namespace {
 
 using swimscope::gui::LessonProgress;
 using swimscope::gui::theme;
-using swimscope::gui::test::grabbed;
-using swimscope::gui::test::pixelsOf;
+using swimscope::gui::test::countPixels;
+using swimscope::gui::test::grabImage;
 
 class LessonProgressTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void stepsAreButtons() {
+    void mouseAndKeysSelectSteps() {
         LessonProgress progress;
         progress.resize(progress.sizeHint());
         progress.setSteps(2, 4);
-        QSignalSpy chosen(&progress, &LessonProgress::chosen);
+        QSignalSpy chosen(&progress, &LessonProgress::stepSelected);
         QTest::mouseClick(&progress, Qt::LeftButton, {}, QPoint(progress.width() - 2, 5));
         QTest::keyClick(&progress, Qt::Key_Right);
         QTest::keyClick(&progress, Qt::Key_Left);
@@ -32,15 +32,15 @@ private Q_SLOTS:
         QCOMPARE(chosen[2][0].toInt(), 0);
     }
 
-    void fillsAsTheLessonGoesOn() {
+    void fillsWithProgress() {
         for (const int steps : {4, 40}) {
             LessonProgress progress;
             progress.resize(progress.sizeHint());
             progress.setSteps(steps / 4, steps);
-            const int quarter = pixelsOf(grabbed(progress), theme().accent);
+            const int quarter = countPixels(grabImage(progress), theme().accent);
             progress.setSteps(steps, steps);
             QVERIFY(quarter > 0);
-            QVERIFY(pixelsOf(grabbed(progress), theme().accent) > 3 * quarter);
+            QVERIFY(countPixels(grabImage(progress), theme().accent) > 3 * quarter);
         }
     }
 };

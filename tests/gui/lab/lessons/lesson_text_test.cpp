@@ -23,44 +23,47 @@ private Q_SLOTS:
     void init() { QLocale::setDefault(QLocale(QStringLiteral("en_US"))); }
     void cleanup() { QLocale::setDefault(QLocale::c()); }
 
-    void speaksTheWindowsLanguageOrEnglish() {
-        const sim::Texts both{{"", "A crash"}, {"zh_CN", "一次崩溃"}};
-        QCOMPARE(LessonText::of(both), QStringLiteral("A crash"));
+    void usesUiLanguageWithEnglishFallback() {
+        const sim::Translations both{{"", "A crash"}, {"zh_CN", "一次崩溃"}};
+        QCOMPARE(LessonText::localize(both), QStringLiteral("A crash"));
         QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
-        QCOMPARE(LessonText::of(both), QStringLiteral("一次崩溃"));
-        QCOMPARE(LessonText::of({{"", "A crash"}}), QStringLiteral("A crash"));
-        QCOMPARE(LessonText::of({}), QString());
+        QCOMPARE(LessonText::localize(both), QStringLiteral("一次崩溃"));
+        QCOMPARE(LessonText::localize({{"", "A crash"}}), QStringLiteral("A crash"));
+        QCOMPARE(LessonText::localize({}), QString());
     }
 
-    void claimsAreSentences() {
+    void formatsAssertions() {
         LabModel model;
-        model.show(labFrame(3));
-        const auto said = [&model](sim::Claim claim) { return LessonText::claim(model, claim); };
-        QCOMPARE(said(sim::Believed{2, swim::State::Dead, {1, 3}}),
+        model.setFrame(labFrame(3));
+        const auto format = [&model](sim::ScriptAssertion assertion) {
+            return LessonText::formatAssertion(model, assertion);
+        };
+        QCOMPARE(format(sim::StateReported{2, swim::State::Dead, {1, 3}}),
                  QStringLiteral("n-02 is dead for n-01, n-03"));
-        QCOMPARE(said(sim::Believed{2, std::nullopt, {}}), QStringLiteral("Nobody lists n-02"));
-        QCOMPARE(said(sim::EverBelieved{2, swim::State::Left, false, {}}),
+        QCOMPARE(format(sim::StateReported{2, std::nullopt, {}}),
+                 QStringLiteral("Nobody lists n-02"));
+        QCOMPARE(format(sim::StateEverReported{2, swim::State::Left, false, {}}),
                  QStringLiteral("n-02 was never left"));
-        QCOMPARE(said(sim::FalseDeathsAtMost{0}),
+        QCOMPARE(format(sim::FalseDeathsAtMost{0}),
                  QStringLiteral("Nobody that runs was declared dead"));
-        QCOMPARE(said(sim::MessageReached{"hello", {2}}),
+        QCOMPARE(format(sim::MessageReached{"hello", {2}}),
                  QStringLiteral("n-02 got the message \"hello\""));
     }
 
-    void problemsNameTheirLine() {
-        QCOMPARE(LessonText::lineOf("line 12: nobody heard"), std::size_t(12));
-        QCOMPARE(LessonText::lineOf("nobody heard"), std::size_t(0));
+    void parsesErrorLineNumber() {
+        QCOMPARE(LessonText::parseLineNumber("line 12: nobody heard"), std::size_t(12));
+        QCOMPARE(LessonText::parseLineNumber("nobody heard"), std::size_t(0));
     }
 
-    void theWholeIsOneText() {
+    void formatsTranscript() {
         LabModel model;
-        model.show(labFrame(3));
-        const QString whole = LessonText::whole(model, *lessonScript());
-        QVERIFY(whole.startsWith(QLatin1String("A crash")));
-        QVERIFY(whole.contains(QLatin1String("1.000 s  Three nodes.")));
-        QVERIFY(whole.contains(QLatin1String("Question: What will they call it first?")));
-        QVERIFY(whole.contains(QLatin1String("Checked: n-02 is suspect for everybody")));
-        QVERIFY(whole.contains(QLatin1String("At the end: Nobody that runs")));
+        model.setFrame(labFrame(3));
+        const QString transcript = LessonText::formatTranscript(model, *lessonScript());
+        QVERIFY(transcript.startsWith(QLatin1String("A crash")));
+        QVERIFY(transcript.contains(QLatin1String("1.000 s  Three nodes.")));
+        QVERIFY(transcript.contains(QLatin1String("Question: What will they call it first?")));
+        QVERIFY(transcript.contains(QLatin1String("Checked: n-02 is suspect for everybody")));
+        QVERIFY(transcript.contains(QLatin1String("At the end: Nobody that runs")));
     }
 };
 

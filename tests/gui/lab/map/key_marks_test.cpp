@@ -12,58 +12,59 @@ namespace {
 using swimscope::gui::LabModel;
 using swimscope::gui::MapScene;
 using swimscope::gui::theme;
-using swimscope::gui::test::inkIn;
+using swimscope::gui::test::countPaintedPixels;
+using swimscope::gui::test::countPixels;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::painted;
-using swimscope::gui::test::pixelsOf;
+using swimscope::gui::test::renderImage;
 namespace sim = swimscope::sim;
 
-constexpr QSize kRoom{1000, 640};
+constexpr QSize kBadgeMapSize{1000, 640};
 
 /// A ring in which each node has these keys.
-QImage marks(int nodes, const sim::LabKeys& keys, const QSize& room = kRoom) {
+QImage renderBadges(int nodes, const sim::LabKeys& keys, const QSize& area = kBadgeMapSize) {
     LabModel model;
     auto frame = labFrame(nodes);
     for (auto& node : frame->nodes) {
         node.keys = keys;
     }
-    model.show(frame);
+    model.setFrame(frame);
     MapScene scene(model);
-    scene.size = room;
-    scene.layout.arrangeRing(nodes, room, 80);
-    return painted(room, theme().surface,
-                   [&](QPainter& painter) { swimscope::gui::paintKeyMarks(painter, scene); });
+    scene.size = area;
+    scene.layout.arrangeRing(nodes, area, 80);
+    return renderImage(area, theme().surface,
+                       [&](QPainter& painter) { swimscope::gui::paintKeyBadges(painter, scene); });
 }
 
-class KeyMarksTest : public QObject {
+class KeyBadgesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void oneKeyNeedsNoMark() {
-        QCOMPARE(inkIn(marks(6, {1, {1}}), theme().surface), 0);
-        QCOMPARE(inkIn(marks(6, {}), theme().surface), 0);
-        QVERIFY(inkIn(marks(6, {2, {2}}), theme().surface) > 0);
+    void initialKeyHasNoBadge() {
+        QCOMPARE(countPaintedPixels(renderBadges(6, {1, {1}}), theme().surface), 0);
+        QCOMPARE(countPaintedPixels(renderBadges(6, {}), theme().surface), 0);
+        QVERIFY(countPaintedPixels(renderBadges(6, {2, {2}}), theme().surface) > 0);
     }
 
-    void whatItReadsIsShownBesideWhatItWritesWith() {
+    void showsSecondaryKeysBesidePrimary() {
         for (const int nodes : {6, 60}) {
-            const QImage one = marks(nodes, {2, {2}});
-            const QImage both = marks(nodes, {2, {1, 2}});
-            QVERIFY(pixelsOf(one, theme().text) > 30 * nodes);
-            QVERIFY(inkIn(both, theme().surface) > inkIn(one, theme().surface) + 10 * nodes);
+            const QImage one = renderBadges(nodes, {2, {2}});
+            const QImage both = renderBadges(nodes, {2, {1, 2}});
+            QVERIFY(countPixels(one, theme().text) > 30 * nodes);
+            QVERIFY(countPaintedPixels(both, theme().surface) >
+                    countPaintedPixels(one, theme().surface) + 10 * nodes);
         }
     }
 
-    void whereThereIsNoRoomTheOneItWritesWithStays() {
+    void showsOnlyPrimaryKeyWhenCrowded() {
         constexpr QSize kLow{520, 420};
-        const QImage both = marks(50, {2, {1, 2, 3, 4}}, kLow);
-        QVERIFY(pixelsOf(both, theme().text) > 0);
-        QCOMPARE(both, marks(50, {2, {2}}, kLow));
-        QCOMPARE(inkIn(marks(300, {2, {1, 2}}, kLow), theme().surface), 0);
+        const QImage both = renderBadges(50, {2, {1, 2, 3, 4}}, kLow);
+        QVERIFY(countPixels(both, theme().text) > 0);
+        QCOMPARE(both, renderBadges(50, {2, {2}}, kLow));
+        QCOMPARE(countPaintedPixels(renderBadges(300, {2, {1, 2}}, kLow), theme().surface), 0);
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(KeyMarksTest)
+SWIMSCOPE_GUI_TEST(KeyBadgesTest)
 #include "key_marks_test.moc"

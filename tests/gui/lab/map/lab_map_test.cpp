@@ -14,90 +14,90 @@ using swimscope::gui::LabMap;
 using swimscope::gui::LabModel;
 using swimscope::gui::MapShape;
 using swimscope::gui::theme;
-using swimscope::gui::test::grabbed;
+using swimscope::gui::test::countPixels;
+using swimscope::gui::test::grabImage;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::pixelsOf;
 namespace swim = swimscope::swim;
 
 class LabMapTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theShapeFollowsTheNodesUnlessAnotherWasChosen() {
+    void shapeFollowsNodeCountUnlessSet() {
         LabModel model;
         LabMap map(model);
         map.resize(700, 500);
-        model.show(labFrame(50));
+        model.setFrame(labFrame(50));
         QCOMPARE(map.shape(), MapShape::Ring);
         map.setShape(MapShape::Matrix);
         QCOMPARE(map.shape(), MapShape::Matrix);
         map.setShape({});
-        model.show(labFrame(1000));
+        model.setFrame(labFrame(1000));
         QCOMPARE(map.shape(), MapShape::Zones);
         map.setShape(MapShape::Ring);
         QCOMPARE(map.shape(), MapShape::Zones);
-        model.show(labFrame(6000));
+        model.setFrame(labFrame(6000));
         QCOMPARE(map.shape(), MapShape::Matrix);
     }
 
-    void statesAreSeen() {
+    void paintsNodeStates() {
         LabModel model;
         LabMap map(model);
         map.resize(600, 500);
         map.show();
         auto frame = labFrame(12);
-        frame->nodes[3].belief = swim::State::Suspect;
-        frame->nodes[4].belief = swim::State::Dead;
-        model.show(frame);
-        QImage picture = grabbed(map);
-        QVERIFY(pixelsOf(picture, theme().suspF) > 20);
-        QVERIFY(pixelsOf(picture, theme().deadF) > 20);
-        map.setTruth(true);
-        picture = grabbed(map);
-        QCOMPARE(pixelsOf(picture, theme().suspF), 0);
+        frame->nodes[3].reportedState = swim::State::Suspect;
+        frame->nodes[4].reportedState = swim::State::Dead;
+        model.setFrame(frame);
+        QImage image = grabImage(map);
+        QVERIFY(countPixels(image, theme().suspF) > 20);
+        QVERIFY(countPixels(image, theme().deadF) > 20);
+        map.setShowActualState(true);
+        image = grabImage(map);
+        QCOMPARE(countPixels(image, theme().suspF), 0);
     }
 
-    void nobodyIsShownWithoutNodes() {
+    void emptyLabPaintsNoNodes() {
         LabModel model;
         LabMap map(model);
         map.resize(600, 500);
-        const QImage picture = grabbed(map);
-        QVERIFY(pixelsOf(picture, theme().surface) > 600 * 500 * 9 / 10);
+        const QImage image = grabImage(map);
+        QVERIFY(countPixels(image, theme().surface) > 600 * 500 * 9 / 10);
     }
 
-    void aLabThatEndsTakesItsSelectionAlong() {
+    void clearingModelRemovesSelectedNodes() {
         LabModel model;
         LabMap map(model);
         map.resize(600, 500);
         map.show();
-        model.show(labFrame(50));
+        model.setFrame(labFrame(50));
         model.select({3, 40});
-        grabbed(map);
+        grabImage(map);
         model.clear();
-        QVERIFY(pixelsOf(grabbed(map), theme().aliveF) == 0);
+        QVERIFY(countPixels(grabImage(map), theme().aliveF) == 0);
         QCOMPARE(map.scene().count(), 0);
     }
 
-    void zoomAndFitAreUndone() {
+    void zoomToFitResetsZoom() {
         LabModel model;
         LabMap map(model);
         map.resize(600, 500);
-        model.show(labFrame(12));
+        model.setFrame(labFrame(12));
         const QRect before = map.nodeRect(0);
         map.zoomBy(2);
         QVERIFY(map.nodeRect(0) != before);
-        map.fit();
+        map.zoomToFit();
         QCOMPARE(map.nodeRect(0), before);
     }
 
-    void anySizeCanBePainted() {
+    void paintsAnyClusterSize() {
         for (const int nodes : {1, 2, 60, 61, 400, 401, 5001}) {
             LabModel model;
             LabMap map(model);
-            model.show(labFrame(nodes));
+            model.setFrame(labFrame(nodes));
             for (const QSize size : {QSize(320, 240), QSize(1000, 700)}) {
                 map.resize(size);
-                QVERIFY(pixelsOf(grabbed(map), theme().aliveF) > 0);
+                QVERIFY(countPixels(grabImage(map), theme().aliveF) > 0);
             }
         }
     }

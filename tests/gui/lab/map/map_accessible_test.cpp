@@ -17,11 +17,11 @@ class MapAccessibleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theMapIsAListOfNodes() {
+    void exposesNodesAsList() {
         LabModel model;
         LabMap map(model);
         map.resize(600, 400);
-        model.show(labFrame(12));
+        model.setFrame(labFrame(12));
         QAccessibleInterface* list = QAccessible::queryAccessibleInterface(&map);
         QVERIFY(list != nullptr);
         QCOMPARE(list->role(), QAccessible::List);
@@ -37,11 +37,11 @@ private Q_SLOTS:
         QVERIFY(node->state().selected);
     }
 
-    void tenThousandNodesCostNoMemory() {
+    void handlesTenThousandNodes() {
         LabModel model;
         LabMap map(model);
         map.resize(600, 400);
-        model.show(labFrame(10'000));
+        model.setFrame(labFrame(10'000));
         QAccessibleInterface* list = QAccessible::queryAccessibleInterface(&map);
         for (int i = 0; i < 10'000; ++i) {
             QVERIFY(list->child(i) != nullptr);

@@ -12,11 +12,11 @@ using swimscope::gui::LabModel;
 using swimscope::gui::MapLabels;
 using swimscope::gui::MapScene;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::ListeningDevice;
 using swimscope::gui::test::PaintedText;
+using swimscope::gui::test::TextCaptureDevice;
 namespace swim = swimscope::swim;
 
-void laidOut(MapScene& scene, int count) {
+void layOutRing(MapScene& scene, int count) {
     scene.size = QSize(800, 600);
     scene.layout.arrangeRing(count, scene.size, 84);
 }
@@ -25,68 +25,68 @@ class MapLabelsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyNodeOfASmallRingHasAName() {
+    void smallRingLabelsEveryNode() {
         LabModel model;
-        model.show(labFrame(20));
+        model.setFrame(labFrame(20));
         MapScene scene(model);
-        laidOut(scene, 20);
+        layOutRing(scene, 20);
         MapLabels labels;
-        labels.plan(scene, scene.looks());
+        labels.layOut(scene, scene.nodeStyles());
         QCOMPARE(labels.count(), std::size_t(20));
     }
 
     /// They are higher than the letters of the window's own font.
-    void chineseLettersAreWhole() {
+    void chineseLabelsAreNotClipped() {
         LabModel model;
         auto frame = labFrame(3);
         frame->identities = std::make_shared<const std::vector<swimscope::sim::LabIdentity>>(
             3, swimscope::sim::LabIdentity{"视角节点", {}});
-        model.show(frame);
+        model.setFrame(frame);
         MapScene scene(model);
-        laidOut(scene, 3);
+        layOutRing(scene, 3);
         MapLabels labels;
-        labels.plan(scene, scene.looks());
+        labels.layOut(scene, scene.nodeStyles());
         QWidget widget;
         widget.resize(scene.size);
-        ListeningDevice device(widget);
+        TextCaptureDevice device(widget);
         QPainter painter(&device);
-        labels.paintStill(painter, scene);
+        labels.paintStatic(painter, scene);
         painter.end();
         QVERIFY(device.texts().size() >= 3);
         for (const PaintedText& line : device.texts()) {
-            QVERIFY2(line.room.contains(line.ink), qPrintable(line.text));
+            QVERIFY2(line.clipRect.contains(line.bounds), qPrintable(line.text));
         }
     }
 
-    void amongManyOnlyWhoIsInDoubtHasOne() {
+    void largeRingLabelsOnlyNotableNodes() {
         LabModel model;
         auto frame = labFrame(200);
         frame->viewpoint = 1;
-        frame->nodes[50].belief = swim::State::Suspect;
-        model.show(frame);
+        frame->nodes[50].reportedState = swim::State::Suspect;
+        model.setFrame(frame);
         model.select({120});
         MapScene scene(model);
-        laidOut(scene, 200);
+        layOutRing(scene, 200);
         MapLabels labels;
-        labels.plan(scene, scene.looks());
+        labels.layOut(scene, scene.nodeStyles());
         QVERIFY(labels.has(50));
         QVERIFY(labels.has(119));
         QVERIFY(labels.has(0));
         QCOMPARE(labels.count(), std::size_t(3));
     }
 
-    void namesThatWouldCoverEachOtherAreLeftOut() {
+    void omitsOverlappingLabels() {
         LabModel model;
         auto frame = labFrame(400);
         for (auto& node : frame->nodes) {
-            node.belief = swim::State::Dead;
+            node.reportedState = swim::State::Dead;
         }
-        model.show(frame);
+        model.setFrame(frame);
         model.select({200});
         MapScene scene(model);
-        laidOut(scene, 400);
+        layOutRing(scene, 400);
         MapLabels labels;
-        labels.plan(scene, scene.looks());
+        labels.layOut(scene, scene.nodeStyles());
         QVERIFY(labels.count() < 150);
         QVERIFY(labels.has(199));
     }

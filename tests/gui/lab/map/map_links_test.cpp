@@ -20,11 +20,11 @@ class MapLinksTest : public QObject {
     Q_OBJECT
 
     using Paint = void (*)(QPainter&, const MapScene&);
-    static QImage painted(const sim::LabLinks& links, Paint paint) {
+    static QImage renderLinks(const sim::LabLinks& links, Paint paint) {
         LabModel model;
         auto frame = labFrame(6);
         frame->links = std::make_shared<const sim::LabLinks>(links);
-        model.show(frame);
+        model.setFrame(frame);
         MapScene scene(model);
         scene.size = {400, 400};
         scene.layout.arrangeRing(6, {400, 400}, 60);
@@ -35,37 +35,37 @@ class MapLinksTest : public QObject {
         painter.end();
         return image;
     }
-    static QImage blank() { return painted({}, swimscope::gui::paintCuts); }
+    static QImage blank() { return renderLinks({}, swimscope::gui::paintCuts); }
 
 private Q_SLOTS:
-    void cutsAreDrawnAndWaysDiffer() {
+    void oneWayAndTwoWayCutsDiffer() {
         sim::LabLinks links;
         links.cuts = {{1, 3, false}};
         links.cutCount = 1;
-        const QImage both = painted(links, swimscope::gui::paintCuts);
+        const QImage both = renderLinks(links, swimscope::gui::paintCuts);
         QVERIFY(both != blank());
         links.cuts[0].oneWay = true;
-        QVERIFY(painted(links, swimscope::gui::paintCuts) != both);
+        QVERIFY(renderLinks(links, swimscope::gui::paintCuts) != both);
     }
 
     void manyCutsAndUnknownNodesAreNotDrawn() {
         sim::LabLinks links;
         links.cuts = {{1, 99, false}};
         links.cutCount = 1;
-        QCOMPARE(painted(links, swimscope::gui::paintCuts), blank());
+        QCOMPARE(renderLinks(links, swimscope::gui::paintCuts), blank());
         links.cuts = {{1, 2, false}};
         links.cutCount = 5000;
-        QCOMPARE(painted(links, swimscope::gui::paintCuts), blank());
+        QCOMPARE(renderLinks(links, swimscope::gui::paintCuts), blank());
     }
 
-    void theSidesOfAPartitionStandOnDifferentGrounds() {
-        QCOMPARE(painted({}, swimscope::gui::paintSides), blank());
+    void partitionGroupsHaveDistinctColors() {
+        QCOMPARE(renderLinks({}, swimscope::gui::paintPartitionGroups), blank());
         sim::LabLinks links;
-        links.sides = {1, 1, 1, 0, 0};
-        const QImage two = painted(links, swimscope::gui::paintSides);
+        links.groups = {1, 1, 1, 0, 0};
+        const QImage two = renderLinks(links, swimscope::gui::paintPartitionGroups);
         QVERIFY(two != blank());
-        links.sides = {1, 1, 1, 2, 0};
-        QVERIFY(painted(links, swimscope::gui::paintSides) != two);
+        links.groups = {1, 1, 1, 2, 0};
+        QVERIFY(renderLinks(links, swimscope::gui::paintPartitionGroups) != two);
     }
 };
 

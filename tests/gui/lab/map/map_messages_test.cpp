@@ -14,21 +14,21 @@ namespace {
 using swimscope::gui::LabModel;
 using swimscope::gui::MapChord;
 using swimscope::gui::MapScene;
-using swimscope::gui::MapStamps;
-using swimscope::gui::ShownFlight;
+using swimscope::gui::MapSprites;
 using swimscope::gui::theme;
+using swimscope::gui::VisibleFlight;
+using swimscope::gui::test::countPixels;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::painted;
-using swimscope::gui::test::pixelsOf;
+using swimscope::gui::test::renderImage;
 namespace sim = swimscope::sim;
 
 struct RingOfFour {
     LabModel model;
     MapScene scene{model};
-    std::vector<ShownFlight> flights;
+    std::vector<VisibleFlight> flights;
 
     RingOfFour() {
-        model.show(labFrame(4));
+        model.setFrame(labFrame(4));
         scene.layout.arrangeRing(4, {600, 500}, 80);
         scene.size = QSize(600, 500);
         sim::LabMessage message;
@@ -44,49 +44,49 @@ class MapMessagesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aChordRunsFromRimToRimAndBendsInwards() {
+    void chordStartsAtEdgeAndCurvesInward() {
         RingOfFour ring;
-        const MapChord chord = swimscope::gui::chordOf(ring.scene, 0, 1);
+        const MapChord chord = swimscope::gui::makeChord(ring.scene, 0, 1);
         const QPointF middle = (ring.scene.at(0) + ring.scene.at(1)) / 2;
-        const QPointF centre = ring.scene.layout.centre();
-        const auto away = [&](const QPointF& place) {
-            return std::hypot(place.x() - centre.x(), place.y() - centre.y());
+        const QPointF center = ring.scene.layout.center();
+        const auto away = [&](const QPointF& pos) {
+            return std::hypot(pos.x() - center.x(), pos.y() - center.y());
         };
         QVERIFY(away(chord.at(0.5)) < away(middle));
         const QPointF start = chord.at(0) - ring.scene.at(0);
         QVERIFY(std::hypot(start.x(), start.y()) >= ring.scene.radius());
     }
 
-    void theAngleIsThatOfFlight() {
+    void angleFollowsDirectionOfTravel() {
         RingOfFour ring;
-        const MapChord down = swimscope::gui::chordOf(ring.scene, 0, 2);
+        const MapChord down = swimscope::gui::makeChord(ring.scene, 0, 2);
         QVERIFY(std::abs(down.angleAt(0.5) - M_PI / 2) < 0.01);
     }
 
-    void aFlightIsFoundWhereItIsDrawn() {
+    void hitTestFindsFlight() {
         RingOfFour ring;
-        const QPointF centre = ring.scene.layout.centre();
-        const ShownFlight* found =
-            swimscope::gui::flightAt(ring.scene, ring.flights, centre + QPointF(3, 3));
+        const QPointF center = ring.scene.layout.center();
+        const VisibleFlight* found =
+            swimscope::gui::flightAt(ring.scene, ring.flights, center + QPointF(3, 3));
         QVERIFY(found != nullptr);
         QCOMPARE(found->message.serial, std::uint64_t(9));
         QVERIFY(swimscope::gui::flightAt(ring.scene, ring.flights, {5, 5}) == nullptr);
     }
 
-    void messagesAreDrawnInTheirColour() {
+    void messagesUseStyleColor() {
         RingOfFour ring;
-        MapStamps stamps;
-        stamps.prepare(10, 24, 1, /*round=*/true);
-        const QImage image = painted({600, 500}, theme().surface, [&](QPainter& painter) {
-            swimscope::gui::paintMessages(painter, ring.scene, stamps, ring.flights);
+        MapSprites sprites;
+        sprites.prepare(10, 24, 1, /*round=*/true);
+        const QImage image = renderImage({600, 500}, theme().surface, [&](QPainter& painter) {
+            swimscope::gui::paintMessages(painter, ring.scene, sprites, ring.flights);
         });
-        QVERIFY(pixelsOf(image, theme().s2) > 20);
+        QVERIFY(countPixels(image, theme().s2) > 20);
     }
 
-    void strangersAreNotDrawn() {
+    void ignoresMessagesToUnknownHosts() {
         RingOfFour ring;
-        ring.flights[0].message.to = sim::kFirstOutside;
-        QVERIFY(swimscope::gui::flightAt(ring.scene, ring.flights, ring.scene.layout.centre()) ==
+        ring.flights[0].message.to = sim::kFirstAttachedId;
+        QVERIFY(swimscope::gui::flightAt(ring.scene, ring.flights, ring.scene.layout.center()) ==
                 nullptr);
     }
 };

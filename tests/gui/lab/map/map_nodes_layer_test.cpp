@@ -13,61 +13,61 @@ namespace {
 using swimscope::gui::LabModel;
 using swimscope::gui::MapNodesLayer;
 using swimscope::gui::MapScene;
-using swimscope::gui::MapStamps;
+using swimscope::gui::MapSprites;
 using swimscope::gui::theme;
+using swimscope::gui::test::countPixels;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::pixelsOf;
 namespace swim = swimscope::swim;
 
 class MapNodesLayerTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void ofAGridOnlyWhatChangedIsPainted() {
+    void gridRepaintsOnlyChangedNodes() {
         LabModel model;
-        model.show(labFrame(1000));
+        model.setFrame(labFrame(1000));
         MapScene scene(model);
         scene.size = QSize(600, 400);
         scene.layout.arrangeMatrix(1000, {600, 400});
         MapNodesLayer layer;
-        MapStamps stamps;
-        QCOMPARE(layer.sync(scene, stamps), 1000);
-        QCOMPARE(layer.sync(scene, stamps), 0);
+        MapSprites sprites;
+        QCOMPARE(layer.sync(scene, sprites), 1000);
+        QCOMPARE(layer.sync(scene, sprites), 0);
         auto frame = labFrame(1000);
-        frame->nodes[10].belief = swim::State::Suspect;
-        frame->nodes[700].belief = swim::State::Dead;
-        model.show(frame);
-        QCOMPARE(layer.sync(scene, stamps), 2);
-        QVERIFY(pixelsOf(layer.pixmap().toImage(), theme().suspF) > 3);
-        model.show(labFrame(1000));
-        QCOMPARE(layer.sync(scene, stamps), 2);
-        QCOMPARE(pixelsOf(layer.pixmap().toImage(), theme().suspF), 0);
+        frame->nodes[10].reportedState = swim::State::Suspect;
+        frame->nodes[700].reportedState = swim::State::Dead;
+        model.setFrame(frame);
+        QCOMPARE(layer.sync(scene, sprites), 2);
+        QVERIFY(countPixels(layer.pixmap().toImage(), theme().suspF) > 3);
+        model.setFrame(labFrame(1000));
+        QCOMPARE(layer.sync(scene, sprites), 2);
+        QCOMPARE(countPixels(layer.pixmap().toImage(), theme().suspF), 0);
     }
 
-    void whoRunsAgainIsNoLongerSaidToBeKilled() {
+    void restartClearsKilledLabel() {
         LabModel model;
         auto frame = labFrame(4);
-        frame->nodes[2].belief.reset();
-        frame->nodes[2].truth = swimscope::sim::LabTruth::Killed;
-        model.show(frame);
+        frame->nodes[2].reportedState.reset();
+        frame->nodes[2].truth = swimscope::sim::HostStatus::Killed;
+        model.setFrame(frame);
         MapScene scene(model);
         scene.size = QSize(600, 400);
         scene.layout.arrangeRing(4, scene.size, 84);
         MapNodesLayer layer;
-        MapStamps stamps;
-        layer.sync(scene, stamps);
+        MapSprites sprites;
+        layer.sync(scene, sprites);
         frame = labFrame(4);
-        frame->nodes[2].belief.reset();
-        model.show(frame);
-        layer.sync(scene, stamps);
+        frame->nodes[2].reportedState.reset();
+        model.setFrame(frame);
+        layer.sync(scene, sprites);
         MapNodesLayer fresh;
-        fresh.sync(scene, stamps);
+        fresh.sync(scene, sprites);
         QCOMPARE(layer.pixmap().toImage(), fresh.pixmap().toImage());
     }
 
-    void aPictureMendedByCellsEqualsOnePaintedAtOnce() {
+    void incrementalRepaintMatchesFullRepaint() {
         LabModel model;
-        model.show(labFrame(600));
+        model.setFrame(labFrame(600));
         MapScene scene(model);
         scene.size = QSize(640, 420);
         scene.layout.arrangeZones({{QStringLiteral("a"),
@@ -77,33 +77,33 @@ private Q_SLOTS:
                                         return nodes;
                                     }()}},
                                   {640, 420}, 18);
-        MapNodesLayer mended;
-        MapStamps stamps;
-        mended.sync(scene, stamps);
+        MapNodesLayer incremental;
+        MapSprites sprites;
+        incremental.sync(scene, sprites);
         auto frame = labFrame(600);
         for (std::size_t i = 0; i < 600; i += 7) {
-            frame->nodes[i].belief = swim::State::Suspect;
+            frame->nodes[i].reportedState = swim::State::Suspect;
         }
-        model.show(frame);
-        mended.sync(scene, stamps);
+        model.setFrame(frame);
+        incremental.sync(scene, sprites);
         MapNodesLayer fresh;
-        fresh.sync(scene, stamps);
-        QCOMPARE(mended.pixmap().toImage(), fresh.pixmap().toImage());
+        fresh.sync(scene, sprites);
+        QCOMPARE(incremental.pixmap().toImage(), fresh.pixmap().toImage());
     }
 
-    void zoomAndSelectionAreSeen() {
+    void zoomAndSelectionTriggerRepaint() {
         LabModel model;
-        model.show(labFrame(20));
+        model.setFrame(labFrame(20));
         MapScene scene(model);
         scene.size = QSize(600, 400);
         scene.layout.arrangeRing(20, {600, 400}, 80);
         MapNodesLayer layer;
-        MapStamps stamps;
-        layer.sync(scene, stamps);
+        MapSprites sprites;
+        layer.sync(scene, sprites);
         model.select({3});
-        QCOMPARE(layer.sync(scene, stamps), 20);
+        QCOMPARE(layer.sync(scene, sprites), 20);
         scene.view.zoomAt({300, 200}, 1.5);
-        QCOMPARE(layer.sync(scene, stamps), 20);
+        QCOMPARE(layer.sync(scene, sprites), 20);
     }
 };
 

@@ -13,34 +13,35 @@ namespace {
 using std::chrono::milliseconds;
 using swimscope::gui::LabModel;
 using swimscope::gui::MapScene;
-using swimscope::gui::MapStamps;
+using swimscope::gui::MapSprites;
 using swimscope::gui::theme;
-using swimscope::gui::test::inkIn;
+using swimscope::gui::test::countPaintedPixels;
+using swimscope::gui::test::countPixels;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::painted;
-using swimscope::gui::test::pixelsOf;
+using swimscope::gui::test::renderImage;
 namespace sim = swimscope::sim;
 namespace swim = swimscope::swim;
 
 constexpr QSize kOverlaySize{600, 500};
 
-QImage clocks(const std::shared_ptr<sim::LabFrame>& frame) {
+QImage renderTimers(const std::shared_ptr<sim::LabFrame>& frame) {
     LabModel model;
-    model.show(frame);
+    model.setFrame(frame);
     MapScene scene(model);
     scene.size = kOverlaySize;
     scene.layout.arrangeRing(static_cast<int>(frame->nodes.size()), kOverlaySize, 80);
-    MapStamps stamps;
-    stamps.prepare(scene.radius(), scene.cell(), 1, /*round=*/true);
-    return painted(kOverlaySize, theme().surface,
-                   [&](QPainter& painter) { swimscope::gui::paintClocks(painter, scene, stamps); });
+    MapSprites sprites;
+    sprites.prepare(scene.radius(), scene.cell(), 1, /*round=*/true);
+    return renderImage(kOverlaySize, theme().surface, [&](QPainter& painter) {
+        swimscope::gui::paintTimers(painter, scene, sprites);
+    });
 }
 
 class MapOverlayTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void timersEmptyWithTime() {
+    void timerArcShrinksOverTime() {
         const auto withLeft = [](int left) {
             auto frame = labFrame(5);
             frame->now = swimscope::base::Instant(milliseconds(5000));
@@ -48,40 +49,41 @@ private Q_SLOTS:
                 node.nextProbe = frame->now + milliseconds(left);
                 node.periodStart = *node.nextProbe - milliseconds(1000);
             }
-            return pixelsOf(clocks(frame), theme().control);
+            return countPixels(renderTimers(frame), theme().control);
         };
         QVERIFY(withLeft(900) > withLeft(300));
     }
 
-    void aSuspectHasACountdownInstead() {
+    void suspectNodeShowsCountdown() {
         auto frame = labFrame(5);
-        frame->nodes[2].belief = swim::State::Suspect;
+        frame->nodes[2].reportedState = swim::State::Suspect;
         frame->nodes[2].suspicion =
             sim::LabSuspicion{frame->now - milliseconds(1), frame->now + milliseconds(1000), 0, 3};
-        QVERIFY(pixelsOf(clocks(frame), theme().suspF) > 50);
-        QCOMPARE(pixelsOf(clocks(labFrame(5)), theme().suspF), 0);
+        QVERIFY(countPixels(renderTimers(frame), theme().suspF) > 50);
+        QCOMPARE(countPixels(renderTimers(labFrame(5)), theme().suspF), 0);
     }
 
-    void theDeadHaveNoTimers() {
+    void killedNodeHasNoTimer() {
         auto frame = labFrame(1);
         frame->nodes[0].nextProbe = frame->now + milliseconds(500);
         frame->nodes[0].periodStart = frame->now - milliseconds(500);
-        frame->nodes[0].truth = sim::LabTruth::Killed;
-        QCOMPARE(inkIn(clocks(frame), theme().surface), 0);
+        frame->nodes[0].truth = sim::HostStatus::Killed;
+        QCOMPARE(countPaintedPixels(renderTimers(frame), theme().surface), 0);
     }
 
-    void cornersSayWhatIsNotDrawn() {
+    void cornersShowOmittedCountAndNote() {
         LabModel model;
-        model.show(labFrame(5));
+        model.setFrame(labFrame(5));
         MapScene scene(model);
         scene.size = kOverlaySize;
         scene.layout.arrangeRing(5, kOverlaySize, 80);
         const auto ink = [&](std::size_t left, const QString& note) {
-            return inkIn(painted(kOverlaySize, theme().surface,
-                                 [&](QPainter& painter) {
-                                     swimscope::gui::paintCorners(painter, scene, left, note);
-                                 }),
-                         theme().surface);
+            return countPaintedPixels(renderImage(kOverlaySize, theme().surface,
+                                                  [&](QPainter& painter) {
+                                                      swimscope::gui::paintCorners(painter, scene,
+                                                                                   left, note);
+                                                  }),
+                                      theme().surface);
         };
         QCOMPARE(ink(0, {}), 0);
         QVERIFY(ink(700, {}) > 0);

@@ -15,26 +15,26 @@ using swimscope::gui::LabModel;
 using swimscope::gui::test::labFrame;
 namespace sim = swimscope::sim;
 
-struct ShownMap {
+struct MapPointerFixture {
     LabModel model;
     LabMap map{model};
     QSignalSpy requested{&model, &LabModel::requested};
 
-    explicit ShownMap(const std::shared_ptr<sim::LabFrame>& frame) {
+    explicit MapPointerFixture(const std::shared_ptr<sim::LabFrame>& frame) {
         map.resize(600, 500);
         map.show();
-        model.show(frame);
+        model.setFrame(frame);
     }
     QPoint at(int node) const { return map.nodeRect(node).center(); }
-    void drag(const QList<QPoint>& way, Qt::KeyboardModifiers modifiers = Qt::NoModifier,
+    void drag(const QList<QPoint>& path, Qt::KeyboardModifiers modifiers = Qt::NoModifier,
               Qt::MouseButton button = Qt::LeftButton) {
-        QTest::mousePress(&map, button, modifiers, way.first());
-        for (const QPoint& place : way) {
-            QMouseEvent move(QEvent::MouseMove, place, map.mapToGlobal(place), Qt::NoButton, button,
+        QTest::mousePress(&map, button, modifiers, path.first());
+        for (const QPoint& pos : path) {
+            QMouseEvent move(QEvent::MouseMove, pos, map.mapToGlobal(pos), Qt::NoButton, button,
                              modifiers);
             QCoreApplication::sendEvent(&map, &move);
         }
-        QTest::mouseRelease(&map, button, modifiers, way.last());
+        QTest::mouseRelease(&map, button, modifiers, path.last());
     }
     /// Round the right half of a ring.
     QList<QPoint> rightHalf() const {
@@ -46,7 +46,7 @@ struct ShownMap {
     }
 };
 
-std::shared_ptr<sim::LabFrame> withPing() {
+std::shared_ptr<sim::LabFrame> frameWithPing() {
     auto frame = labFrame(4);
     frame->now = swimscope::base::Instant(std::chrono::milliseconds(50));
     sim::LabMessage message;
@@ -62,120 +62,117 @@ class MapPointerTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aClickSelectsAndEmptyGroundForgets() {
-        ShownMap shown(labFrame(8));
-        QTest::mouseClick(&shown.map, Qt::LeftButton, {}, shown.at(2));
-        QCOMPARE(shown.model.selection(), QList<sim::HostId>{3});
-        QTest::mouseClick(&shown.map, Qt::LeftButton, Qt::ControlModifier, shown.at(5));
-        QCOMPARE(shown.model.selection(), (QList<sim::HostId>{3, 6}));
-        QTest::mouseClick(&shown.map, Qt::LeftButton, {}, QPoint(300, 250));
-        QVERIFY(shown.model.selection().isEmpty());
+    void clickSelectsAndBackgroundDeselects() {
+        MapPointerFixture fixture(labFrame(8));
+        QTest::mouseClick(&fixture.map, Qt::LeftButton, {}, fixture.at(2));
+        QCOMPARE(fixture.model.selection(), QList<sim::HostId>{3});
+        QTest::mouseClick(&fixture.map, Qt::LeftButton, Qt::ControlModifier, fixture.at(5));
+        QCOMPARE(fixture.model.selection(), (QList<sim::HostId>{3, 6}));
+        QTest::mouseClick(&fixture.map, Qt::LeftButton, {}, QPoint(300, 250));
+        QVERIFY(fixture.model.selection().isEmpty());
     }
 
-    void aBoxSelectsWhatIsInIt() {
-        ShownMap shown(labFrame(8));
-        shown.drag({{320, 5}, {400, 100}, {595, 495}});
-        QCOMPARE(shown.model.selection(), (QList<sim::HostId>{2, 3, 4}));
+    void boxSelectsEnclosedNodes() {
+        MapPointerFixture fixture(labFrame(8));
+        fixture.drag({{320, 5}, {400, 100}, {595, 495}});
+        QCOMPARE(fixture.model.selection(), (QList<sim::HostId>{2, 3, 4}));
     }
 
-    void aLassoPartitions() {
-        ShownMap shown(labFrame(8));
-        shown.map.setPartitioning(true);
-        shown.drag(shown.rightHalf());
-        QCOMPARE(shown.requested.size(), 1);
-        const auto fault =
-            std::get<sim::Fault>(shown.request<sim::InterventionRun>(0).intervention);
+    void lassoCreatesPartition() {
+        MapPointerFixture fixture(labFrame(8));
+        fixture.map.setPartitioning(true);
+        fixture.drag(fixture.rightHalf());
+        QCOMPARE(fixture.requested.size(), 1);
+        const auto fault = std::get<sim::Fault>(fixture.request<sim::ApplyAction>(0).action);
         QCOMPARE(std::get<sim::Partition>(fault).groups,
                  (std::vector<std::vector<sim::HostId>>{{2, 3, 4}}));
-        QVERIFY(!shown.map.partitioning());
+        QVERIFY(!fixture.map.isPartitioning());
     }
 
-    void shiftIsALassoTooAndRoundNobodyIsNothing() {
-        ShownMap shown(labFrame(8));
-        shown.drag(shown.rightHalf(), Qt::ShiftModifier);
-        QCOMPARE(shown.requested.size(), 1);
-        shown.drag({{290, 240}, {310, 240}, {310, 260}, {290, 260}}, Qt::ShiftModifier);
-        QCOMPARE(shown.requested.size(), 1);
+    void shiftDragPartitionsUnlessEmpty() {
+        MapPointerFixture fixture(labFrame(8));
+        fixture.drag(fixture.rightHalf(), Qt::ShiftModifier);
+        QCOMPARE(fixture.requested.size(), 1);
+        fixture.drag({{290, 240}, {310, 240}, {310, 260}, {290, 260}}, Qt::ShiftModifier);
+        QCOMPARE(fixture.requested.size(), 1);
     }
 
-    void theMiddleButtonPans() {
-        ShownMap shown(labFrame(8));
-        const QPoint before = shown.at(0);
-        shown.drag({{300, 250}, {340, 265}}, {}, Qt::MiddleButton);
-        QCOMPARE(shown.at(0), before + QPoint(40, 15));
+    void middleButtonPans() {
+        MapPointerFixture fixture(labFrame(8));
+        const QPoint before = fixture.at(0);
+        fixture.drag({{300, 250}, {340, 265}}, {}, Qt::MiddleButton);
+        QCOMPARE(fixture.at(0), before + QPoint(40, 15));
     }
 
-    void theWheelZoomsAtThePointer() {
-        ShownMap shown(labFrame(8));
-        const QPoint under = shown.at(2);
-        QWheelEvent wheel(under, shown.map.mapToGlobal(under), {}, {0, 240}, Qt::NoButton,
+    void wheelZoomsAtCursor() {
+        MapPointerFixture fixture(labFrame(8));
+        const QPoint under = fixture.at(2);
+        QWheelEvent wheel(under, fixture.map.mapToGlobal(under), {}, {0, 240}, Qt::NoButton,
                           Qt::NoModifier, Qt::NoScrollPhase, false);
-        QCoreApplication::sendEvent(&shown.map, &wheel);
-        QVERIFY(shown.map.scene().view.scale() > 1.3);
-        QVERIFY((shown.at(2) - under).manhattanLength() <= 2);
+        QCoreApplication::sendEvent(&fixture.map, &wheel);
+        QVERIFY(fixture.map.scene().view.scale() > 1.3);
+        QVERIFY((fixture.at(2) - under).manhattanLength() <= 2);
     }
 
-    void aClickOnAMessageOpensIt() {
-        ShownMap shown(withPing());
-        QSignalSpy chosen(&shown.map, &LabMap::messageChosen);
-        QTest::mouseClick(&shown.map, Qt::LeftButton, {}, QPoint(300, 250));
+    void clickInspectsMessage() {
+        MapPointerFixture fixture(frameWithPing());
+        QSignalSpy chosen(&fixture.map, &LabMap::messageSelected);
+        QTest::mouseClick(&fixture.map, Qt::LeftButton, {}, QPoint(300, 250));
         QCOMPARE(chosen.size(), 1);
-        QCOMPARE(shown.request<sim::Inspect>(0).serial, std::uint64_t(77));
+        QCOMPARE(fixture.request<sim::InspectPacket>(0).serial, std::uint64_t(77));
     }
 
-    void aMessageHasAMenu() {
-        ShownMap shown(withPing());
+    void messageMenuDropsAndDelays() {
+        MapPointerFixture fixture(frameWithPing());
         QContextMenuEvent event(QContextMenuEvent::Mouse, QPoint(300, 250),
-                                shown.map.mapToGlobal(QPoint(300, 250)));
-        QCoreApplication::sendEvent(&shown.map, &event);
-        auto* menu = shown.map.findChild<QMenu*>("mapMessageMenu");
+                                fixture.map.mapToGlobal(QPoint(300, 250)));
+        QCoreApplication::sendEvent(&fixture.map, &event);
+        auto* menu = fixture.map.findChild<QMenu*>("mapMessageMenu");
         QVERIFY(menu != nullptr);
         menu->actions().at(0)->trigger();
         menu->actions().at(2)->trigger();
-        const auto drop =
-            std::get<sim::DropMessage>(shown.request<sim::InterventionRun>(0).intervention);
-        const auto delay =
-            std::get<sim::DelayMessage>(shown.request<sim::InterventionRun>(1).intervention);
+        const auto drop = std::get<sim::DropMessage>(fixture.request<sim::ApplyAction>(0).action);
+        const auto delay = std::get<sim::DelayMessage>(fixture.request<sim::ApplyAction>(1).action);
         QCOMPARE(drop.serial, std::uint64_t(77));
-        QVERIFY(delay.by == std::chrono::seconds(1));
+        QVERIFY(delay.delay == std::chrono::seconds(1));
         menu->close();
     }
 
-    void aNodesMenuIsForWhatIsSelected() {
-        ShownMap shown(labFrame(8));
-        QContextMenuEvent event(QContextMenuEvent::Mouse, shown.at(4),
-                                shown.map.mapToGlobal(shown.at(4)));
-        QCoreApplication::sendEvent(&shown.map, &event);
-        QCOMPARE(shown.model.selection(), QList<sim::HostId>{5});
-        auto* menu = shown.map.findChild<QMenu*>("mapNodeMenu");
+    void contextMenuSelectsNode() {
+        MapPointerFixture fixture(labFrame(8));
+        QContextMenuEvent event(QContextMenuEvent::Mouse, fixture.at(4),
+                                fixture.map.mapToGlobal(fixture.at(4)));
+        QCoreApplication::sendEvent(&fixture.map, &event);
+        QCOMPARE(fixture.model.selection(), QList<sim::HostId>{5});
+        auto* menu = fixture.map.findChild<QMenu*>("mapNodeMenu");
         QVERIFY(menu != nullptr);
         menu->close();
     }
 
-    void aDoubleClickAsksForDetails() {
-        ShownMap shown(labFrame(8));
-        QSignalSpy details(&shown.map, &LabMap::detailsRequested);
-        QTest::mouseDClick(&shown.map, Qt::LeftButton, {}, shown.at(1));
+    void doubleClickRequestsDetails() {
+        MapPointerFixture fixture(labFrame(8));
+        QSignalSpy details(&fixture.map, &LabMap::detailsRequested);
+        QTest::mouseDClick(&fixture.map, Qt::LeftButton, {}, fixture.at(1));
         QCOMPARE(details.size(), 1);
     }
 
-    void aClickOnANodeClosesTheMessage() {
-        auto frame = withPing();
+    void clickingNodeClosesMessage() {
+        auto frame = frameWithPing();
         frame->inspection = std::make_shared<const sim::LabInspection>();
-        ShownMap shown(frame);
-        QTest::mouseClick(&shown.map, Qt::LeftButton, {}, shown.at(1));
-        QCOMPARE(shown.request<sim::Inspect>(0).serial, std::uint64_t(0));
-        QCOMPARE(shown.model.current(), sim::HostId(2));
+        MapPointerFixture fixture(frame);
+        QTest::mouseClick(&fixture.map, Qt::LeftButton, {}, fixture.at(1));
+        QCOMPARE(fixture.request<sim::InspectPacket>(0).serial, std::uint64_t(0));
+        QCOMPARE(fixture.model.current(), sim::HostId(2));
     }
 
-    void theGroundOffersWhatIsMeantForAll() {
-        ShownMap shown(labFrame(4));
-        shown.model.select({2});
-        QContextMenuEvent asked(QContextMenuEvent::Mouse, {3, 3},
-                                shown.map.mapToGlobal(QPoint(3, 3)));
-        QCoreApplication::sendEvent(&shown.map, &asked);
-        QVERIFY(shown.model.selection().isEmpty());
-        auto* menu = shown.map.findChild<QMenu*>("mapNodeMenu");
+    void backgroundMenuTargetsAllLinks() {
+        MapPointerFixture fixture(labFrame(4));
+        fixture.model.select({2});
+        QContextMenuEvent event(QContextMenuEvent::Mouse, {3, 3},
+                                fixture.map.mapToGlobal(QPoint(3, 3)));
+        QCoreApplication::sendEvent(&fixture.map, &event);
+        QVERIFY(fixture.model.selection().isEmpty());
+        auto* menu = fixture.map.findChild<QMenu*>("mapNodeMenu");
         QVERIFY(menu != nullptr);
         QAction* heal = menu->findChild<QAction*>("faultHeal");
         QVERIFY(heal != nullptr && heal->isEnabled());

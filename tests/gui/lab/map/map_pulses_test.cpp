@@ -11,51 +11,52 @@
 namespace {
 
 using swimscope::gui::LabModel;
-using swimscope::gui::MapPulses;
+using swimscope::gui::MapRipples;
 using swimscope::gui::MapScene;
 using swimscope::gui::theme;
-using swimscope::gui::test::inkIn;
+using swimscope::gui::test::countPaintedPixels;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::painted;
+using swimscope::gui::test::renderImage;
 
-class MapPulsesTest : public QObject {
+class MapRipplesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aPulseFadesAndIsForgotten() {
+    void rippleFadesAndExpires() {
         LabModel model;
-        model.show(labFrame(8));
+        model.setFrame(labFrame(8));
         MapScene scene(model);
         scene.layout.arrangeRing(8, {600, 500}, 80);
-        MapPulses pulses;
+        MapRipples ripples;
         const auto ink = [&](double wall) {
-            return inkIn(painted({600, 500}, theme().surface,
-                                 [&](QPainter& painter) { pulses.paint(painter, scene, wall); }),
-                         theme().surface);
+            return countPaintedPixels(
+                renderImage({600, 500}, theme().surface,
+                            [&](QPainter& painter) { ripples.paint(painter, scene, wall); }),
+                theme().surface);
         };
-        pulses.add({2, 5}, 1000);
+        ripples.add({2, 5}, 1000);
         QVERIFY(ink(1050) > 0);
-        QVERIFY(!pulses.empty());
-        QCOMPARE(ink(1000 + MapPulses::kLength), 0);
-        QVERIFY(pulses.empty());
+        QVERIFY(!ripples.empty());
+        QCOMPARE(ink(1000 + MapRipples::kDurationMs), 0);
+        QVERIFY(ripples.empty());
     }
 
-    void ofVeryManySomeAreKept() {
+    void handlesExcessRipples() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         MapScene scene(model);
         scene.layout.arrangeRing(3, {600, 500}, 80);
-        MapPulses pulses;
-        pulses.add(std::vector<int>(1000, 1), 0);
+        MapRipples ripples;
+        ripples.add(std::vector<int>(1000, 1), 0);
         // Who is gone by now is not drawn.
-        pulses.add({7}, 0);
-        painted({600, 500}, theme().surface,
-                [&](QPainter& painter) { pulses.paint(painter, scene, 10); });
-        QVERIFY(!pulses.empty());
+        ripples.add({7}, 0);
+        renderImage({600, 500}, theme().surface,
+                    [&](QPainter& painter) { ripples.paint(painter, scene, 10); });
+        QVERIFY(!ripples.empty());
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(MapPulsesTest)
+SWIMSCOPE_GUI_TEST(MapRipplesTest)
 #include "map_pulses_test.moc"

@@ -7,10 +7,10 @@
 
 namespace {
 
-using swimscope::gui::HeardTally;
 using swimscope::gui::LabModel;
 using swimscope::gui::MapScene;
-using swimscope::gui::NodeLook;
+using swimscope::gui::NodeStyle;
+using swimscope::gui::SuspicionTally;
 using swimscope::gui::test::labFrame;
 namespace sim = swimscope::sim;
 namespace swim = swimscope::swim;
@@ -19,70 +19,70 @@ class MapSceneTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void looksFollowBeliefOrTruth() {
+    void stylesFollowReportedOrActualState() {
         LabModel model;
         auto frame = labFrame(4);
-        frame->nodes[1].belief = swim::State::Suspect;
-        frame->nodes[2].belief.reset();
-        frame->nodes[3].truth = sim::LabTruth::Killed;
-        model.show(frame);
+        frame->nodes[1].reportedState = swim::State::Suspect;
+        frame->nodes[2].reportedState.reset();
+        frame->nodes[3].truth = sim::HostStatus::Killed;
+        model.setFrame(frame);
         MapScene scene(model);
         scene.layout.arrangeRing(4, {600, 400}, 80);
-        QCOMPARE(scene.look(0).shape, NodeLook::Shape::Alive);
-        QCOMPARE(scene.look(1).shape, NodeLook::Shape::Suspect);
-        QCOMPARE(scene.look(2).shape, NodeLook::Shape::Unknown);
-        QCOMPARE(scene.look(3).shape, NodeLook::Shape::Alive);
-        QCOMPARE(scene.look(3).mark, NodeLook::Mark::Gone);
-        scene.truth = true;
-        QCOMPARE(scene.look(1).shape, NodeLook::Shape::Alive);
-        QCOMPARE(scene.look(3).shape, NodeLook::Shape::Dead);
-        QCOMPARE(scene.look(3).mark, NodeLook::Mark::None);
+        QCOMPARE(scene.nodeStyle(0).shape, NodeStyle::Shape::Alive);
+        QCOMPARE(scene.nodeStyle(1).shape, NodeStyle::Shape::Suspect);
+        QCOMPARE(scene.nodeStyle(2).shape, NodeStyle::Shape::Unknown);
+        QCOMPARE(scene.nodeStyle(3).shape, NodeStyle::Shape::Alive);
+        QCOMPARE(scene.nodeStyle(3).mark, NodeStyle::Mark::Gone);
+        scene.showActualState = true;
+        QCOMPARE(scene.nodeStyle(1).shape, NodeStyle::Shape::Alive);
+        QCOMPARE(scene.nodeStyle(3).shape, NodeStyle::Shape::Dead);
+        QCOMPARE(scene.nodeStyle(3).mark, NodeStyle::Mark::None);
     }
 
-    void differentLooksHaveDifferentKeys() {
-        NodeLook one;
-        NodeLook other;
-        other.pip = NodeLook::Pip::Dead;
+    void distinctStylesHaveDistinctKeys() {
+        NodeStyle one;
+        NodeStyle other;
+        other.pip = NodeStyle::Pip::Dead;
         QVERIFY(one.key() != other.key());
         other = one;
         other.selected = true;
         QVERIFY(one.key() != other.key());
-        QCOMPARE(one.key(), NodeLook().key());
+        QCOMPARE(one.key(), NodeStyle().key());
     }
 
-    void whoHeardIsCounted() {
+    void tallyCountsSuspectAndDeadReports() {
         auto frame = labFrame(5);
-        frame->beliefs = std::make_shared<const std::vector<sim::LabBelief>>(
-            std::vector<sim::LabBelief>{{1, 3, swim::State::Suspect},
-                                        {2, 3, swim::State::Dead},
-                                        {2, 4, swim::State::Suspect}});
-        HeardTally heard;
-        heard.follow(*frame, 3);
-        QCOMPARE(heard.suspecting(), 1);
-        QCOMPARE(heard.burying(), 1);
-        QCOMPARE(heard.of(0), NodeLook::Pip::Suspect);
-        QCOMPARE(heard.of(1), NodeLook::Pip::Dead);
-        QCOMPARE(heard.of(2), NodeLook::Pip::None);
-        heard.follow(*frame, sim::kNoHost);
-        QCOMPARE(heard.of(1), NodeLook::Pip::None);
+        frame->reportedStates = std::make_shared<const std::vector<sim::LabReportedState>>(
+            std::vector<sim::LabReportedState>{{1, 3, swim::State::Suspect},
+                                               {2, 3, swim::State::Dead},
+                                               {2, 4, swim::State::Suspect}});
+        SuspicionTally tally;
+        tally.update(*frame, 3);
+        QCOMPARE(tally.suspectCount(), 1);
+        QCOMPARE(tally.deadCount(), 1);
+        QCOMPARE(tally.pipAt(0), NodeStyle::Pip::Suspect);
+        QCOMPARE(tally.pipAt(1), NodeStyle::Pip::Dead);
+        QCOMPARE(tally.pipAt(2), NodeStyle::Pip::None);
+        tally.update(*frame, sim::kNoHost);
+        QCOMPARE(tally.pipAt(1), NodeStyle::Pip::None);
     }
 
-    void aSuspicionIsShownUntilItEnds() {
+    void suspicionIsVisibleUntilDeadline() {
         LabModel model;
         auto frame = labFrame(2);
         frame->now = swimscope::base::Instant(std::chrono::seconds(10));
-        frame->nodes[1].belief = swim::State::Suspect;
+        frame->nodes[1].reportedState = swim::State::Suspect;
         frame->nodes[1].suspicion = sim::LabSuspicion{frame->now - std::chrono::seconds(1),
                                                       frame->now + std::chrono::seconds(1), 0, 3};
-        model.show(frame);
+        model.setFrame(frame);
         MapScene scene(model);
-        QVERIFY(swimscope::gui::shownSuspicion(scene, 1) != nullptr);
-        QVERIFY(swimscope::gui::shownSuspicion(scene, 0) == nullptr);
+        QVERIFY(swimscope::gui::visibleSuspicion(scene, 1) != nullptr);
+        QVERIFY(swimscope::gui::visibleSuspicion(scene, 0) == nullptr);
         auto later = labFrame(2);
         later->nodes = frame->nodes;
         later->now = frame->now + std::chrono::seconds(2);
-        model.show(later);
-        QVERIFY(swimscope::gui::shownSuspicion(scene, 1) == nullptr);
+        model.setFrame(later);
+        QVERIFY(swimscope::gui::visibleSuspicion(scene, 1) == nullptr);
     }
 };
 

@@ -6,19 +6,19 @@
 namespace {
 
 using swimscope::gui::MapLayout;
-using Way = swimscope::gui::MapLayout::Way;
+using Direction = swimscope::gui::MapLayout::Direction;
 
-constexpr QSizeF kSearchRoom{800, 600};
+constexpr QSizeF kSearchSize{800, 600};
 
-MapLayout ringOf(int count) {
+MapLayout makeRing(int count) {
     MapLayout layout;
-    layout.arrangeRing(count, kSearchRoom, 80);
+    layout.arrangeRing(count, kSearchSize, 80);
     return layout;
 }
 
-MapLayout matrixOf(int count) {
+MapLayout makeMatrix(int count) {
     MapLayout layout;
-    layout.arrangeMatrix(count, kSearchRoom);
+    layout.arrangeMatrix(count, kSearchSize);
     return layout;
 }
 
@@ -26,58 +26,58 @@ class MapSearchTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyNodeIsFoundAtItsPlace() {
-        for (const MapLayout& layout : {ringOf(1), ringOf(400), matrixOf(10'000)}) {
+    void findsEveryNodeAtItsPosition() {
+        for (const MapLayout& layout : {makeRing(1), makeRing(400), makeMatrix(10'000)}) {
             for (int node = 0; node < layout.count(); ++node) {
                 QCOMPARE(layout.nodeAt(layout.at(node)), node);
             }
         }
     }
 
-    void emptyGroundIsNobody() {
-        const MapLayout layout = ringOf(8);
-        QCOMPARE(layout.nodeAt(layout.centre()), -1);
+    void backgroundHitsNoNode() {
+        const MapLayout layout = makeRing(8);
+        QCOMPARE(layout.nodeAt(layout.center()), -1);
         QCOMPARE(layout.nodeAt({-1000, -1000}), -1);
         QCOMPARE(MapLayout().nodeAt({0, 0}), -1);
     }
 
-    void aBoxTakesWhatIsInIt() {
-        const MapLayout layout = ringOf(4);
-        const QRectF right(layout.centre().x() + 5, 0, 1000, 1000);
-        QCOMPARE(layout.inside(right), std::vector<int>{1});
-        QCOMPARE(layout.inside(QRectF(-10, -10, 2000, 2000)).size(), std::size_t(4));
+    void findsNodesInsideBox() {
+        const MapLayout layout = makeRing(4);
+        const QRectF right(layout.center().x() + 5, 0, 1000, 1000);
+        QCOMPARE(layout.nodesInside(right), std::vector<int>{1});
+        QCOMPARE(layout.nodesInside(QRectF(-10, -10, 2000, 2000)).size(), std::size_t(4));
     }
 
-    void aLassoTakesWhatItGoesRound() {
-        const MapLayout layout = matrixOf(100);
+    void findsNodesInsideLasso() {
+        const MapLayout layout = makeMatrix(100);
         const QPointF first = layout.at(0);
         const double step = layout.pitch();
         // A triangle that leaves out the cell across.
         const QPolygonF lasso{{first + QPointF(-1, -1), first + QPointF(1.3 * step, -1),
                                first + QPointF(-1, 1.3 * step)}};
-        const std::vector<int> taken = layout.inside(lasso);
+        const std::vector<int> taken = layout.nodesInside(lasso);
         QCOMPARE(taken.size(), std::size_t(3));
         QCOMPARE(taken[0], 0);
         QCOMPARE(taken[1], 1);
     }
 
-    void arrowsGoRoundTheRing() {
-        const MapLayout layout = ringOf(5);
-        QCOMPARE(layout.neighbour(4, Way::Right), 0);
-        QCOMPARE(layout.neighbour(0, Way::Left), 4);
-        QCOMPARE(layout.neighbour(-1, Way::Left), 0);
-        QCOMPARE(MapLayout().neighbour(0, Way::Up), -1);
+    void neighborsWrapAroundRing() {
+        const MapLayout layout = makeRing(5);
+        QCOMPARE(layout.neighbor(4, Direction::Right), 0);
+        QCOMPARE(layout.neighbor(0, Direction::Left), 4);
+        QCOMPARE(layout.neighbor(-1, Direction::Left), 0);
+        QCOMPARE(MapLayout().neighbor(0, Direction::Up), -1);
     }
 
-    void arrowsGoByCellsInAGrid() {
-        const MapLayout layout = matrixOf(100);
-        QCOMPARE(layout.neighbour(0, Way::Right), 1);
-        QCOMPARE(layout.neighbour(1, Way::Left), 0);
-        QCOMPARE(layout.neighbour(0, Way::Left), 0);
-        const int below = layout.neighbour(0, Way::Down);
+    void neighborsFollowGridCells() {
+        const MapLayout layout = makeMatrix(100);
+        QCOMPARE(layout.neighbor(0, Direction::Right), 1);
+        QCOMPARE(layout.neighbor(1, Direction::Left), 0);
+        QCOMPARE(layout.neighbor(0, Direction::Left), 0);
+        const int below = layout.neighbor(0, Direction::Down);
         QVERIFY(below > 1);
         QCOMPARE(layout.at(below).x(), layout.at(0).x());
-        QCOMPARE(layout.neighbour(below, Way::Up), 0);
+        QCOMPARE(layout.neighbor(below, Direction::Up), 0);
     }
 };
 

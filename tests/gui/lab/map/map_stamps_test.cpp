@@ -10,31 +10,31 @@
 
 namespace {
 
-using swimscope::gui::MapStamps;
-using swimscope::gui::MessageLook;
-using swimscope::gui::NodeLook;
+using swimscope::gui::MapSprites;
+using swimscope::gui::MessageStyle;
+using swimscope::gui::NodeStyle;
 using swimscope::gui::theme;
-using swimscope::gui::test::painted;
+using swimscope::gui::test::renderImage;
 
-QByteArray greyOf(double radius, const NodeLook& look) {
-    const QImage image = painted({40, 40}, theme().surface, [&](QPainter& painter) {
-                             swimscope::gui::paintNode(painter, {20, 20}, radius, look);
+QByteArray renderGrayscale(double radius, const NodeStyle& style) {
+    const QImage image = renderImage({40, 40}, theme().surface, [&](QPainter& painter) {
+                             swimscope::gui::paintNode(painter, {20, 20}, radius, style);
                          }).convertToFormat(QImage::Format_Grayscale8);
     return {reinterpret_cast<const char*>(image.constBits()),
             static_cast<qsizetype>(image.sizeInBytes())};
 }
 
-class MapStampsTest : public QObject {
+class MapSpritesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void shapesDifferWithoutColourAndWhenTheyAreSmall() {
+    void shapesDifferInGrayscaleAtAllSizes() {
         for (const double radius : {2.5, 5.0, 10.0}) {
             QSet<QByteArray> seen;
-            for (int shape = 0; shape <= static_cast<int>(NodeLook::Shape::Unknown); ++shape) {
-                NodeLook look;
-                look.shape = static_cast<NodeLook::Shape>(shape);
-                seen.insert(greyOf(radius, look));
+            for (int shape = 0; shape <= static_cast<int>(NodeStyle::Shape::Unknown); ++shape) {
+                NodeStyle style;
+                style.shape = static_cast<NodeStyle::Shape>(shape);
+                seen.insert(renderGrayscale(radius, style));
             }
             QCOMPARE(seen.size(), 6);
         }
@@ -42,52 +42,52 @@ private Q_SLOTS:
 
     void marksDiffer() {
         QSet<QByteArray> seen;
-        for (int mark = 0; mark <= static_cast<int>(NodeLook::Mark::Gone); ++mark) {
-            NodeLook look;
-            look.shape = NodeLook::Shape::Alive;
-            look.mark = static_cast<NodeLook::Mark>(mark);
-            seen.insert(greyOf(10, look));
+        for (int mark = 0; mark <= static_cast<int>(NodeStyle::Mark::Gone); ++mark) {
+            NodeStyle style;
+            style.shape = NodeStyle::Shape::Alive;
+            style.mark = static_cast<NodeStyle::Mark>(mark);
+            seen.insert(renderGrayscale(10, style));
         }
         QCOMPARE(seen.size(), 5);
     }
 
-    void aStampIsPaintedOnce() {
-        MapStamps stamps;
-        stamps.prepare(10, 24, 1, /*round=*/true);
-        const NodeLook look;
-        const qint64 first = stamps.node(look).cacheKey();
-        stamps.prepare(10, 24, 1, /*round=*/true);
-        QCOMPARE(stamps.node(look).cacheKey(), first);
-        stamps.prepare(12, 28, 1, /*round=*/true);
-        QVERIFY(stamps.node(look).cacheKey() != first);
+    void cachesSprites() {
+        MapSprites sprites;
+        sprites.prepare(10, 24, 1, /*round=*/true);
+        const NodeStyle style;
+        const qint64 first = sprites.node(style).cacheKey();
+        sprites.prepare(10, 24, 1, /*round=*/true);
+        QCOMPARE(sprites.node(style).cacheKey(), first);
+        sprites.prepare(12, 28, 1, /*round=*/true);
+        QVERIFY(sprites.node(style).cacheKey() != first);
     }
 
-    void aCellsStampStaysInItsCell() {
-        MapStamps stamps;
-        stamps.prepare(3, 7.4, 1, /*round=*/false);
-        NodeLook look;
-        look.selected = true;
-        QVERIFY(stamps.node(look).width() <= 7);
+    void gridSpriteFitsCell() {
+        MapSprites sprites;
+        sprites.prepare(3, 7.4, 1, /*round=*/false);
+        NodeStyle style;
+        style.selected = true;
+        QVERIFY(sprites.node(style).width() <= 7);
     }
 
-    void arrowsTurnAndRingsDoNot() {
-        MapStamps stamps;
-        stamps.prepare(10, 24, 1, /*round=*/true);
-        QVERIFY(stamps.message(MessageLook::Ack, 0, 1).cacheKey() !=
-                stamps.message(MessageLook::Ack, 1.5, 1).cacheKey());
-        QCOMPARE(stamps.message(MessageLook::Ping, 0, 1).cacheKey(),
-                 stamps.message(MessageLook::Ping, 1.5, 1).cacheKey());
+    void onlyDirectionalGlyphsRotate() {
+        MapSprites sprites;
+        sprites.prepare(10, 24, 1, /*round=*/true);
+        QVERIFY(sprites.message(MessageStyle::Ack, 0, 1).cacheKey() !=
+                sprites.message(MessageStyle::Ack, 1.5, 1).cacheKey());
+        QCOMPARE(sprites.message(MessageStyle::Ping, 0, 1).cacheKey(),
+                 sprites.message(MessageStyle::Ping, 1.5, 1).cacheKey());
     }
 
-    void anArcShowsWhatIsLeft() {
-        MapStamps stamps;
-        stamps.prepare(10, 24, 1, /*round=*/true);
-        const auto ink = [&](double share) {
-            return swimscope::gui::test::pixelsOf(
-                painted({40, 40}, theme().surface,
-                        [&](QPainter& painter) {
-                            stamps.draw(painter, {20, 20}, stamps.arc(share));
-                        }),
+    void arcShowsRemainingFraction() {
+        MapSprites sprites;
+        sprites.prepare(10, 24, 1, /*round=*/true);
+        const auto ink = [&](double fraction) {
+            return swimscope::gui::test::countPixels(
+                renderImage({40, 40}, theme().surface,
+                            [&](QPainter& painter) {
+                                sprites.draw(painter, {20, 20}, sprites.arc(fraction));
+                            }),
                 theme().control);
         };
         QVERIFY(ink(1) > ink(0.5));
@@ -97,5 +97,5 @@ private Q_SLOTS:
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(MapStampsTest)
+SWIMSCOPE_GUI_TEST(MapSpritesTest)
 #include "map_stamps_test.moc"

@@ -12,14 +12,14 @@ class MapTransformTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void thereAndBackIsTheSamePlace() {
+    void coordinatesRoundTrip() {
         MapTransform view;
         view.zoomAt({120, 80}, 2.5);
         view.pan({7, -3});
         QCOMPARE(view.toLayout(view.toView({33, 44})), QPointF(33, 44));
     }
 
-    void whatIsUnderThePointerStays() {
+    void zoomKeepsAnchorFixed() {
         MapTransform view;
         const QPointF before = view.toLayout({200, 100});
         view.zoomAt({200, 100}, 3);
@@ -30,12 +30,12 @@ private Q_SLOTS:
     void zoomHasLimits() {
         MapTransform view;
         view.zoomAt({0, 0}, 1e9);
-        QCOMPARE(view.scale(), MapTransform::kMost);
+        QCOMPARE(view.scale(), MapTransform::kMaxScale);
         view.zoomAt({0, 0}, 1e-9);
-        QCOMPARE(view.scale(), MapTransform::kLeast);
+        QCOMPARE(view.scale(), MapTransform::kMinScale);
     }
 
-    void fitShowsEverythingInTheMiddle() {
+    void fitCentersBounds() {
         MapTransform view;
         const QRectF bounds(10, 20, 400, 200);
         view.fit(bounds, {200, 200});

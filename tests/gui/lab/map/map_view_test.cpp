@@ -20,38 +20,38 @@ class MapViewTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void shapesThatDoNotFitSayWhy() {
+    void disablesUnsuitableShapesWithReason() {
         LabModel model;
         MapView view(model);
-        model.show(labFrame(500));
+        model.setFrame(labFrame(500));
         auto* ring = view.findChild<QToolButton*>("mapShape0");
         QVERIFY(!ring->isEnabled());
         QVERIFY(ring->toolTip().contains("400"));
         QVERIFY(view.findChild<QToolButton*>("mapShape1")->isChecked());
-        model.show(labFrame(20));
+        model.setFrame(labFrame(20));
         QVERIFY(ring->isEnabled());
         QVERIFY(ring->isChecked());
     }
 
-    void aShapeCanBeChosen() {
+    void buttonSelectsShape() {
         LabModel model;
         MapView view(model);
-        model.show(labFrame(20));
+        model.setFrame(labFrame(20));
         QTest::mouseClick(view.findChild<QToolButton*>("mapShape2"), Qt::LeftButton);
         QCOMPARE(view.map().shape(), MapShape::Matrix);
     }
 
-    void toolsDoWhatTheySay() {
+    void toolButtonsControlMap() {
         LabModel model;
         MapView view(model);
         view.resize(700, 500);
         view.show();
-        model.show(labFrame(20));
+        model.setFrame(labFrame(20));
         view.findChild<QCheckBox*>("mapTruth")->setChecked(true);
-        QVERIFY(view.map().scene().truth);
+        QVERIFY(view.map().scene().showActualState);
         auto* partition = view.findChild<QToolButton*>("mapPartition");
         partition->click();
-        QVERIFY(view.map().partitioning());
+        QVERIFY(view.map().isPartitioning());
         view.map().setPartitioning(false);
         QVERIFY(!partition->isChecked());
         view.findChild<QToolButton*>("mapZoomIn")->click();
@@ -60,12 +60,12 @@ private Q_SLOTS:
         QCOMPARE(view.map().scene().view.scale(), 1.0);
     }
 
-    void everythingHasAName() {
+    void allControlsHaveAccessibleNames() {
         LabModel model;
         MapView view(model);
         view.show();
-        model.show(labFrame(20));
-        QCOMPARE(swimscope::gui::test::nameless(view), QStringList());
+        model.setFrame(labFrame(20));
+        QCOMPARE(swimscope::gui::test::findUnnamedWidgets(view), QStringList());
     }
 };
 

@@ -9,45 +9,46 @@
 
 namespace {
 
-using swimscope::gui::MessageLook;
+using swimscope::gui::MessageStyle;
 using swimscope::gui::theme;
-using swimscope::gui::test::inkIn;
-using swimscope::gui::test::painted;
+using swimscope::gui::test::countPaintedPixels;
+using swimscope::gui::test::renderImage;
 namespace sim = swimscope::sim;
 
 class MessageGlyphTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyLookHasItsOwnShape() {
+    void everyStyleHasDistinctShape() {
         QSet<QByteArray> seen;
-        for (int look = 0; look < static_cast<int>(MessageLook::Count); ++look) {
-            const QImage image = painted({20, 20}, theme().surface, [&](QPainter& painter) {
+        for (int style = 0; style < static_cast<int>(MessageStyle::Count); ++style) {
+            const QImage image = renderImage({20, 20}, theme().surface, [&](QPainter& painter) {
                                      swimscope::gui::paintMessage(
-                                         painter, {10, 10}, static_cast<MessageLook>(look), 0);
+                                         painter, {10, 10}, static_cast<MessageStyle>(style), 0);
                                  }).convertToFormat(QImage::Format_Grayscale8);
             seen.insert(QByteArray(reinterpret_cast<const char*>(image.constBits()),
                                    static_cast<qsizetype>(image.sizeInBytes())));
         }
-        QCOMPARE(seen.size(), static_cast<int>(MessageLook::Count));
+        QCOMPARE(seen.size(), static_cast<int>(MessageStyle::Count));
     }
 
-    void everyKindHasWords() {
-        QSet<QString> words;
+    void everyKindHasName() {
+        QSet<QString> texts;
         for (int kind = 0; kind <= static_cast<int>(sim::MessageKind::Opaque); ++kind) {
-            const auto one = static_cast<sim::MessageKind>(kind);
-            words.insert(swimscope::gui::messageKindWord(one));
-            QVERIFY(!swimscope::gui::messageWord(swimscope::gui::lookOf(one)).isEmpty());
+            const auto messageKind = static_cast<sim::MessageKind>(kind);
+            texts.insert(swimscope::gui::messageKindLabel(messageKind));
+            QVERIFY(!swimscope::gui::messageStyleName(swimscope::gui::messageStyle(messageKind))
+                         .isEmpty());
         }
-        QCOMPARE(words.size(), static_cast<int>(sim::MessageKind::Opaque) + 1);
+        QCOMPARE(texts.size(), static_cast<int>(sim::MessageKind::Opaque) + 1);
     }
 
-    void newsOfAnyKindIsGossip() {
+    void stateUpdatesUseGossipStyle() {
         for (const auto kind : {sim::MessageKind::Suspect, sim::MessageKind::Dead,
                                 sim::MessageKind::Alive, sim::MessageKind::Gossip}) {
-            QCOMPARE(swimscope::gui::lookOf(kind), MessageLook::Gossip);
+            QCOMPARE(swimscope::gui::messageStyle(kind), MessageStyle::Gossip);
         }
-        QCOMPARE(swimscope::gui::lookOf(sim::MessageKind::Stream), MessageLook::PushPull);
+        QCOMPARE(swimscope::gui::messageStyle(sim::MessageKind::Stream), MessageStyle::PushPull);
     }
 };
 

@@ -12,15 +12,15 @@ class MessageLegendTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void wordsGoWhereThereIsNoRoom() {
+    void hidesLabelsWhenNarrow() {
         MessageLegend legend;
         legend.resize(legend.sizeHint());
-        QVERIFY(legend.showsWords());
+        QVERIFY(legend.showsLabels());
         legend.resize(legend.minimumSizeHint());
-        QVERIFY(!legend.showsWords());
+        QVERIFY(!legend.showsLabels());
     }
 
-    void saysItsWordsToAReader() {
+    void hasAccessibleDescription() {
         const MessageLegend legend;
         QVERIFY(!legend.accessibleName().isEmpty());
         QVERIFY(legend.accessibleDescription().contains("gossip"));

@@ -13,60 +13,60 @@ using swimscope::gui::NodeFaults;
 using swimscope::gui::test::labFrame;
 namespace sim = swimscope::sim;
 
-sim::Fault faultOf(const QSignalSpy& spy, int index) {
+sim::Fault requestedFault(const QSignalSpy& spy, int index) {
     const auto command = spy.at(index).at(0).value<sim::LabCommand>();
-    return std::get<sim::Fault>(std::get<sim::InterventionRun>(command).intervention);
+    return std::get<sim::Fault>(std::get<sim::ApplyAction>(command).action);
 }
 
 class NodeFaultsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everySelectedNodeIsHit() {
+    void appliesToAllSelectedNodes() {
         LabModel model;
-        model.show(labFrame(5));
+        model.setFrame(labFrame(5));
         model.select({2, 4});
         QSignalSpy requested(&model, &LabModel::requested);
         NodeFaults(model).kill();
         QCOMPARE(requested.size(), 2);
-        QCOMPARE(std::get<sim::Kill>(faultOf(requested, 1)).host, sim::HostId(4));
+        QCOMPARE(std::get<sim::Kill>(requestedFault(requested, 1)).host, sim::HostId(4));
     }
 
-    void aPausedNodeIsResumed() {
+    void resumesPausedNode() {
         LabModel model;
         auto frame = labFrame(3);
-        frame->nodes[1].truth = sim::LabTruth::Paused;
-        model.show(frame);
+        frame->nodes[1].truth = sim::HostStatus::Paused;
+        model.setFrame(frame);
         QSignalSpy requested(&model, &LabModel::requested);
         model.select({2});
         NodeFaults(model).pauseOrResume();
-        QVERIFY(std::holds_alternative<sim::Resume>(faultOf(requested, 0)));
+        QVERIFY(std::holds_alternative<sim::Resume>(requestedFault(requested, 0)));
         model.select({3});
         NodeFaults(model).pauseOrResume();
-        QVERIFY(std::holds_alternative<sim::Pause>(faultOf(requested, 1)));
+        QVERIFY(std::holds_alternative<sim::Pause>(requestedFault(requested, 1)));
     }
 
-    void aCutNeedsTwo() {
+    void cutRequiresSecondNode() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         QSignalSpy requested(&model, &LabModel::requested);
-        QSignalSpy refused(&model, &LabModel::refused);
+        QSignalSpy refused(&model, &LabModel::requestFailed);
         model.select({1});
         NodeFaults(model).cutFromViewpoint();
         QCOMPARE(refused.size(), 1);
         model.select({1, 3});
         NodeFaults(model).cutFromViewpoint();
         QCOMPARE(requested.size(), 1);
-        QCOMPARE(std::get<sim::Cut>(faultOf(requested, 0)).to, sim::HostId(3));
+        QCOMPARE(std::get<sim::Cut>(requestedFault(requested, 0)).to, sim::HostId(3));
     }
 
-    void whatCannotBeDoneIsRefusedWithItsReason() {
+    void rejectsInvalidFaultWithReason() {
         LabModel model;
         auto frame = labFrame(3);
-        frame->nodes[1].truth = sim::LabTruth::Killed;
-        model.show(frame);
+        frame->nodes[1].truth = sim::HostStatus::Killed;
+        model.setFrame(frame);
         QSignalSpy requested(&model, &LabModel::requested);
-        QSignalSpy refused(&model, &LabModel::refused);
+        QSignalSpy refused(&model, &LabModel::requestFailed);
         NodeFaults(model).kill();
         model.select({2});
         NodeFaults(model).kill();

@@ -8,8 +8,8 @@
 
 namespace {
 
-using swimscope::gui::CalmRefresh;
 using swimscope::gui::LabModel;
+using swimscope::gui::RefreshThrottle;
 using swimscope::gui::test::labFrame;
 
 std::shared_ptr<swimscope::sim::LabFrame> runningFrame() {
@@ -18,46 +18,46 @@ std::shared_ptr<swimscope::sim::LabFrame> runningFrame() {
     return frame;
 }
 
-class CalmRefreshTest : public QObject {
+class RefreshThrottleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aRunningLabIsShownNowAndThen() {
+    void throttlesWhileRunning() {
         LabModel model;
         int count = 0;
-        CalmRefresh calm(model, [&count] { ++count; });
+        RefreshThrottle throttle(model, [&count] { ++count; });
         for (int i = 0; i < 50; ++i) {
-            model.show(runningFrame());
+            model.setFrame(runningFrame());
         }
         QVERIFY2(count <= 3, "fifty pictures at once are no fifty refreshes");
         const int before = count;
         QTRY_VERIFY_WITH_TIMEOUT(count > before, 60000);
     }
 
-    void aStandingLabIsShownAtOnce() {
+    void refreshesImmediatelyWhilePaused() {
         LabModel model;
         int count = 0;
-        CalmRefresh calm(model, [&count] { ++count; });
-        model.show(labFrame(3));
-        model.show(labFrame(3));
+        RefreshThrottle throttle(model, [&count] { ++count; });
+        model.setFrame(labFrame(3));
+        model.setFrame(labFrame(3));
         QCOMPARE(count, 2);
         model.select({2});
         QCOMPARE(count, 3);
     }
 
-    void whatWasHeldIsCaughtUpWith() {
+    void catchesUpAfterSuspension() {
         LabModel model;
         int count = 0;
-        CalmRefresh calm(model, [&count] { ++count; });
-        calm.hold(true);
-        model.show(runningFrame());
+        RefreshThrottle throttle(model, [&count] { ++count; });
+        throttle.setSuspended(true);
+        model.setFrame(runningFrame());
         QCOMPARE(count, 0);
-        calm.hold(false);
+        throttle.setSuspended(false);
         QCOMPARE(count, 1);
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(CalmRefreshTest)
+SWIMSCOPE_GUI_TEST(RefreshThrottleTest)
 #include "calm_refresh_test.moc"

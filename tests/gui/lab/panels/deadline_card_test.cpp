@@ -12,11 +12,11 @@ namespace base = swimscope::base;
 namespace sim = swimscope::sim;
 using std::chrono::seconds;
 
-sim::LabSuspicion doubt(std::uint32_t confirmations) {
+sim::LabSuspicion makeSuspicion(std::uint32_t confirmations) {
     sim::LabSuspicion suspicion;
     suspicion.since = base::Instant(seconds(10));
-    suspicion.shortest = seconds(6);
-    suspicion.longest = seconds(36);
+    suspicion.minTimeout = seconds(6);
+    suspicion.maxTimeout = seconds(36);
     suspicion.expected = 2;
     suspicion.confirmations = confirmations;
     suspicion.deadline = base::Instant(seconds(46));
@@ -34,10 +34,10 @@ class DeadlineCardTest : public QObject {
 private Q_SLOTS:
     void init() { QLocale::setDefault(QLocale::c()); }
 
-    void tellsHowMuchSoonerWithEveryNodeThatAgrees() {
+    void showsDeadlinePerConfirmation() {
         DeadlineCard card;
-        card.show(doubt(0), base::Instant(seconds(15)));
-        QCOMPARE(card.sentence(),
+        card.show(makeSuspicion(0), base::Instant(seconds(15)));
+        QCOMPARE(card.summaryText(),
                  QStringLiteral("Declared dead in 31.0 s, unless it refutes that."));
         QCOMPARE(text(card, "deadlineLeft0"), QStringLiteral("31.0 s"));
         // 36 s - log(2)/log(3) * 30 s, less the 5 s that are gone.
@@ -46,17 +46,17 @@ private Q_SLOTS:
         QCOMPARE(text(card, "deadlineWho0"), QStringLiteral("alone"));
     }
 
-    void whoAgreedAlreadyIsCounted() {
+    void accountsForExistingConfirmations() {
         DeadlineCard card;
-        card.show(doubt(0), base::Instant(seconds(15)));
-        card.show(doubt(1), base::Instant(seconds(15)));
+        card.show(makeSuspicion(0), base::Instant(seconds(15)));
+        card.show(makeSuspicion(1), base::Instant(seconds(15)));
         QCOMPARE(text(card, "deadlineLeft1"), QStringLiteral("1.0 s"));
         QCOMPARE(text(card, "deadlineLeft2"), QString());
     }
 
-    void withoutADoubtThereIsNoCard() {
+    void hiddenWithoutSuspicion() {
         DeadlineCard card;
-        card.show(doubt(0), {});
+        card.show(makeSuspicion(0), {});
         card.show(std::nullopt, {});
         QVERIFY(card.isHidden());
     }

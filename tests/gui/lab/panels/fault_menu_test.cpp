@@ -17,69 +17,69 @@ using swimscope::gui::LabModel;
 using swimscope::gui::test::labFrame;
 namespace sim = swimscope::sim;
 
-QAction& actionIn(const QMenu& menu, const char* name) {
+QAction& findAction(const QMenu& menu, const char* name) {
     return *menu.findChild<QAction*>(QLatin1String(name));
 }
 
 template <typename Fault>
 Fault faultAt(const QSignalSpy& requested, int at) {
     const auto command = requested.at(at).at(0).value<sim::LabCommand>();
-    return std::get<Fault>(
-        std::get<sim::Fault>(std::get<sim::InterventionRun>(command).intervention));
+    return std::get<Fault>(std::get<sim::Fault>(std::get<sim::ApplyAction>(command).action));
 }
 
 class FaultMenuTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void eachSelectedNodeIsARequest() {
+    void sendsOneRequestPerSelectedNode() {
         LabModel model;
-        model.show(labFrame(4));
+        model.setFrame(labFrame(4));
         model.select({2, 4});
         QMenu menu;
         fillFaultMenu(menu, model);
         QSignalSpy requested(&model, &LabModel::requested);
-        actionIn(menu, "faultKill").trigger();
+        findAction(menu, "faultKill").trigger();
         QCOMPARE(requested.size(), 2);
         QCOMPARE(faultAt<sim::Kill>(requested, 0).host, sim::HostId(2));
         QCOMPARE(faultAt<sim::Kill>(requested, 1).host, sim::HostId(4));
-        actionIn(menu, "faultPartition").trigger();
+        findAction(menu, "faultPartition").trigger();
         const auto parted = faultAt<sim::Partition>(requested, 2);
         QCOMPARE(parted.groups, (std::vector<std::vector<sim::HostId>>{{2, 4}}));
     }
 
-    void whatCannotBeDoneIsOffAndSaysWhy() {
+    void disablesUnavailableFaultsWithReason() {
         LabModel model;
         auto frame = labFrame(3);
-        frame->nodes[1].truth = sim::LabTruth::Killed;
-        frame->nodes[2].outside = true;
-        model.show(frame);
+        frame->nodes[1].truth = sim::HostStatus::Killed;
+        frame->nodes[2].external = true;
+        model.setFrame(frame);
         model.select({2});
         QMenu menu;
         fillFaultMenu(menu, model);
-        QVERIFY(!actionIn(menu, "faultKill").isEnabled());
-        QCOMPARE(actionIn(menu, "faultKill").toolTip(), QStringLiteral("n-02 does not run."));
-        QVERIFY(!actionIn(menu, "faultResume").isEnabled());
-        QVERIFY(actionIn(menu, "faultRestart").isEnabled());
+        QVERIFY(!findAction(menu, "faultKill").isEnabled());
+        QCOMPARE(findAction(menu, "faultKill").toolTip(), QStringLiteral("n-02 does not run."));
+        QVERIFY(!findAction(menu, "faultResume").isEnabled());
+        QVERIFY(findAction(menu, "faultRestart").isEnabled());
         model.select({3});
         fillFaultMenu(menu, model);
-        QVERIFY(!actionIn(menu, "faultRestart").isEnabled());
-        QVERIFY(actionIn(menu, "faultRestart").toolTip().contains(QLatin1String("somebody else")));
-        QVERIFY(actionIn(menu, "faultCutBoth").isEnabled());
+        QVERIFY(!findAction(menu, "faultRestart").isEnabled());
+        QVERIFY(
+            findAction(menu, "faultRestart").toolTip().contains(QLatin1String("somebody else")));
+        QVERIFY(findAction(menu, "faultCutBoth").isEnabled());
     }
 
     /// What real programs cannot be made to do is not offered and then refused.
-    void aLiveLabOffersNothingThatNeedsASimulation() {
+    void liveLabDisablesSimulationOnlyFaults() {
         LabModel model;
         auto frame = labFrame(3);
         frame->live = true;
-        model.show(frame);
+        model.setFrame(frame);
         model.select({2, 3});
         QMenu menu;
         fillFaultMenu(menu, model);
         for (const char* name : {"faultBlockUdp", "faultBlockTcp", "faultStreams", "faultGossip"}) {
-            QVERIFY2(!actionIn(menu, name).isEnabled(), name);
-            QVERIFY(actionIn(menu, name).toolTip().contains(QLatin1String("simulation")));
+            QVERIFY2(!findAction(menu, name).isEnabled(), name);
+            QVERIFY(findAction(menu, name).toolTip().contains(QLatin1String("simulation")));
         }
         QSignalSpy requested(&model, &LabModel::requested);
         for (QAction* action : menu.findChildren<QAction*>()) {
@@ -89,61 +89,61 @@ private Q_SLOTS:
         for (const QList<QVariant>& request : std::as_const(requested)) {
             const auto command = request.at(0).value<sim::LabCommand>();
             QVERIFY(!sim::needsSimulation(
-                std::get<sim::Fault>(std::get<sim::InterventionRun>(command).intervention)));
+                std::get<sim::Fault>(std::get<sim::ApplyAction>(command).action)));
         }
     }
 
     void pausedNodesCanOnlyBeResumed() {
         LabModel model;
         auto frame = labFrame(2);
-        frame->nodes[1].truth = sim::LabTruth::Paused;
-        model.show(frame);
+        frame->nodes[1].truth = sim::HostStatus::Paused;
+        model.setFrame(frame);
         model.select({2});
         QMenu menu;
         fillFaultMenu(menu, model);
-        QVERIFY(!actionIn(menu, "faultPause").isEnabled());
+        QVERIFY(!findAction(menu, "faultPause").isEnabled());
         QSignalSpy requested(&model, &LabModel::requested);
-        actionIn(menu, "faultResume").trigger();
+        findAction(menu, "faultResume").trigger();
         QCOMPARE(faultAt<sim::Resume>(requested, 0).host, sim::HostId(2));
     }
 
-    void cutsKnowTheirDirection() {
+    void oneWayCutsHaveCorrectDirection() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         model.select({3});
         QMenu menu;
         fillFaultMenu(menu, model);
         QSignalSpy requested(&model, &LabModel::requested);
-        actionIn(menu, "faultCutIn").trigger();
-        actionIn(menu, "faultCutOut").trigger();
+        findAction(menu, "faultCutIn").trigger();
+        findAction(menu, "faultCutOut").trigger();
         const auto in = faultAt<sim::Cut>(requested, 0);
         const auto out = faultAt<sim::Cut>(requested, 1);
         QVERIFY(in.from == 1 && in.to == 3 && in.oneWay);
         QVERIFY(out.from == 3 && out.to == 1 && out.oneWay);
         auto frame = labFrame(3);
         frame->viewpoint = sim::kNoHost;
-        model.show(frame);
+        model.setFrame(frame);
         fillFaultMenu(menu, model);
-        QVERIFY(!actionIn(menu, "faultCutIn").isEnabled());
-        QVERIFY(actionIn(menu, "faultCutAll").isEnabled());
+        QVERIFY(!findAction(menu, "faultCutIn").isEnabled());
+        QVERIFY(findAction(menu, "faultCutAll").isEnabled());
     }
 
-    void withoutASelectionLinksAreMeant() {
+    void emptySelectionTargetsAllLinks() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         QMenu menu;
         fillFaultMenu(menu, model);
-        QVERIFY(!actionIn(menu, "faultKill").isEnabled());
+        QVERIFY(!findAction(menu, "faultKill").isEnabled());
         QSignalSpy requested(&model, &LabModel::requested);
-        actionIn(menu, "faultLoss20").trigger();
+        findAction(menu, "faultLoss20").trigger();
         const auto loss = faultAt<sim::SetLoss>(requested, 0);
-        QCOMPARE(loss.share, 0.2);
-        QCOMPARE(loss.where.from, sim::kNoHost);
+        QCOMPARE(loss.probability, 0.2);
+        QCOMPARE(loss.links.from, sim::kNoHost);
         model.select({2});
         fillFaultMenu(menu, model);
-        actionIn(menu, "faultLatency200").trigger();
+        findAction(menu, "faultLatency200").trigger();
         const auto latency = faultAt<sim::SetLatency>(requested, 1);
-        QCOMPARE(latency.where.from, sim::HostId(2));
+        QCOMPARE(latency.links.from, sim::HostId(2));
         QVERIFY(latency.latency.low() == std::chrono::milliseconds(200));
     }
 };

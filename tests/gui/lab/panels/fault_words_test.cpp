@@ -11,24 +11,23 @@
 
 namespace {
 
-using swimscope::gui::FaultWords;
+using swimscope::gui::FaultFormatter;
 using swimscope::gui::LabModel;
 using swimscope::gui::test::labFrame;
 namespace base = swimscope::base;
 namespace sim = swimscope::sim;
 using std::chrono::seconds;
 
-class FaultWordsTest : public QObject {
+class FaultFormatterTest : public QObject {
     Q_OBJECT
 
-    static QString said(const char* line) {
+    static QString formatLine(const char* line) {
         LabModel model;
-        model.show(labFrame(5));
-        const auto intervention = sim::readIntervention(line);
-        return intervention ? FaultWords::intervention(model, *intervention)
-                            : QStringLiteral("unread");
+        model.setFrame(labFrame(5));
+        const auto action = sim::readAction(line);
+        return action ? FaultFormatter::formatAction(model, *action) : QStringLiteral("unread");
     }
-    static std::shared_ptr<sim::LabFrame> with(const sim::LabLinks& links) {
+    static std::shared_ptr<sim::LabFrame> frameWithLinks(const sim::LabLinks& links) {
         auto frame = labFrame(5);
         frame->links = std::make_shared<const sim::LabLinks>(links);
         return frame;
@@ -38,7 +37,7 @@ private Q_SLOTS:
     void init() { QLocale::setDefault(QLocale(QStringLiteral("en_US"))); }
     void cleanup() { QLocale::setDefault(QLocale::c()); }
 
-    void everyInterventionIsSaid_data() {
+    void formatsEveryAction_data() {
         QTest::addColumn<QString>("words");
         const std::vector<std::pair<const char*, const char*>> rows{
             {"kill n-0003", "n-03 is killed"},
@@ -58,64 +57,63 @@ private Q_SLOTS:
             {"drop 17", "a message is dropped"},
             {"delay 17 100ms", "a message is held back for 100 ms"},
         };
-        for (const auto& [line, words] : rows) {
-            QTest::newRow(line) << QString::fromLatin1(words);
+        for (const auto& [line, expected] : rows) {
+            QTest::newRow(line) << QString::fromLatin1(expected);
         }
     }
-    void everyInterventionIsSaid() {
-        QFETCH(QString, words);
-        QCOMPARE(said(QTest::currentDataTag()), words);
+    void formatsEveryAction() {
+        QFETCH(QString, expected);
+        QCOMPARE(formatLine(QTest::currentDataTag()), expected);
     }
 
-    void whatWasDoneAtAnInstantIsFound() {
+    void listsActionsAtGivenTime() {
         LabModel model;
         auto frame = labFrame(5);
         sim::LabBranch branch;
         branch.id = 1;
-        branch.interventions = {
-            {{9, base::Instant(seconds(3))}, *sim::readIntervention("pause n-0002")}};
+        branch.actions = {{{9, base::Instant(seconds(3))}, *sim::readAction("pause n-0002")}};
         frame->branches = std::make_shared<const std::vector<sim::LabBranch>>(1, branch);
         sim::Script script;
         for (sim::HostId host = 1; host <= 5; ++host) {
             script.entries.push_back({base::Instant(seconds(4)), 1, sim::Fault(sim::Kill{host})});
         }
         frame->script = std::make_shared<const sim::Script>(script);
-        model.show(frame);
-        QCOMPARE(FaultWords::doneAt(model, base::Instant(seconds(3))),
+        model.setFrame(frame);
+        QCOMPARE(FaultFormatter::formatActionsAt(model, base::Instant(seconds(3))),
                  QStringLiteral("n-02 is paused"));
-        QCOMPARE(FaultWords::doneAt(model, base::Instant(seconds(5))), QString());
-        const QString many = FaultWords::doneAt(model, base::Instant(seconds(4)));
+        QCOMPARE(FaultFormatter::formatActionsAt(model, base::Instant(seconds(5))), QString());
+        const QString many = FaultFormatter::formatActionsAt(model, base::Instant(seconds(4)));
         QVERIFY(many.startsWith(QLatin1String("n-01 is killed; n-02 is killed; n-03 is killed; ")));
         QVERIFY(many.contains(QLatin1Char('2')));
     }
 
-    void whatIsInForceIsSaidOfAllAndOfEach() {
+    void describesActiveFaults() {
         LabModel model;
-        model.show(labFrame(5));
-        QCOMPARE(FaultWords::inForce(model), QStringList());
-        QCOMPARE(FaultWords::inForceAt(model, 2), QString());
+        model.setFrame(labFrame(5));
+        QCOMPARE(FaultFormatter::activeFaults(model), QStringList());
+        QCOMPARE(FaultFormatter::activeFaultsFor(model, 2), QString());
         sim::LabLinks links;
-        links.sides = {1, 1, 0, 0, 0};
-        links.everywhere = sim::Link{};
-        links.everywhere->loss = 0.2;
+        links.groups = {1, 1, 0, 0, 0};
+        links.defaultLink = sim::Link{};
+        links.defaultLink->loss = 0.2;
         links.cuts = {{1, 2, false}, {2, 3, true}, {4, 2, true}};
         links.cutCount = 3;
-        sim::Link late = *links.everywhere;
+        sim::Link late = *links.defaultLink;
         late.latency = sim::Latency::constant(std::chrono::milliseconds(50));
-        links.ofHost = {{2, late}};
-        model.show(with(links));
-        const QStringList lines = FaultWords::inForce(model);
+        links.hostLinks = {{2, late}};
+        model.setFrame(frameWithLinks(links));
+        const QStringList lines = FaultFormatter::activeFaults(model);
         QVERIFY(lines.contains(QLatin1String("partition: 3 | 2")));
         QVERIFY(lines.contains(QLatin1String("everywhere: 20 % loss")));
-        QCOMPARE(FaultWords::inForceAt(model, 2),
+        QCOMPARE(FaultFormatter::activeFaultsFor(model, 2),
                  QStringLiteral("cut from n-01; n-03 hears nothing of it; "
                                 "it hears nothing of n-04; latency 50 ms"));
-        QCOMPARE(FaultWords::inForceAt(model, 1), QStringLiteral("cut from n-02"));
-        QCOMPARE(FaultWords::inForceAt(model, 5), QString());
+        QCOMPARE(FaultFormatter::activeFaultsFor(model, 1), QStringLiteral("cut from n-02"));
+        QCOMPARE(FaultFormatter::activeFaultsFor(model, 5), QString());
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(FaultWordsTest)
+SWIMSCOPE_GUI_TEST(FaultFormatterTest)
 #include "fault_words_test.moc"

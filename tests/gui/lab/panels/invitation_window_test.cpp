@@ -16,28 +16,28 @@
 namespace {
 
 using namespace swimscope::gui;
+using swimscope::gui::test::findUnnamedWidgets;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::nameless;
 namespace base = swimscope::base;
 namespace diagnosis = swimscope::diagnosis;
 namespace sim = swimscope::sim;
 
 /// Two nodes of ours, and two guests of whom one has gone.
-std::shared_ptr<sim::LabFrame> classroom(bool toNetwork) {
+std::shared_ptr<sim::LabFrame> liveLabFrame(bool toNetwork) {
     auto frame = labFrame(4);
     frame->live = true;
-    sim::LabInvitation invitation;
+    sim::LabJoinInfo invitation;
     invitation.address = *base::Endpoint::parse(toNetwork ? "10.0.0.5:7946" : "127.0.0.1:17946");
     invitation.label = "class";
-    invitation.toNetwork = toNetwork;
+    invitation.openToNetwork = toNetwork;
     invitation.programs = {{"Python", "guest.py", "print('here')\n"}, {"Go", "guest.go", "go"}};
-    frame->invitation = std::make_shared<const sim::LabInvitation>(invitation);
-    frame->guests = std::make_shared<const sim::LabGuests>();
-    for (const int guest : {2, 3}) {
-        frame->nodes[static_cast<std::size_t>(guest)].outside = true;
+    frame->joinInfo = std::make_shared<const sim::LabJoinInfo>(invitation);
+    frame->externalNodes = std::make_shared<const sim::LabExternalNodes>();
+    for (const int index : {2, 3}) {
+        frame->nodes[static_cast<std::size_t>(index)].external = true;
     }
-    frame->nodes[2].common.verdict = diagnosis::Verdict::Alive;
-    frame->nodes[3].common.verdict = diagnosis::Verdict::Left;
+    frame->nodes[2].verdict.verdict = diagnosis::Verdict::Alive;
+    frame->nodes[3].verdict.verdict = diagnosis::Verdict::Left;
     return frame;
 }
 
@@ -52,53 +52,53 @@ class InvitationWindowTest : public QObject {
 private Q_SLOTS:
     void cleanup() { m_model.clear(); }
 
-    void saysWhereOthersJoinAndHowManyAreThere() {
-        m_model.show(classroom(/*toNetwork=*/true));
+    void showsAddressAndExternalNodeCount() {
+        m_model.setFrame(liveLabFrame(/*toNetwork=*/true));
         QCOMPARE(text("invitationAddress"), QStringLiteral("10.0.0.5:7946"));
         QVERIFY(text("invitationLabel").contains("class"));
         QVERIFY(text("invitationGuests").contains("1"));
         QVERIFY(text("invitationWho").contains("network"));
         QVERIFY(m_window.findChild<QPushButton*>("invitationOpen")->isHidden());
-        QCOMPARE(nameless(m_window), QStringList());
+        QCOMPARE(findUnnamedWidgets(m_window), QStringList());
     }
 
-    void copiesAProgram() {
-        m_model.show(classroom(/*toNetwork=*/false));
+    void copiesSampleProgram() {
+        m_model.setFrame(liveLabFrame(/*toNetwork=*/false));
         QTest::mouseClick(m_window.findChild<QPushButton*>("invitationPython"), Qt::LeftButton);
         QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("print('here')\n"));
         QVERIFY(text("invitationCopied").contains("guest.py"));
     }
 
-    void aLabOfThisComputerCanBeOpened() {
-        QSignalSpy wanted(&m_model, &LabModel::networkWanted);
-        m_model.show(classroom(/*toNetwork=*/false));
+    void loopbackLabCanOpenToNetwork() {
+        QSignalSpy requested(&m_model, &LabModel::networkAccessRequested);
+        m_model.setFrame(liveLabFrame(/*toNetwork=*/false));
         QTest::mouseClick(m_window.findChild<QPushButton*>("invitationOpen"), Qt::LeftButton);
-        QCOMPARE(wanted.count(), 1);
+        QCOMPARE(requested.count(), 1);
     }
 
-    void saysWhenTheNetworkKeepsGuestsApart() {
-        auto frame = classroom(/*toNetwork=*/true);
-        sim::LabGuests guests;
-        guests.reach = base::verbatim("kept apart");
-        guests.separated = true;
-        frame->guests = std::make_shared<const sim::LabGuests>(guests);
-        m_model.show(frame);
+    void warnsWhenExternalNodesAreIsolated() {
+        auto frame = liveLabFrame(/*toNetwork=*/true);
+        sim::LabExternalNodes externalNodes;
+        externalNodes.reachability = base::verbatim("kept apart");
+        externalNodes.separated = true;
+        frame->externalNodes = std::make_shared<const sim::LabExternalNodes>(externalNodes);
+        m_model.setFrame(frame);
         QCOMPARE(text("invitationReach"), QStringLiteral("kept apart"));
         QCOMPARE(m_window.findChild<QLabel*>("invitationReach")->property("tone").toString(),
                  QStringLiteral("error"));
     }
 
-    void theButtonIsThereForALiveLabAndOpensByItselfInANetwork() {
+    void buttonAutoOpensForNetworkLab() {
         InvitationButton button(m_model);
         auto* window = button.findChild<InvitationWindow*>();
         QVERIFY(button.isHidden());
-        m_model.show(classroom(/*toNetwork=*/false));
+        m_model.setFrame(liveLabFrame(/*toNetwork=*/false));
         QVERIFY(!button.isHidden());
         QVERIFY(button.text().contains("1"));
         QVERIFY(window->isHidden());
-        m_model.show(classroom(/*toNetwork=*/true));
+        m_model.setFrame(liveLabFrame(/*toNetwork=*/true));
         QVERIFY(!window->isHidden());
-        m_model.end();
+        m_model.markEnded();
         QVERIFY(button.isHidden());
     }
 };

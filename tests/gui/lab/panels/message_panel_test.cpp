@@ -15,14 +15,14 @@ namespace {
 
 using swimscope::gui::LabModel;
 using swimscope::gui::MessagePanel;
+using swimscope::gui::test::findUnnamedWidgets;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::nameless;
 namespace base = swimscope::base;
 namespace sim = swimscope::sim;
 using std::chrono::milliseconds;
 
 /// A ping from the first to the second, 20 ms before it arrives.
-std::shared_ptr<sim::LabFrame> inspected(bool flies) {
+std::shared_ptr<sim::LabFrame> frameWithInspection(bool inFlight) {
     auto frame = labFrame(3);
     auto inspection = std::make_shared<sim::LabInspection>();
     inspection->serial = 88;
@@ -38,7 +38,7 @@ std::shared_ptr<sim::LabFrame> inspected(bool flies) {
                            {base::verbatim("node"), base::verbatim("n-02")}}}};
     frame->now = base::Instant(milliseconds(1040));
     frame->inspection = inspection;
-    if (flies) {
+    if (inFlight) {
         frame->messages.push_back(inspection->message);
     }
     return frame;
@@ -50,11 +50,11 @@ class MessagePanelTest : public QObject {
 private Q_SLOTS:
     void init() { QLocale::setDefault(QLocale::c()); }
 
-    void showsWayTimeAndContent() {
+    void showsRouteTimeAndContent() {
         LabModel model;
         MessagePanel panel(model);
         QVERIFY(panel.isHidden());
-        model.show(inspected(true));
+        model.setFrame(frameWithInspection(true));
         QVERIFY(!panel.isHidden());
         QCOMPARE(panel.findChild<QLabel*>("messageWay")->text(), QStringLiteral("n-01 → n-02"));
         QCOMPARE(panel.findChild<QLabel*>("messageFlight")->text(),
@@ -62,45 +62,43 @@ private Q_SLOTS:
         QVERIFY(panel.findChild<QLabel*>("messageContent")
                     ->text()
                     .contains(QLatin1String("seqNo  88")));
-        QCOMPARE(nameless(panel), QStringList());
-        model.show(labFrame(3));
+        QCOMPARE(findUnnamedWidgets(panel), QStringList());
+        model.setFrame(labFrame(3));
         QVERIFY(panel.isHidden());
     }
 
-    void whatFliesCanBeDroppedAndDelayed() {
+    void dropsAndDelaysMessageInFlight() {
         LabModel model;
         MessagePanel panel(model);
-        model.show(inspected(true));
+        model.setFrame(frameWithInspection(true));
         QSignalSpy requested(&model, &LabModel::requested);
         panel.findChild<QPushButton*>("messageDrop")->click();
         panel.findChild<QPushButton*>("messageDelayLong")->click();
         panel.findChild<QToolButton*>("messageClose")->click();
         const auto at = [&](int i) { return requested.at(i).at(0).value<sim::LabCommand>(); };
-        QCOMPARE(
-            std::get<sim::DropMessage>(std::get<sim::InterventionRun>(at(0)).intervention).serial,
-            std::uint64_t(88));
-        QVERIFY(
-            std::get<sim::DelayMessage>(std::get<sim::InterventionRun>(at(1)).intervention).by ==
-            std::chrono::seconds(1));
-        QCOMPARE(std::get<sim::Inspect>(at(2)).serial, std::uint64_t(0));
+        QCOMPARE(std::get<sim::DropMessage>(std::get<sim::ApplyAction>(at(0)).action).serial,
+                 std::uint64_t(88));
+        QVERIFY(std::get<sim::DelayMessage>(std::get<sim::ApplyAction>(at(1)).action).delay ==
+                std::chrono::seconds(1));
+        QCOMPARE(std::get<sim::InspectPacket>(at(2)).serial, std::uint64_t(0));
     }
 
-    void selectingANodeClosesIt() {
+    void selectingNodeClosesPanel() {
         LabModel model;
         MessagePanel panel(model);
         QSignalSpy opened(&panel, &MessagePanel::opened);
-        model.show(inspected(true));
+        model.setFrame(frameWithInspection(true));
         QCOMPARE(opened.at(0).at(0).toBool(), true);
         QSignalSpy requested(&model, &LabModel::requested);
         model.select({3});
         const auto command = requested.at(0).at(0).value<sim::LabCommand>();
-        QCOMPARE(std::get<sim::Inspect>(command).serial, std::uint64_t(0));
+        QCOMPARE(std::get<sim::InspectPacket>(command).serial, std::uint64_t(0));
     }
 
-    void whatHasArrivedIsOutOfReach() {
+    void deliveredMessageCannotBeDropped() {
         LabModel model;
         MessagePanel panel(model);
-        model.show(inspected(false));
+        model.setFrame(frameWithInspection(false));
         QVERIFY(!panel.findChild<QPushButton*>("messageDrop")->isEnabled());
         QVERIFY(panel.findChild<QLabel*>("messageFlight")
                     ->text()

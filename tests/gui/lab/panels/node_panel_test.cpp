@@ -16,8 +16,8 @@ namespace {
 
 using swimscope::gui::LabModel;
 using swimscope::gui::NodePanel;
+using swimscope::gui::test::findUnnamedWidgets;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::nameless;
 namespace sim = swimscope::sim;
 namespace swim = swimscope::swim;
 
@@ -31,22 +31,22 @@ class NodePanelTest : public QObject {
     static QPushButton& button(NodePanel& panel, const char* name) {
         return *panel.findChild<QPushButton*>(QLatin1String(name));
     }
-    static sim::Fault faultOf(const QSignalSpy& requested, int at) {
+    static sim::Fault requestedFault(const QSignalSpy& requested, int at) {
         const auto command = requested.at(at).at(0).value<sim::LabCommand>();
-        return std::get<sim::Fault>(std::get<sim::InterventionRun>(command).intervention);
+        return std::get<sim::Fault>(std::get<sim::ApplyAction>(command).action);
     }
 
 private Q_SLOTS:
     void init() { QLocale::setDefault(QLocale::c()); }
 
-    void showsBeliefAndTruth() {
+    void showsReportedAndActualState() {
         LabModel model;
         NodePanel panel(model);
         auto frame = labFrame(3);
-        frame->nodes[1].belief = swim::State::Suspect;
-        frame->nodes[1].truth = sim::LabTruth::CutOff;
+        frame->nodes[1].reportedState = swim::State::Suspect;
+        frame->nodes[1].truth = sim::HostStatus::Isolated;
         frame->nodes[1].suspicion = sim::LabSuspicion{};
-        model.show(frame);
+        model.setFrame(frame);
         QCOMPARE(text(panel, "nodeName"), QStringLiteral("n-01"));
         QCOMPARE(text(panel, "nodeState"), QStringLiteral("viewpoint"));
         QVERIFY(panel.findChild<QWidget*>("deadlineCard")->isHidden());
@@ -55,24 +55,24 @@ private Q_SLOTS:
         QCOMPARE(text(panel, "nodeState"), QStringLiteral("suspect"));
         QCOMPARE(text(panel, "nodeTruth"), QStringLiteral("truly: cut off"));
         QVERIFY(!panel.findChild<QWidget*>("deadlineCard")->isHidden());
-        QCOMPARE(nameless(panel), QStringList());
+        QCOMPARE(findUnnamedWidgets(panel), QStringList());
     }
 
-    void saysWhichKeysANodeHas() {
+    void showsNodeKeys() {
         LabModel model;
         NodePanel panel(model);
         auto frame = labFrame(3);
         for (auto& node : frame->nodes) {
             node.keys = {1, {1}};
         }
-        model.show(frame);
+        model.setFrame(frame);
         model.select({2});
         QVERIFY2(!text(panel, "nodeHealth").contains("key"), "there is none to tell it from");
         const auto with = [&](const sim::LabKeys& keys) {
             auto next = std::make_shared<sim::LabFrame>(*frame);
             next->nodes[1].keys = keys;
             next->nodes[2].keys = {2, {1, 2}};
-            model.show(next);
+            model.setFrame(next);
             return text(panel, "nodeHealth").section(QLatin1Char('\n'), 1);
         };
         QCOMPARE(with({2, {1, 2}}), QStringLiteral("It writes with key 2, reads 1 and 2."));
@@ -81,53 +81,53 @@ private Q_SLOTS:
         QCOMPARE(with({}), QString());
     }
 
-    void buttonsSuitTheNode() {
+    void buttonsMatchNodeState() {
         LabModel model;
         NodePanel panel(model);
         panel.show();
         auto frame = labFrame(3);
-        frame->nodes[1].truth = sim::LabTruth::Killed;
-        model.show(frame);
+        frame->nodes[1].truth = sim::HostStatus::Killed;
+        model.setFrame(frame);
         model.select({2});
         QSignalSpy requested(&model, &LabModel::requested);
         QCOMPARE(button(panel, "nodeFirstFault").text(), QStringLiteral("Restart"));
         QTest::mouseClick(&button(panel, "nodeFirstFault"), Qt::LeftButton);
-        QCOMPARE(std::get<sim::Restart>(faultOf(requested, 0)).host, sim::HostId(2));
+        QCOMPARE(std::get<sim::Restart>(requestedFault(requested, 0)).host, sim::HostId(2));
         QVERIFY(button(panel, "nodeSecondFault").isHidden());
         model.select({3});
         QCOMPARE(button(panel, "nodeFirstFault").text(), QStringLiteral("Pause"));
         QTest::mouseClick(&button(panel, "nodeSecondFault"), Qt::LeftButton);
-        QCOMPARE(std::get<sim::Kill>(faultOf(requested, 1)).host, sim::HostId(3));
+        QCOMPARE(std::get<sim::Kill>(requestedFault(requested, 1)).host, sim::HostId(3));
     }
 
-    void outsidePeopleCanOnlyBeCutOff() {
+    void externalNodesCanOnlyBeCutOff() {
         LabModel model;
         NodePanel panel(model);
         auto frame = labFrame(3);
-        frame->nodes[2].outside = true;
-        model.show(frame);
+        frame->nodes[2].external = true;
+        model.setFrame(frame);
         model.select({3});
         QVERIFY(!button(panel, "nodeSecondFault").isEnabled());
         QVERIFY(button(panel, "nodeSecondFault").toolTip().contains(QLatin1String("stopped")));
         QVERIFY(button(panel, "nodeCut").isEnabled());
     }
 
-    void severalAreActedOnTogether() {
+    void faultAppliesToAllSelectedNodes() {
         LabModel model;
         NodePanel panel(model);
         panel.show();
-        model.show(labFrame(4));
+        model.setFrame(labFrame(4));
         model.select({2, 3});
         QSignalSpy requested(&model, &LabModel::requested);
         QTest::mouseClick(&button(panel, "nodeSecondFault"), Qt::LeftButton);
         QCOMPARE(requested.size(), 2);
     }
 
-    void moreOpensTheWholeMenu() {
+    void moreButtonOpensFaultMenu() {
         LabModel model;
         NodePanel panel(model);
         panel.show();
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         model.select({2});
         QTest::mouseClick(panel.findChild<QToolButton*>("nodeMore"), Qt::LeftButton);
         auto* menu = panel.findChild<QMenu*>("nodeFaultMenu");

@@ -17,28 +17,28 @@ class ProcessFaultTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theTruthDecidesWhatCanBeDone() {
+    void availabilityDependsOnActualState() {
         LabModel model;
         auto frame = labFrame(3);
-        frame->nodes[1].truth = sim::LabTruth::Left;
-        frame->nodes[2].truth = sim::LabTruth::CutOff;
-        model.show(frame);
-        QVERIFY(ProcessFault::whyNot(ProcessFault::Kill, model, 1).isEmpty());
-        QVERIFY(!ProcessFault::whyNot(ProcessFault::Resume, model, 1).isEmpty());
-        QVERIFY(!ProcessFault::whyNot(ProcessFault::Leave, model, 2).isEmpty());
-        QVERIFY(ProcessFault::whyNot(ProcessFault::Restart, model, 2).isEmpty());
-        QVERIFY(ProcessFault::whyNot(ProcessFault::Pause, model, 3).isEmpty());
-        QVERIFY(!ProcessFault::whyNot(ProcessFault::Kill, model, 4).isEmpty());
+        frame->nodes[1].truth = sim::HostStatus::Left;
+        frame->nodes[2].truth = sim::HostStatus::Isolated;
+        model.setFrame(frame);
+        QVERIFY(ProcessFault::unavailableReason(ProcessFault::Kill, model, 1).isEmpty());
+        QVERIFY(!ProcessFault::unavailableReason(ProcessFault::Resume, model, 1).isEmpty());
+        QVERIFY(!ProcessFault::unavailableReason(ProcessFault::Leave, model, 2).isEmpty());
+        QVERIFY(ProcessFault::unavailableReason(ProcessFault::Restart, model, 2).isEmpty());
+        QVERIFY(ProcessFault::unavailableReason(ProcessFault::Pause, model, 3).isEmpty());
+        QVERIFY(!ProcessFault::unavailableReason(ProcessFault::Kill, model, 4).isEmpty());
     }
 
-    void faultsCarryTheirValues() {
+    void makeSetsFaultParameters() {
         const auto moved =
-            std::get<sim::Restart>(ProcessFault::make(ProcessFault::RestartElsewhere, 2));
+            std::get<sim::Restart>(ProcessFault::make(ProcessFault::RestartAtNewAddress, 2));
         QVERIFY(moved.newAddress);
         const auto slow = std::get<sim::Slow>(
             ProcessFault::make(ProcessFault::Slow, 3, std::chrono::milliseconds(500)));
         QCOMPARE(slow.host, sim::HostId(3));
-        QVERIFY(slow.by.low() == std::chrono::milliseconds(500));
+        QVERIFY(slow.delay.low() == std::chrono::milliseconds(500));
     }
 };
 

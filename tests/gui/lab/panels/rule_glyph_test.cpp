@@ -13,28 +13,29 @@ namespace {
 using swimscope::gui::paintRule;
 using swimscope::gui::RuleGlyph;
 using swimscope::gui::theme;
-using swimscope::gui::test::inkIn;
-using swimscope::gui::test::painted;
+using swimscope::gui::test::countPaintedPixels;
+using swimscope::gui::test::renderImage;
 namespace sim = swimscope::sim;
 
 class RuleGlyphTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyRuleHasAWordAndAShape() {
-        QSet<QString> words;
+    void everyRuleHasNameAndGlyph() {
+        QSet<QString> texts;
         for (int i = 0; i <= static_cast<int>(sim::Rule::Reap); ++i) {
             const auto rule = static_cast<sim::Rule>(i);
-            words.insert(RuleGlyph::word(rule));
-            const QImage image = painted({16, 16}, theme().surface, [rule](QPainter& painter) {
+            texts.insert(RuleGlyph::ruleName(rule));
+            const QImage image = renderImage({16, 16}, theme().surface, [rule](QPainter& painter) {
                 paintRule(painter, QRectF(0, 0, 16, 16), rule);
             });
-            QVERIFY2(inkIn(image, theme().surface) > 8, qPrintable(RuleGlyph::word(rule)));
+            QVERIFY2(countPaintedPixels(image, theme().surface) > 8,
+                     qPrintable(RuleGlyph::ruleName(rule)));
         }
-        QCOMPARE(words.size(), static_cast<int>(sim::Rule::Reap) + 1);
+        QCOMPARE(texts.size(), static_cast<int>(sim::Rule::Reap) + 1);
     }
 
-    void theWidgetSaysItsRule() {
+    void accessibleNameIsRuleName() {
         RuleGlyph glyph;
         glyph.setRule(sim::Rule::Death);
         QCOMPARE(glyph.accessibleName(), QStringLiteral("Death"));

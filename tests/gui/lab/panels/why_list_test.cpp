@@ -15,33 +15,33 @@
 
 namespace {
 
+using swimscope::gui::DecisionList;
 using swimscope::gui::LabModel;
-using swimscope::gui::WhyList;
 using swimscope::gui::test::labFrame;
 using swimscope::gui::test::labStep;
 using swimscope::gui::test::labSteps;
 namespace sim = swimscope::sim;
 
-std::shared_ptr<sim::LabFrame> withSteps(std::vector<sim::LabStep> steps) {
+std::shared_ptr<sim::LabFrame> frameWithSteps(std::vector<sim::LabDecision> steps) {
     auto frame = labFrame(4);
-    frame->why = labSteps(std::move(steps));
+    frame->decisions = labSteps(std::move(steps));
     return frame;
 }
 
-class WhyListTest : public QObject {
+class DecisionListTest : public QObject {
     Q_OBJECT
 
-    static QString headline(WhyList& list) {
+    static QString headline(DecisionList& list) {
         return list.findChild<QLabel*>("whyHeadline")->text();
     }
 
 private Q_SLOTS:
     void init() { QLocale::setDefault(QLocale::c()); }
 
-    void theNewestIsTheHeadline() {
+    void newestDecisionIsHeadline() {
         LabModel model;
-        WhyList list(model);
-        model.show(withSteps({labStep(11000, 1, 2), labStep(11900, 1, 3)}));
+        DecisionList list(model);
+        model.setFrame(frameWithSteps({labStep(11000, 1, 2), labStep(11900, 1, 3)}));
         QCOMPARE(headline(list), QStringLiteral("n-01 hears that n-03 left on purpose"));
         QCOMPARE(list.findChild<QLabel*>("whyStep0")->text(),
                  QStringLiteral("n-01 hears that n-02 left on purpose"));
@@ -49,54 +49,54 @@ private Q_SLOTS:
         QCOMPARE(list.findChild<QLabel*>("whyWhen")->text(), QStringLiteral("11.900 s, n-01"));
     }
 
-    void aSelectionNarrowsItDown() {
+    void filtersBySelectedNode() {
         LabModel model;
-        WhyList list(model);
-        model.show(withSteps({labStep(11000, 1, 2), labStep(11900, 1, 3)}));
+        DecisionList list(model);
+        model.setFrame(frameWithSteps({labStep(11000, 1, 2), labStep(11900, 1, 3)}));
         model.select({2});
         QCOMPARE(headline(list), QStringLiteral("n-01 hears that n-02 left on purpose"));
         model.select({4});
         QCOMPARE(headline(list), QStringLiteral("n-01 has decided nothing about n-04 lately."));
     }
 
-    void theSentencesCanBeCopied() {
+    void copiesEntriesToClipboard() {
         LabModel model;
-        WhyList list(model);
-        model.show(withSteps({labStep(11000, 1, 2), labStep(11900, 1, 3)}));
+        DecisionList list(model);
+        model.setFrame(frameWithSteps({labStep(11000, 1, 2), labStep(11900, 1, 3)}));
         list.findChild<QToolButton*>("whyCopy")->click();
         QCOMPARE(QGuiApplication::clipboard()->text(),
                  QStringLiteral("11.900 s\tn-01 hears that n-03 left on purpose\n"
                                 "11.000 s\tn-01 hears that n-02 left on purpose"));
     }
 
-    void aPointerHoldsItStill() {
+    void hoverSuspendsUpdates() {
         LabModel model;
-        WhyList list(model);
-        model.show(withSteps({labStep(11000, 1, 2)}));
+        DecisionList list(model);
+        model.setFrame(frameWithSteps({labStep(11000, 1, 2)}));
         QEnterEvent enter({1, 1}, {1, 1}, {1, 1});
         QCoreApplication::sendEvent(&list, &enter);
-        auto frame = withSteps({labStep(11900, 1, 3)});
+        auto frame = frameWithSteps({labStep(11900, 1, 3)});
         frame->running = true;
-        model.show(frame);
+        model.setFrame(frame);
         QCOMPARE(headline(list), QStringLiteral("n-01 hears that n-02 left on purpose"));
         QEvent leave(QEvent::Leave);
         QCoreApplication::sendEvent(&list, &leave);
         QCOMPARE(headline(list), QStringLiteral("n-01 hears that n-03 left on purpose"));
     }
 
-    void onlySoManyAreShown() {
+    void limitsRowCount() {
         LabModel model;
-        WhyList list(model);
-        std::vector<sim::LabStep> steps;
+        DecisionList list(model);
+        std::vector<sim::LabDecision> steps;
         for (int i = 0; i < 60; ++i) {
             steps.push_back(labStep(1000 * i, 1, 2));
         }
-        model.show(withSteps(std::move(steps)));
-        QCOMPARE(list.text().count(QLatin1Char('\n')), WhyList::kRows);
+        model.setFrame(frameWithSteps(std::move(steps)));
+        QCOMPARE(list.text().count(QLatin1Char('\n')), DecisionList::kRows);
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(WhyListTest)
+SWIMSCOPE_GUI_TEST(DecisionListTest)
 #include "why_list_test.moc"

@@ -21,13 +21,13 @@ using swimscope::gui::CompareView;
 using swimscope::gui::LabModel;
 using swimscope::gui::RunChart;
 
-std::shared_ptr<sim::LabFrame> compared(std::uint64_t here, std::uint64_t there) {
+std::shared_ptr<sim::LabFrame> comparisonFrame(std::uint64_t baseline, std::uint64_t variant) {
     auto frame = test::labFrame(16);
-    frame->comparison = test::labComparison(here, there);
+    frame->comparison = test::labComparison(baseline, variant);
     return frame;
 }
 
-QString textOf(const CompareView& view, const char* label) {
+QString labelText(const CompareView& view, const char* label) {
     return view.findChild<QLabel*>(label)->text();
 }
 
@@ -35,26 +35,26 @@ class CompareViewTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theExampleComparesAndStallsNodes() {
+    void exampleStartsComparisonAndStallsNodes() {
         LabModel model;
-        model.show(test::labFrame(16));
+        model.setFrame(test::labFrame(16));
         CompareView view(model);
         view.show();
         QCOMPARE(view.findChild<QStackedWidget*>("compareStack")->currentIndex(), 0);
         QSignalSpy requested(&model, &LabModel::requested);
         QTest::mouseClick(view.findChild<QPushButton*>("compareExample"), Qt::LeftButton);
         int compares = 0;
-        int interventions = 0;
-        int goes = 0;
+        int actions = 0;
+        int resumes = 0;
         for (const auto& request : requested) {
             const auto command = request.at(0).value<sim::LabCommand>();
             compares += std::holds_alternative<sim::CompareWith>(command) ? 1 : 0;
-            interventions += std::holds_alternative<sim::InterventionRun>(command) ? 1 : 0;
-            goes += std::holds_alternative<sim::GoOn>(command) ? 1 : 0;
+            actions += std::holds_alternative<sim::ApplyAction>(command) ? 1 : 0;
+            resumes += std::holds_alternative<sim::ResumePlayback>(command) ? 1 : 0;
         }
         QCOMPARE(compares, 1);
-        QCOMPARE(interventions, 2);
-        QCOMPARE(goes, 1);
+        QCOMPARE(actions, 2);
+        QCOMPARE(resumes, 1);
     }
 
     void showsCountersAndCharts() {
@@ -62,59 +62,59 @@ private Q_SLOTS:
         CompareView view(model);
         view.resize(800, 900);
         view.show();
-        model.show(compared(2, 12));
-        QVERIFY(textOf(view, "compareHeadline").startsWith(QStringLiteral("2 ")));
-        QCOMPARE(textOf(view, "compareFigure1-1"), QStringLiteral("2"));
-        QCOMPARE(textOf(view, "compareFigure1-2"), QStringLiteral("12"));
-        QCOMPARE(textOf(view, "compareFigure1-3"), QStringLiteral("10 fewer"));
+        model.setFrame(comparisonFrame(2, 12));
+        QVERIFY(labelText(view, "compareHeadline").startsWith(QStringLiteral("2 ")));
+        QCOMPARE(labelText(view, "compareFigure1-1"), QStringLiteral("2"));
+        QCOMPARE(labelText(view, "compareFigure1-2"), QStringLiteral("12"));
+        QCOMPARE(labelText(view, "compareFigure1-3"), QStringLiteral("10 fewer"));
         auto* chart = view.findChild<RunChart*>("compareChart0");
-        QCOMPARE(chart->spokenValue(), QStringLiteral("this run: 2, No Lifeguard: 12"));
-        model.show(compared(3, 30));
-        QCOMPARE(textOf(view, "compareFigure1-2"), QStringLiteral("30"));
-        model.show(test::labFrame(16));
+        QCOMPARE(chart->accessibleValue(), QStringLiteral("this run: 2, No Lifeguard: 12"));
+        model.setFrame(comparisonFrame(3, 30));
+        QCOMPARE(labelText(view, "compareFigure1-2"), QStringLiteral("30"));
+        model.setFrame(test::labFrame(16));
         QCOMPARE(view.findChild<QStackedWidget*>("compareStack")->currentIndex(), 0);
     }
 
-    void chartsShareTheCross() {
+    void chartsShareCrosshair() {
         LabModel model;
         CompareView view(model);
         view.show();
-        model.show(compared(2, 12));
+        model.setFrame(comparisonFrame(2, 12));
         auto* first = view.findChild<RunChart*>("compareChart0");
         auto* last = view.findChild<RunChart*>("compareChart5");
         QTest::keyClick(first, Qt::Key_Home);
-        QVERIFY(last->cross().has_value());
+        QVERIFY(last->crosshair().has_value());
         QTest::keyClick(first, Qt::Key_Escape);
-        QVERIFY(!last->cross().has_value());
+        QVERIFY(!last->crosshair().has_value());
     }
 
-    void whatIsHiddenIsNotWorkedOutUntilItIsSeen() {
+    void defersUpdatesWhileHidden() {
         LabModel model;
         CompareView view(model);
-        model.show(compared(2, 12));
-        QVERIFY(textOf(view, "compareHeadline").isEmpty());
+        model.setFrame(comparisonFrame(2, 12));
+        QVERIFY(labelText(view, "compareHeadline").isEmpty());
         view.show();
-        QVERIFY(!textOf(view, "compareHeadline").isEmpty());
+        QVERIFY(!labelText(view, "compareHeadline").isEmpty());
     }
 
-    void realSocketsCannotBeCompared() {
+    void liveLabCannotBeCompared() {
         LabModel model;
         CompareView view(model);
         view.show();
         auto frame = test::labFrame(4);
         frame->live = true;
-        model.show(frame);
+        model.setFrame(frame);
         QVERIFY(!view.findChild<QPushButton*>("compareExample")->isVisible());
-        QVERIFY(textOf(view, "compareEmptyText").contains(QStringLiteral("simulation")));
+        QVERIFY(labelText(view, "compareEmptyText").contains(QStringLiteral("simulation")));
     }
 
-    void everythingThatTabReachesHasAName() {
+    void allControlsHaveAccessibleNames() {
         LabModel model;
         CompareView view(model);
         view.show();
-        QCOMPARE(test::nameless(view), QStringList());
-        model.show(compared(2, 12));
-        QCOMPARE(test::nameless(view), QStringList());
+        QCOMPARE(test::findUnnamedWidgets(view), QStringList());
+        model.setFrame(comparisonFrame(2, 12));
+        QCOMPARE(test::findUnnamedWidgets(view), QStringList());
     }
 };
 

@@ -9,109 +9,110 @@ namespace {
 
 namespace sim = swimscope::sim;
 namespace test = swimscope::gui::test;
-using swimscope::gui::CompareWords;
-using swimscope::gui::RivalOptions;
+using swimscope::gui::ComparisonFormatter;
+using swimscope::gui::OptionOverrides;
 
-QString wrongIn(const QString& text) {
-    QString wrong;
-    CompareWords::read(text, test::labOptions(), wrong);
-    return wrong;
+QString parseError(const QString& text) {
+    QString error;
+    ComparisonFormatter::parseOverrides(text, test::labOptions(), error);
+    return error;
 }
 
-class CompareWordsTest : public QObject {
+class ComparisonFormatterTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void optionsAreReadByName() {
-        QString wrong;
-        const auto options = CompareWords::read(QStringLiteral("suspicionMult 6, timing wan"),
-                                                test::labOptions(), wrong);
-        QVERIFY(wrong.isEmpty());
-        const RivalOptions expected{{"suspicionMult", "6"}, {"timing", "wan"}};
+    void parsesOptionsByName() {
+        QString error;
+        const auto options = ComparisonFormatter::parseOverrides(
+            QStringLiteral("suspicionMult 6, timing wan"), test::labOptions(), error);
+        QVERIFY(error.isEmpty());
+        const OptionOverrides expected{{"suspicionMult", "6"}, {"timing", "wan"}};
         QCOMPARE(options, expected);
     }
 
-    void whatIsWrongIsOneSentence() {
-        QCOMPARE(wrongIn(QStringLiteral("probeColour 1")),
+    void reportsInvalidOptions() {
+        QCOMPARE(parseError(QStringLiteral("probeColour 1")),
                  QStringLiteral("There is no option \"probeColour\"."));
-        QCOMPARE(wrongIn(QStringLiteral("suspicionMult")),
+        QCOMPARE(parseError(QStringLiteral("suspicionMult")),
                  QStringLiteral("suspicionMult needs a value; here it is 4."));
-        QCOMPARE(wrongIn(QStringLiteral("suspicionMult many")),
+        QCOMPARE(parseError(QStringLiteral("suspicionMult many")),
                  QStringLiteral("suspicionMult is a number."));
-        QCOMPARE(wrongIn(QStringLiteral("buddySystem off")),
+        QCOMPARE(parseError(QStringLiteral("buddySystem off")),
                  QStringLiteral("buddySystem is yes or no."));
-        QVERIFY(!wrongIn(QStringLiteral("probeInterval soon")).isEmpty());
-        QVERIFY(!wrongIn(QStringLiteral("timing slow")).isEmpty());
-        QVERIFY(!wrongIn(QString()).isEmpty());
-        QVERIFY(wrongIn(QStringLiteral("probeInterval 500ms")).isEmpty());
-        QVERIFY(wrongIn(QStringLiteral("deadNodeReclaimTime 5s")).isEmpty());
+        QVERIFY(!parseError(QStringLiteral("probeInterval soon")).isEmpty());
+        QVERIFY(!parseError(QStringLiteral("timing slow")).isEmpty());
+        QVERIFY(!parseError(QString()).isEmpty());
+        QVERIFY(parseError(QStringLiteral("probeInterval 500ms")).isEmpty());
+        QVERIFY(parseError(QStringLiteral("deadNodeReclaimTime 5s")).isEmpty());
     }
 
-    void aPresetIsKnownByItsOptions() {
-        for (const auto& preset : CompareWords::presets()) {
-            QCOMPARE(CompareWords::rivalName(preset.options), preset.name);
+    void recognizesPresetFromOptions() {
+        for (const auto& preset : ComparisonFormatter::presets()) {
+            QCOMPARE(ComparisonFormatter::formatOverrides(preset.options), preset.name);
         }
-        QCOMPARE(CompareWords::rivalName({{"gossipNodes", "2"}}), QStringLiteral("gossipNodes 2"));
+        QCOMPARE(ComparisonFormatter::formatOverrides({{"gossipNodes", "2"}}),
+                 QStringLiteral("gossipNodes 2"));
     }
 
-    void theHeadlineIsAboutWhatDiffersMost() {
+    void headlineShowsMainDifference() {
         auto comparison = test::labComparison(12, 0);
-        QVERIFY(CompareWords::headline(*comparison).startsWith(QStringLiteral("12 ")));
+        QVERIFY(ComparisonFormatter::headline(*comparison).startsWith(QStringLiteral("12 ")));
         comparison = test::labComparison(0, 0);
-        QCOMPARE(CompareWords::headline(*comparison),
+        QCOMPARE(ComparisonFormatter::headline(*comparison),
                  QStringLiteral("No difference in what the nodes believe so far"));
-        comparison->there.now.suspicions = 7;
-        QVERIFY(CompareWords::headline(*comparison).contains(QStringLiteral("7")));
+        comparison->variant.now.suspicions = 7;
+        QVERIFY(ComparisonFormatter::headline(*comparison).contains(QStringLiteral("7")));
     }
 
-    void differencesAreSaidInWords() {
+    void formatsDifferences() {
         auto comparison = test::labComparison(2, 12);
-        comparison->there.now.datagrams *= 3;
-        const auto figures = CompareWords::figures(*comparison);
-        QCOMPARE(figures[0].difference, QStringLiteral("10 fewer"));
-        QCOMPARE(figures[2].difference, QStringLiteral("the same"));
-        QCOMPARE(figures[7].difference, QStringLiteral("67 % less"));
-        QCOMPARE(figures[4].difference, QString());
+        comparison->variant.now.datagrams *= 3;
+        const auto metrics = ComparisonFormatter::metricRows(*comparison);
+        QCOMPARE(metrics[0].difference, QStringLiteral("10 fewer"));
+        QCOMPARE(metrics[2].difference, QStringLiteral("the same"));
+        QCOMPARE(metrics[7].difference, QStringLiteral("67 % less"));
+        QCOMPARE(metrics[4].difference, QString());
     }
 
     void detectionTimesAreMeans() {
         auto comparison = test::labComparison(0, 0);
-        sim::Discovery kill;
+        sim::KillDetection kill;
         kill.host = 3;
-        kill.others = 9;
-        kill.know = 9;
+        kill.peerCount = 9;
+        kill.detectedBy = 9;
         kill.firstDead = std::chrono::seconds(4);
         kill.lastDead = std::chrono::seconds(6);
-        comparison->here.discoveries = {kill};
+        comparison->baseline.detections = {kill};
         kill.firstDead = std::chrono::seconds(5);
-        comparison->there.discoveries = {kill};
-        const auto figures = CompareWords::figures(*comparison);
-        QCOMPARE(figures[5].here, QStringLiteral("4.00 s"));
-        QCOMPARE(figures[5].difference, QStringLiteral("1.00 s sooner"));
-        QVERIFY(CompareWords::headline(*comparison).contains(QStringLiteral("4.00 s")));
+        comparison->variant.detections = {kill};
+        const auto metrics = ComparisonFormatter::metricRows(*comparison);
+        QCOMPARE(metrics[5].baseline, QStringLiteral("4.00 s"));
+        QCOMPARE(metrics[5].difference, QStringLiteral("1.00 s sooner"));
+        QVERIFY(ComparisonFormatter::headline(*comparison).contains(QStringLiteral("4.00 s")));
     }
 
-    void chartsHaveTheRatesOfEachSecond() {
+    void chartsShowPerSecondRates() {
         const auto comparison = test::labComparison(6, 0);
-        for (const auto& chart : CompareWords::charts()) {
-            const auto points = chart.points(comparison->here);
+        for (const auto& chart : ComparisonFormatter::charts()) {
+            const auto points = chart.points(comparison->baseline);
             QVERIFY(points.size() > 50);
             QVERIFY(!chart.format(points.back().high).isEmpty());
         }
-        const auto rates = CompareWords::charts()[4].points(comparison->here);
+        const auto rates = ComparisonFormatter::charts()[4].points(comparison->baseline);
         QCOMPARE(rates.front().high, 10.0);
         QCOMPARE(rates[30].high, 10.0);
     }
 
-    void saysThatTheRivalLags() {
+    void warnsWhenOtherRunLags() {
         auto comparison = test::labComparison(0, 0);
-        QVERIFY(CompareWords::caveat(*comparison).isEmpty());
-        comparison->behind = std::chrono::seconds(3);
-        QVERIFY(CompareWords::caveat(*comparison).contains(QStringLiteral("3.00 s behind")));
+        QVERIFY(ComparisonFormatter::caveat(*comparison).isEmpty());
+        comparison->lag = std::chrono::seconds(3);
+        QVERIFY(ComparisonFormatter::caveat(*comparison).contains(QStringLiteral("3.00 s behind")));
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(CompareWordsTest)
+SWIMSCOPE_GUI_TEST(ComparisonFormatterTest)
 #include "compare_words_test.moc"

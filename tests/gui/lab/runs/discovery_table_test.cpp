@@ -12,25 +12,25 @@ namespace {
 namespace sim = swimscope::sim;
 namespace test = swimscope::gui::test;
 
-class DiscoveryTableTest : public QObject {
+class DetectionTableTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void setsTheSameKillOfBothRunsBesideEachOther() {
+    void pairsSameKillAcrossRuns() {
         swimscope::gui::LabModel model;
-        model.show(test::labFrame(4));
+        model.setFrame(test::labFrame(4));
         auto comparison = test::labComparison(0, 0);
-        sim::Discovery kill;
+        sim::KillDetection kill;
         kill.host = 3;
         kill.killed = test::labSecond(5);
-        kill.others = 3;
+        kill.peerCount = 3;
         kill.suspected = std::chrono::seconds(1);
-        comparison->here.discoveries = {kill};
+        comparison->baseline.detections = {kill};
         kill.suspected = std::chrono::seconds(2);
-        kill.know = 3;
+        kill.detectedBy = 3;
         kill.lastDead = std::chrono::seconds(9);
-        comparison->there.discoveries = {kill};
-        swimscope::gui::DiscoveryTable table;
+        comparison->variant.detections = {kill};
+        swimscope::gui::DetectionTable table;
         table.showKills(model, *comparison);
         QCOMPARE(table.rowCount(), 1);
         QCOMPARE(table.item(0, 0)->text(), QStringLiteral("n-03"));
@@ -38,16 +38,16 @@ private Q_SLOTS:
         QCOMPARE(table.item(0, 4)->text(), QStringLiteral("0 of 3 against 9.00 s"));
     }
 
-    void whatRunsAgainIsNeverKnownToAll() {
+    void restartedNodeShowsNever() {
         swimscope::gui::LabModel model;
-        model.show(test::labFrame(4));
+        model.setFrame(test::labFrame(4));
         auto comparison = test::labComparison(0, 0);
-        sim::Discovery kill;
+        sim::KillDetection kill;
         kill.host = 3;
-        kill.others = 3;
-        kill.over = true;
-        comparison->here.discoveries = {kill};
-        swimscope::gui::DiscoveryTable table;
+        kill.peerCount = 3;
+        kill.restarted = true;
+        comparison->baseline.detections = {kill};
+        swimscope::gui::DetectionTable table;
         table.showKills(model, *comparison);
         QVERIFY(table.item(0, 4)->text().startsWith(QStringLiteral("never")));
     }
@@ -55,5 +55,5 @@ private Q_SLOTS:
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(DiscoveryTableTest)
+SWIMSCOPE_GUI_TEST(DetectionTableTest)
 #include "discovery_table_test.moc"

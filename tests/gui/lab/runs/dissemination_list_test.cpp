@@ -16,17 +16,17 @@ namespace test = swimscope::gui::test;
 using swimscope::gui::DisseminationList;
 using swimscope::gui::LabModel;
 
-sim::Mark mark(double at, sim::MarkKind kind, sim::HostId host, sim::HostId observer = 0) {
+sim::Mark makeMark(double at, sim::MarkKind kind, sim::HostId host, sim::HostId observer = 0) {
     return {test::labSecond(at), static_cast<std::uint64_t>(at * 10), kind, host, observer};
 }
 
-std::shared_ptr<sim::LabFrame> marked(const std::vector<sim::Mark>& marks) {
+std::shared_ptr<sim::LabFrame> frameWithMarks(const std::vector<sim::Mark>& marks) {
     auto frame = test::labFrame(9);
     frame->marks = std::make_shared<const std::vector<sim::Mark>>(marks);
     return frame;
 }
 
-QStringList rowsOf(DisseminationList& list) {
+QStringList rowTexts(DisseminationList& list) {
     QStringList rows;
     for (int row = 0; row < list.updates().rowCount(); ++row) {
         rows << list.updates().index(row).data().toString();
@@ -38,65 +38,64 @@ class DisseminationListTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theNewestComesFirstAndWhatIsNoNewsDoesNotCome() {
+    void listsOnlyUpdatesNewestFirst() {
         LabModel model;
         DisseminationList list(model);
         QAbstractItemModelTester tester(&list.updates());
-        std::vector<sim::Mark> marks = {mark(1, sim::MarkKind::Killed, 3),
-                                        mark(2, sim::MarkKind::Suspected, 3, 5),
-                                        mark(3, sim::MarkKind::Touched, 4)};
-        model.show(marked(marks));
-        list.look();
-        QCOMPARE(rowsOf(list), QStringList{"2.00 s  n-05 suspects n-03"});
-        marks.push_back(mark(4, sim::MarkKind::Died, 3, 6));
-        model.show(marked(marks));
-        list.look();
-        QCOMPARE(rowsOf(list),
+        std::vector<sim::Mark> marks = {makeMark(1, sim::MarkKind::Killed, 3),
+                                        makeMark(2, sim::MarkKind::Suspected, 3, 5),
+                                        makeMark(3, sim::MarkKind::OtherFault, 4)};
+        model.setFrame(frameWithMarks(marks));
+        list.refresh();
+        QCOMPARE(rowTexts(list), QStringList{"2.00 s  n-05 suspects n-03"});
+        marks.push_back(makeMark(4, sim::MarkKind::Died, 3, 6));
+        model.setFrame(frameWithMarks(marks));
+        list.refresh();
+        QCOMPARE(rowTexts(list),
                  (QStringList{"4.00 s  n-06 declares n-03 dead", "2.00 s  n-05 suspects n-03"}));
-        model.show(marked({}));
-        list.look();
+        model.setFrame(frameWithMarks({}));
+        list.refresh();
         QCOMPARE(list.updates().rowCount(), 0);
     }
 
-    void whatAPersonOrAScriptToldIsNews() {
+    void listsUserAndScriptBroadcasts() {
         LabModel model;
         DisseminationList list(model);
-        auto frame =
-            marked({mark(1, sim::MarkKind::Touched, 2), mark(3, sim::MarkKind::Touched, 4)});
+        auto frame = frameWithMarks(
+            {makeMark(1, sim::MarkKind::OtherFault, 2), makeMark(3, sim::MarkKind::OtherFault, 4)});
         sim::LabBranch branch;
         branch.id = 1;
-        branch.interventions = {
-            {{0, test::labSecond(3)}, *sim::readIntervention("broadcast n-0004 news 1")}};
+        branch.actions = {{{0, test::labSecond(3)}, *sim::readAction("broadcast n-0004 news 1")}};
         frame->branches = std::make_shared<const std::vector<sim::LabBranch>>(1, branch);
         sim::Script script;
         script.entries.push_back(
             {test::labSecond(1), 7,
              sim::Fault(sim::BroadcastText{2, swimscope::base::toBytes("hello")})});
         frame->script = std::make_shared<const sim::Script>(script);
-        model.show(frame);
-        list.look();
-        QCOMPARE(rowsOf(list),
+        model.setFrame(frame);
+        list.refresh();
+        QCOMPARE(rowTexts(list),
                  (QStringList{"3.00 s  n-04 tells all: news 1", "1.00 s  n-02 tells all: hello"}));
     }
 
-    void choosingIsSaidAndFollowingIsShown() {
+    void selectionSyncsWithTrackedUpdate() {
         LabModel model;
         DisseminationList list(model);
         list.show();
-        const std::vector<sim::Mark> marks = {mark(2, sim::MarkKind::Suspected, 3, 5),
-                                              mark(4, sim::MarkKind::Died, 3, 6)};
-        model.show(marked(marks));
-        list.look();
-        QSignalSpy chosen(&list, &DisseminationList::chosen);
+        const std::vector<sim::Mark> marks = {makeMark(2, sim::MarkKind::Suspected, 3, 5),
+                                              makeMark(4, sim::MarkKind::Died, 3, 6)};
+        model.setFrame(frameWithMarks(marks));
+        list.refresh();
+        QSignalSpy chosen(&list, &DisseminationList::markSelected);
         list.setCurrentIndex(list.updates().index(1));
         QCOMPARE(chosen.count(), 1);
         QCOMPARE(chosen[0][0].value<sim::Mark>(), marks[0]);
-        auto frame = marked(marks);
+        auto frame = frameWithMarks(marks);
         auto dissemination = test::labDissemination();
         dissemination->mark = marks[1];
         frame->dissemination = dissemination;
-        model.show(frame);
-        list.look();
+        model.setFrame(frame);
+        list.refresh();
         QCOMPARE(list.currentIndex().row(), 0);
         QCOMPARE(chosen.count(), 1);
     }

@@ -21,14 +21,14 @@ using swimscope::gui::DisseminationView;
 using swimscope::gui::LabModel;
 using swimscope::gui::RunChart;
 
-std::shared_ptr<sim::LabFrame> spreading() {
+std::shared_ptr<sim::LabFrame> disseminationFrame() {
     auto frame = test::labFrame(40);
     frame->now = test::labSecond(5.5);
     frame->dissemination = test::labDissemination();
     return frame;
 }
 
-QString textIn(const DisseminationView& view, const char* label) {
+QString viewLabelText(const DisseminationView& view, const char* label) {
     return view.findChild<QLabel*>(label)->text();
 }
 
@@ -36,11 +36,11 @@ class DisseminationViewTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aBroadcastStartsAtTheSelectedNode() {
+    void broadcastStartsAtSelectedNode() {
         LabModel model;
         DisseminationView view(model);
         view.show();
-        model.show(test::labFrame(9));
+        model.setFrame(test::labFrame(9));
         auto* start = view.findChild<QPushButton*>("broadcastStart");
         QVERIFY(start->text().endsWith(QStringLiteral("n-01")));
         model.select({4});
@@ -51,52 +51,52 @@ private Q_SLOTS:
         QCOMPARE(std::get<sim::StartBroadcast>(command).host, sim::HostId(4));
     }
 
-    void showsWhatIsFollowed() {
+    void showsTrackedUpdate() {
         LabModel model;
         DisseminationView view(model);
         view.resize(800, 600);
         view.show();
         QCOMPARE(view.findChild<QStackedWidget*>("disseminationStack")->currentIndex(), 0);
-        model.show(spreading());
+        model.setFrame(disseminationFrame());
         QCOMPARE(view.findChild<QStackedWidget*>("disseminationStack")->currentIndex(), 1);
-        QCOMPARE(textIn(view, "disseminationTitle"), QStringLiteral("n-03 told all: hello"));
-        QCOMPARE(textIn(view, "disseminationFigure1-1"), QStringLiteral("0.38 s"));
-        QCOMPARE(textIn(view, "disseminationFigure1-2"), QStringLiteral("0.24 s"));
-        QCOMPARE(view.findChild<RunChart*>("disseminationChart")->spokenValue(),
+        QCOMPARE(viewLabelText(view, "disseminationTitle"), QStringLiteral("n-03 told all: hello"));
+        QCOMPARE(viewLabelText(view, "disseminationFigure1-1"), QStringLiteral("0.38 s"));
+        QCOMPARE(viewLabelText(view, "disseminationFigure1-2"), QStringLiteral("0.24 s"));
+        QCOMPARE(view.findChild<RunChart*>("disseminationChart")->accessibleValue(),
                  QStringLiteral("measured: 100 %, formula: 100 %"));
-        QVERIFY(textIn(view, "broadcastNote").isEmpty());
+        QVERIFY(viewLabelText(view, "broadcastNote").isEmpty());
     }
 
-    void saysThatALabThatStandsStillTellsNothing() {
+    void showsHintWhilePaused() {
         LabModel model;
         DisseminationView view(model);
         view.show();
-        auto frame = spreading();
+        auto frame = disseminationFrame();
         auto dissemination = test::labDissemination();
-        dissemination->over = false;
-        dissemination->know = 1;
+        dissemination->finished = false;
+        dissemination->informed = 1;
         frame->dissemination = dissemination;
-        model.show(frame);
-        QVERIFY(textIn(view, "broadcastNote").contains(QStringLiteral("stands still")));
+        model.setFrame(frame);
+        QVERIFY(viewLabelText(view, "broadcastNote").contains(QStringLiteral("stands still")));
     }
 
-    void onRealSocketsItSaysWhyNot() {
+    void liveLabDisablesBroadcastWithReason() {
         LabModel model;
         DisseminationView view(model);
         view.show();
         auto frame = test::labFrame(4);
         frame->live = true;
-        model.show(frame);
+        model.setFrame(frame);
         QVERIFY(!view.findChild<QPushButton*>("broadcastStart")->isEnabled());
-        QVERIFY(textIn(view, "broadcastNote").contains(QStringLiteral("simulation")));
+        QVERIFY(viewLabelText(view, "broadcastNote").contains(QStringLiteral("simulation")));
     }
 
-    void everythingThatTabReachesHasAName() {
+    void allControlsHaveAccessibleNames() {
         LabModel model;
         DisseminationView view(model);
         view.show();
-        model.show(spreading());
-        QCOMPARE(test::nameless(view), QStringList());
+        model.setFrame(disseminationFrame());
+        QCOMPARE(test::findUnnamedWidgets(view), QStringList());
     }
 };
 

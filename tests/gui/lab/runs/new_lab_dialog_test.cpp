@@ -19,7 +19,7 @@ class NewLabDialogTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void givesBackWhatItWasGiven() {
+    void requestRoundTrips() {
         LabRequest request;
         request.nodes = 128;
         request.seed = 7;
@@ -29,7 +29,7 @@ private Q_SLOTS:
         request.duplicatePercent = 1;
         request.reorderPercent = 2;
         NewLabDialog dialog;
-        dialog.edit(request);
+        dialog.setRequest(request);
         const LabRequest read = dialog.request();
         QCOMPARE(read.nodes, 128);
         QCOMPARE(read.seed, quint64(7));
@@ -42,17 +42,17 @@ private Q_SLOTS:
         QVERIFY(!read.live);
     }
 
-    void aLiveLabCanLetANetworkIn() {
+    void liveLabCanBindToNetwork() {
         NewLabDialog dialog({{QStringLiteral("10.0.0.5"), QStringLiteral("eth0")}});
         auto* listen = dialog.findChild<QComboBox*>("newLabBind");
         QVERIFY(!listen->isEnabled());
         QTest::mouseClick(dialog.findChild<QToolButton*>("labKind1"), Qt::LeftButton);
         QVERIFY(listen->isEnabled());
         QCOMPARE(dialog.request().bind, QStringLiteral("127.0.0.1"));
-        auto* says = dialog.findChild<QLabel*>("labKindSays");
-        QVERIFY(!says->text().contains("Whoever"));
+        auto* description = dialog.findChild<QLabel*>("labKindSays");
+        QVERIFY(!description->text().contains("Whoever"));
         listen->setCurrentIndex(1);
-        QVERIFY(says->text().contains("Whoever"));
+        QVERIFY(description->text().contains("Whoever"));
         auto* label = dialog.findChild<QLineEdit*>("newLabLabel");
         label->setText(QStringLiteral("class"));
         const LabRequest read = dialog.request();
@@ -63,27 +63,27 @@ private Q_SLOTS:
         QVERIFY(dialog.request().label.isEmpty());
     }
 
-    void lifeguardCanBeLeftOut() {
+    void lifeguardCanBeDisabled() {
         NewLabDialog dialog;
         dialog.findChild<QComboBox*>("newLabVariant")->setCurrentIndex(1);
         const LabRequest read = dialog.request();
         QCOMPARE(read.options.value("buddySystem"), QStringLiteral("no"));
         NewLabDialog again;
-        again.edit(read);
+        again.setRequest(read);
         QCOMPARE(again.request().options, read.options);
     }
 
-    void aLiveLabIsSmallAndHasNoSeed() {
+    void liveLabLimitsNodesAndDisablesSeed() {
         NewLabDialog dialog;
         auto* nodes = dialog.findChild<QSpinBox*>("newLabNodes");
         nodes->setValue(5000);
         QTest::mouseClick(dialog.findChild<QToolButton*>("labKind1"), Qt::LeftButton);
-        QCOMPARE(nodes->value(), NewLabDialog::kMostLiveNodes);
+        QCOMPARE(nodes->value(), NewLabDialog::kMaxLiveNodes);
         QVERIFY(!dialog.findChild<QSpinBox*>("newLabSeed")->isEnabled());
-        auto* guests = dialog.findChild<QComboBox*>("newLabGuests");
-        QVERIFY(guests->isEnabled());
-        guests->setCurrentIndex(1);
-        QCOMPARE(dialog.request().dialect, QStringLiteral("serf"));
+        auto* appProtocol = dialog.findChild<QComboBox*>("newLabGuests");
+        QVERIFY(appProtocol->isEnabled());
+        appProtocol->setCurrentIndex(1);
+        QCOMPARE(dialog.request().app, QStringLiteral("serf"));
         QVERIFY(dialog.request().live);
     }
 };

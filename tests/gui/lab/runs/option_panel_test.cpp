@@ -33,7 +33,7 @@ class OptionPanelTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aPresetIsRequestedAtOnce() {
+    void presetStartsComparisonImmediately() {
         LabModel model;
         OptionPanel panel(model);
         QSignalSpy requested(&model, &LabModel::requested);
@@ -45,11 +45,11 @@ private Q_SLOTS:
         QVERIFY(std::holds_alternative<sim::StopComparing>(lastRequest(requested)));
     }
 
-    void anyOptionCanBeTyped() {
+    void acceptsCustomOptions() {
         LabModel model;
         OptionPanel panel(model);
         panel.show();
-        model.show(frameWithOptions());
+        model.setFrame(frameWithOptions());
         QSignalSpy requested(&model, &LabModel::requested);
         auto* presets = panel.findChild<QComboBox*>("comparePreset");
         auto* options = panel.findChild<QLineEdit*>("compareOptions");
@@ -69,7 +69,7 @@ private Q_SLOTS:
                  std::string("9"));
     }
 
-    void showsWhatTheLabCompares() {
+    void reflectsActiveComparison() {
         LabModel model;
         OptionPanel panel(model);
         panel.show();
@@ -77,10 +77,10 @@ private Q_SLOTS:
         QCOMPARE(presets->currentIndex(), 0);
         auto frame = frameWithOptions();
         frame->comparison = test::labComparison(1, 0);
-        model.show(frame);
+        model.setFrame(frame);
         QCOMPARE(presets->currentIndex(), 1);
         QVERIFY(panel.findChild<QPushButton*>("compareStop")->isVisible());
-        model.show(frameWithOptions());
+        model.setFrame(frameWithOptions());
         QCOMPARE(presets->currentIndex(), 0);
     }
 };

@@ -11,15 +11,15 @@ class RunChartAccessibleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aChartHasANameAndAValue() {
+    void exposesNameAndValue() {
         swimscope::gui::RunChart chart;
         chart.setTitle(QStringLiteral("Suspicions"));
         chart.setLines({{QStringLiteral("this run"), {{0, 1, 1}, {1, 4, 4}}, false}}, 0, 1);
-        QAccessibleInterface* told = QAccessible::queryAccessibleInterface(&chart);
-        QVERIFY(told);
-        QCOMPARE(told->role(), QAccessible::Chart);
-        QCOMPARE(told->text(QAccessible::Name), QStringLiteral("Suspicions"));
-        QCOMPARE(told->text(QAccessible::Value), QStringLiteral("this run: 4"));
+        QAccessibleInterface* accessible = QAccessible::queryAccessibleInterface(&chart);
+        QVERIFY(accessible);
+        QCOMPARE(accessible->role(), QAccessible::Chart);
+        QCOMPARE(accessible->text(QAccessible::Name), QStringLiteral("Suspicions"));
+        QCOMPARE(accessible->text(QAccessible::Value), QStringLiteral("this run: 4"));
     }
 };
 

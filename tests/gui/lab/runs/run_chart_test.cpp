@@ -12,7 +12,7 @@ namespace {
 namespace gui = swimscope::gui;
 using gui::RunChart;
 
-RunChart::Line rising(const QString& name, double slope) {
+RunChart::Line makeRisingLine(const QString& name, double slope) {
     RunChart::Line line{name, {}, false};
     for (int i = 0; i <= 10; ++i) {
         line.points.push_back({double(i), slope * i, slope * i});
@@ -20,18 +20,19 @@ RunChart::Line rising(const QString& name, double slope) {
     return line;
 }
 
-void fill(RunChart& chart) {
+void populateChart(RunChart& chart) {
     chart.setTitle(QStringLiteral("False deaths"));
-    chart.setLines({rising(QStringLiteral("this run"), 1), rising(QStringLiteral("other"), 3)}, 0,
-                   10);
+    chart.setLines(
+        {makeRisingLine(QStringLiteral("this run"), 1), makeRisingLine(QStringLiteral("other"), 3)},
+        0, 10);
 }
 
 class RunChartTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aValueLiesBetweenItsPointsOrHoldsUntilTheNext() {
-        RunChart::Line line = rising(QStringLiteral("line"), 2);
+    void valueAtInterpolatesOrSteps() {
+        RunChart::Line line = makeRisingLine(QStringLiteral("line"), 2);
         QCOMPARE(*RunChart::valueAt(line, 2.5), 5.0);
         QCOMPARE(*RunChart::valueAt(line, 99), 20.0);
         QVERIFY(!RunChart::valueAt(line, -1));
@@ -39,47 +40,47 @@ private Q_SLOTS:
         QCOMPARE(*RunChart::valueAt(line, 2.5), 4.0);
     }
 
-    void saysWhatItShows() {
+    void reportsAccessibleValue() {
         RunChart chart;
-        fill(chart);
+        populateChart(chart);
         QCOMPARE(chart.accessibleName(), QStringLiteral("False deaths"));
-        QCOMPARE(chart.spokenValue(), QStringLiteral("this run: 10, other: 30"));
-        chart.setCross(2.0);
-        QVERIFY(chart.spokenValue().contains(QStringLiteral("this run: 2, other: 6")));
+        QCOMPARE(chart.accessibleValue(), QStringLiteral("this run: 10, other: 30"));
+        chart.setCrosshair(2.0);
+        QVERIFY(chart.accessibleValue().contains(QStringLiteral("this run: 2, other: 6")));
     }
 
-    void theKeysMoveTheCross() {
+    void keysMoveCrosshair() {
         RunChart chart;
-        fill(chart);
+        populateChart(chart);
         chart.show();
-        QSignalSpy moved(&chart, &RunChart::crossMoved);
+        QSignalSpy moved(&chart, &RunChart::crosshairMoved);
         QTest::keyClick(&chart, Qt::Key_Home);
-        QCOMPARE(*chart.cross(), 0.0);
+        QCOMPARE(*chart.crosshair(), 0.0);
         QTest::keyClick(&chart, Qt::Key_Right);
-        QVERIFY(*chart.cross() > 0);
+        QVERIFY(*chart.crosshair() > 0);
         QTest::keyClick(&chart, Qt::Key_End);
         QTest::keyClick(&chart, Qt::Key_Right);
-        QCOMPARE(*chart.cross(), 10.0);
+        QCOMPARE(*chart.crosshair(), 10.0);
         QTest::keyClick(&chart, Qt::Key_Escape);
-        QVERIFY(!chart.cross());
+        QVERIFY(!chart.crosshair());
         QCOMPARE(moved.count(), 5);
     }
 
-    void bothLinesAreThereAndDifferWithoutColour() {
+    void paintsBothLines() {
         RunChart chart;
         chart.resize(400, 160);
-        fill(chart);
-        const QImage image = gui::test::grabbed(chart);
-        QVERIFY(gui::test::pixelsOf(image, gui::theme().s1) > 100);
-        const int dashed = gui::test::pixelsOf(image, gui::theme().s5);
+        populateChart(chart);
+        const QImage image = gui::test::grabImage(chart);
+        QVERIFY(gui::test::countPixels(image, gui::theme().s1) > 100);
+        const int dashed = gui::test::countPixels(image, gui::theme().s5);
         QVERIFY(dashed > 50);
     }
 
-    void withoutDataItSaysSo() {
+    void emptyLineReportsNoData() {
         RunChart chart;
         chart.setLines({{QStringLiteral("this run"), {}, false}}, 0, 1);
-        QCOMPARE(chart.spokenValue(), QStringLiteral("this run: no data"));
-        gui::test::grabbed(chart);
+        QCOMPARE(chart.accessibleValue(), QStringLiteral("this run: no data"));
+        gui::test::grabImage(chart);
     }
 };
 

@@ -10,30 +10,32 @@
 
 namespace {
 
-using swimscope::gui::DoubtChart;
-using swimscope::gui::DoubtCount;
+using swimscope::gui::SuspicionChart;
+using swimscope::gui::SuspicionCount;
 using swimscope::gui::theme;
-using swimscope::gui::test::grabbed;
-using swimscope::gui::test::momentOf;
-using swimscope::gui::test::pixelsOf;
+using swimscope::gui::test::countPixels;
+using swimscope::gui::test::grabImage;
+using swimscope::gui::test::instantFromSeconds;
 
-class DoubtChartTest : public QObject {
+class SuspicionChartTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void showsHowManyDoubt() {
-        DoubtChart chart;
+    void plotsSuspicionCounts() {
+        SuspicionChart chart;
         chart.resize(260, chart.height());
-        QCOMPARE(pixelsOf(grabbed(chart), theme().suspF), 0);
-        chart.setDoubts({{momentOf(1), 0, 0}, {momentOf(2), 7, 0}, {momentOf(3), 2, 5}},
-                        momentOf(1), momentOf(4), momentOf(4));
-        QCOMPARE(chart.top(), 7);
+        QCOMPARE(countPixels(grabImage(chart), theme().suspF), 0);
+        chart.setCounts({{instantFromSeconds(1), 0, 0},
+                         {instantFromSeconds(2), 7, 0},
+                         {instantFromSeconds(3), 2, 5}},
+                        instantFromSeconds(1), instantFromSeconds(4), instantFromSeconds(4));
+        QCOMPARE(chart.peakCount(), 7);
         QVERIFY(chart.accessibleDescription().contains(QStringLiteral("7")));
-        QVERIFY(pixelsOf(grabbed(chart), theme().suspF) > 20);
+        QVERIFY(countPixels(grabImage(chart), theme().suspF) > 20);
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(DoubtChartTest)
+SWIMSCOPE_GUI_TEST(SuspicionChartTest)
 #include "doubt_chart_test.moc"

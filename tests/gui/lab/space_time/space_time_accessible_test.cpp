@@ -14,21 +14,21 @@ namespace {
 
 using swimscope::gui::LabModel;
 using swimscope::gui::SpaceTimeChart;
-using swimscope::gui::test::doubtAndRefutation;
+using swimscope::gui::test::instantFromSeconds;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::momentOf;
+using swimscope::gui::test::suspicionAndRefutation;
 
 class SpaceTimeAccessibleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void lanesAreAList() {
+    void exposesLanesAsList() {
         LabModel model;
-        model.show(labFrame(6));
+        model.setFrame(labFrame(6));
         SpaceTimeChart chart(model);
         chart.resize(700, 400);
-        chart.setTrace(doubtAndRefutation());
-        chart.setWindow(momentOf(0), std::chrono::seconds(5));
+        chart.setTrace(suspicionAndRefutation());
+        chart.setWindow(instantFromSeconds(0), std::chrono::seconds(5));
         QAccessibleInterface* list = QAccessible::queryAccessibleInterface(&chart);
         QVERIFY(list != nullptr);
         QCOMPARE(list->role(), QAccessible::List);

@@ -11,26 +11,26 @@
 
 namespace {
 
-using swimscope::gui::MessageLook;
+using swimscope::gui::MessageStyle;
 using swimscope::gui::SpaceTimeFilter;
-using swimscope::gui::test::nameless;
+using swimscope::gui::test::findUnnamedWidgets;
 
 class SpaceTimeFilterTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aSwitchSaysWhatItIsAbout() {
+    void toggleEmitsMessageStyle() {
         SpaceTimeFilter filter;
         filter.show();
-        QSignalSpy changed(&filter, &SpaceTimeFilter::shownChanged);
+        QSignalSpy changed(&filter, &SpaceTimeFilter::visibilityChanged);
         auto* ack = filter.findChild<QToolButton*>(
-            QStringLiteral("spaceTimeKind%1").arg(static_cast<int>(MessageLook::Ack)));
+            QStringLiteral("spaceTimeKind%1").arg(static_cast<int>(MessageStyle::Ack)));
         QVERIFY(ack->isChecked());
         QTest::mouseClick(ack, Qt::LeftButton);
         QCOMPARE(changed.count(), 1);
-        QVERIFY(changed.at(0).at(0).value<MessageLook>() == MessageLook::Ack);
+        QVERIFY(changed.at(0).at(0).value<MessageStyle>() == MessageStyle::Ack);
         QVERIFY(!changed.at(0).at(1).toBool());
-        QCOMPARE(nameless(filter), QStringList());
+        QCOMPARE(findUnnamedWidgets(filter), QStringList());
     }
 };
 

@@ -10,25 +10,25 @@
 
 namespace {
 
-using swimscope::gui::SpaceTimeKey;
+using swimscope::gui::SpaceTimeLegend;
 using swimscope::gui::theme;
-using swimscope::gui::test::grabbed;
-using swimscope::gui::test::pixelsOf;
+using swimscope::gui::test::countPixels;
+using swimscope::gui::test::grabImage;
 
-class SpaceTimeKeyTest : public QObject {
+class SpaceTimeLegendTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void namesTheSubjectAndShowsTheBars() {
-        SpaceTimeKey key;
-        key.setSubject(QStringLiteral("n-07"));
-        key.resize(260, key.height());
-        QVERIFY(key.accessibleDescription().contains(QStringLiteral("believes n-07 suspect")));
-        QVERIFY(pixelsOf(grabbed(key), theme().suspF) > 50);
+    void showsSubjectAndSamples() {
+        SpaceTimeLegend legend;
+        legend.setSubject(QStringLiteral("n-07"));
+        legend.resize(260, legend.height());
+        QVERIFY(legend.accessibleDescription().contains(QStringLiteral("believes n-07 suspect")));
+        QVERIFY(countPixels(grabImage(legend), theme().suspF) > 50);
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(SpaceTimeKeyTest)
+SWIMSCOPE_GUI_TEST(SpaceTimeLegendTest)
 #include "space_time_key_test.moc"

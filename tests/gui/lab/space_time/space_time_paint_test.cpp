@@ -10,12 +10,12 @@
 
 namespace {
 
-using swimscope::gui::arrowColour;
+using swimscope::gui::arrowColor;
 using swimscope::gui::paintArrow;
-using swimscope::gui::paintBelief;
+using swimscope::gui::paintStateSegment;
 using swimscope::gui::theme;
-using swimscope::gui::test::painted;
-using swimscope::gui::test::pixelsOf;
+using swimscope::gui::test::countPixels;
+using swimscope::gui::test::renderImage;
 namespace sim = swimscope::sim;
 using swimscope::swim::State;
 
@@ -23,43 +23,44 @@ class SpaceTimePaintTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void newsHasTheColourOfWhatItSays() {
+    void arrowColorFollowsReportedState() {
         sim::TraceMessage message;
         message.kind = sim::MessageKind::Ping;
-        QCOMPARE(arrowColour(message), theme().s1);
-        message.says = sim::TraceWord{State::Suspect, 1};
-        QCOMPARE(arrowColour(message), theme().s3);
-        message.says->state = State::Alive;
-        QCOMPARE(arrowColour(message), theme().aliveT);
-        message.says->state = State::Dead;
-        QCOMPARE(arrowColour(message), theme().deadT);
+        QCOMPARE(arrowColor(message), theme().s1);
+        message.update = sim::TraceUpdate{State::Suspect, 1};
+        QCOMPARE(arrowColor(message), theme().s3);
+        message.update->state = State::Alive;
+        QCOMPARE(arrowColor(message), theme().aliveT);
+        message.update->state = State::Dead;
+        QCOMPARE(arrowColor(message), theme().deadT);
     }
 
-    void whatIsLostEndsInACross() {
+    void lostMessageEndsInCross() {
         sim::TraceMessage message;
-        const auto picture = [&message] {
-            return painted({100, 40}, theme().surface, [&message](QPainter& painter) {
+        const auto render = [&message] {
+            return renderImage({100, 40}, theme().surface, [&message](QPainter& painter) {
                 paintArrow(painter, {10, 20}, {80, 20}, message, true);
             });
         };
-        QCOMPARE(pixelsOf(picture(), theme().deadO), 0);
+        QCOMPARE(countPixels(render(), theme().deadO), 0);
         message.lost = true;
-        QVERIFY(pixelsOf(picture(), theme().deadO) > 0);
+        QVERIFY(countPixels(render(), theme().deadO) > 0);
     }
 
-    void aBeliefIsAsThickAsTheDoubt() {
-        const auto inkOf = [](std::optional<State> state, bool absent, const QColor& colour) {
-            return pixelsOf(painted({100, 20}, theme().surface,
-                                    [&](QPainter& painter) {
-                                        paintBelief(painter, 0, 100, 10, state, absent);
-                                    }),
-                            colour);
+    void suspectSegmentIsThickerThanAlive() {
+        const auto pixelCount = [](std::optional<State> state, bool absent, const QColor& color) {
+            return countPixels(renderImage({100, 20}, theme().surface,
+                                           [&](QPainter& painter) {
+                                               paintStateSegment(painter, 0, 100, 10, state,
+                                                                 absent);
+                                           }),
+                               color);
         };
-        const int alive = inkOf(State::Alive, false, theme().aliveF);
-        const int suspect = inkOf(State::Suspect, false, theme().suspF);
+        const int alive = pixelCount(State::Alive, false, theme().aliveF);
+        const int suspect = pixelCount(State::Suspect, false, theme().suspF);
         QVERIFY(alive > 0);
         QVERIFY(suspect > 2 * alive);
-        QCOMPARE(inkOf(State::Alive, true, theme().aliveF), 0);
+        QCOMPARE(pixelCount(State::Alive, true, theme().aliveF), 0);
     }
 };
 

@@ -10,26 +10,26 @@ namespace {
 using swimscope::gui::distanceToLine;
 using swimscope::gui::SpaceTimeScale;
 using swimscope::gui::TraceArrow;
-using swimscope::gui::test::momentOf;
+using swimscope::gui::test::instantFromSeconds;
 
-SpaceTimeScale threeSeconds() {
-    return {momentOf(10), std::chrono::seconds(3), 100, 700, 50, 40};
+SpaceTimeScale threeSecondScale() {
+    return {instantFromSeconds(10), std::chrono::seconds(3), 100, 700, 50, 40};
 }
 
 class SpaceTimeScaleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void timesAndPlacesAreTheSameBothWays() {
-        const SpaceTimeScale scale = threeSeconds();
-        QCOMPARE(scale.xOf(momentOf(10)), 100.0);
-        QCOMPARE(scale.xOf(momentOf(13)), 700.0);
-        QCOMPARE(scale.at(400), momentOf(11.5));
-        QCOMPARE(scale.at(-100000), momentOf(0));
+    void convertsBetweenTimeAndX() {
+        const SpaceTimeScale scale = threeSecondScale();
+        QCOMPARE(scale.timeToX(instantFromSeconds(10)), 100.0);
+        QCOMPARE(scale.timeToX(instantFromSeconds(13)), 700.0);
+        QCOMPARE(scale.xToTime(400), instantFromSeconds(11.5));
+        QCOMPARE(scale.xToTime(-100000), instantFromSeconds(0));
     }
 
-    void lanesAreFoundByTheNearestLine() {
-        const SpaceTimeScale scale = threeSeconds();
+    void findsNearestLane() {
+        const SpaceTimeScale scale = threeSecondScale();
         QCOMPARE(scale.laneAt(50, 3), 0);
         QCOMPARE(scale.laneAt(105, 3), 1);
         QCOMPARE(scale.laneAt(200, 3), -1);
@@ -37,21 +37,21 @@ private Q_SLOTS:
     }
 
     void ticksAreRound() {
-        const auto ticks = threeSeconds().ticks(90);
+        const auto ticks = threeSecondScale().ticks(90);
         QCOMPARE(ticks.size(), std::size_t{7});
-        QCOMPARE(ticks.front(), momentOf(10));
-        QCOMPARE(ticks[1], momentOf(10.5));
-        QCOMPARE(threeSeconds().digits(90), 1);
+        QCOMPARE(ticks.front(), instantFromSeconds(10));
+        QCOMPARE(ticks[1], instantFromSeconds(10.5));
+        QCOMPARE(threeSecondScale().decimalPlaces(90), 1);
     }
 
-    void whatIsLostStopsShort() {
-        const SpaceTimeScale scale = threeSeconds();
-        const TraceArrow arrow{0, 0, 2, momentOf(10), momentOf(11), {}};
-        QCOMPARE(scale.endOf(arrow, false).y(), 130.0);
-        QVERIFY(scale.endOf(arrow, true).y() < 130);
+    void lostArrowStopsShort() {
+        const SpaceTimeScale scale = threeSecondScale();
+        const TraceArrow arrow{0, 0, 2, instantFromSeconds(10), instantFromSeconds(11), {}};
+        QCOMPARE(scale.arrowEnd(arrow, false).y(), 130.0);
+        QVERIFY(scale.arrowEnd(arrow, true).y() < 130);
     }
 
-    void aLineIsAsFarAsItsNearestPoint() {
+    void measuresDistanceToSegment() {
         QCOMPARE(distanceToLine({5, 3}, {0, 0}, {10, 0}), 3.0);
         QCOMPARE(distanceToLine({13, 4}, {0, 0}, {10, 0}), 5.0);
         QCOMPARE(distanceToLine({3, 4}, {0, 0}, {0, 0}), 5.0);

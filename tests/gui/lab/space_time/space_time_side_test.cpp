@@ -16,24 +16,24 @@ namespace {
 
 using swimscope::gui::LabModel;
 using swimscope::gui::SpaceTimeChart;
-using swimscope::gui::SpaceTimeSide;
-using swimscope::gui::test::doubtAndRefutation;
+using swimscope::gui::SpaceTimeSidePanel;
+using swimscope::gui::test::instantFromSeconds;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::momentOf;
+using swimscope::gui::test::suspicionAndRefutation;
 namespace sim = swimscope::sim;
 
-class SpaceTimeSideTest : public QObject {
+class SpaceTimeSidePanelTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theStepsAreToldAndGoneTo() {
+    void listsStepsAndSeeksOnActivation() {
         LabModel model;
-        model.show(labFrame(6));
+        model.setFrame(labFrame(6));
         SpaceTimeChart chart(model);
-        SpaceTimeSide side(model, chart);
-        connect(&chart, &SpaceTimeChart::digestChanged, &side, &SpaceTimeSide::onDigest);
+        SpaceTimeSidePanel side(model, chart);
+        connect(&chart, &SpaceTimeChart::digestChanged, &side, &SpaceTimeSidePanel::onDigest);
         side.show();
-        chart.setTrace(doubtAndRefutation());
+        chart.setTrace(suspicionAndRefutation());
         auto* list = side.findChild<QListWidget*>("spaceTimeSteps");
         QVERIFY(list->count() >= 5);
         // That it is cut off held before the window began.
@@ -57,25 +57,25 @@ private Q_SLOTS:
         const auto command = requested.at(0).at(0).value<sim::LabCommand>();
         const auto* seek = std::get_if<sim::SeekTime>(&command);
         QVERIFY(seek != nullptr);
-        QCOMPARE(seek->to, momentOf(1));
+        QCOMPARE(seek->to, instantFromSeconds(1));
     }
 
-    void theLastDoubtIsOffered() {
+    void offersJumpToLastSuspicion() {
         LabModel model;
         auto frame = labFrame(6);
         frame->marks = std::make_shared<const std::vector<sim::Mark>>(
-            std::vector<sim::Mark>{{momentOf(40), 1, sim::MarkKind::Suspected, 3, 2}});
-        model.show(frame);
+            std::vector<sim::Mark>{{instantFromSeconds(40), 1, sim::MarkKind::Suspected, 3, 2}});
+        model.setFrame(frame);
         SpaceTimeChart chart(model);
-        SpaceTimeSide side(model, chart);
-        chart.setWindow(momentOf(0), std::chrono::seconds(5));
-        chart.setTrace(doubtAndRefutation());
+        SpaceTimeSidePanel side(model, chart);
+        chart.setWindow(instantFromSeconds(0), std::chrono::seconds(5));
+        chart.setTrace(suspicionAndRefutation());
         side.onDigest();
         side.show();
         auto* button = side.findChild<QPushButton*>("spaceTimeToDoubt");
         QVERIFY(button->isVisible());
-        QVERIFY(side.lastDoubt() == momentOf(40));
-        QSignalSpy requested(&side, &SpaceTimeSide::doubtRequested);
+        QVERIFY(side.lastSuspicionTime() == instantFromSeconds(40));
+        QSignalSpy requested(&side, &SpaceTimeSidePanel::lastSuspicionRequested);
         QTest::mouseClick(button, Qt::LeftButton);
         QCOMPARE(requested.count(), 1);
     }
@@ -83,5 +83,5 @@ private Q_SLOTS:
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(SpaceTimeSideTest)
+SWIMSCOPE_GUI_TEST(SpaceTimeSidePanelTest)
 #include "space_time_side_test.moc"

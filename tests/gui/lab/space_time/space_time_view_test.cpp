@@ -18,116 +18,116 @@
 namespace {
 
 using swimscope::gui::LabModel;
-using swimscope::gui::MessageLook;
+using swimscope::gui::MessageStyle;
 using swimscope::gui::SpaceTimeView;
-using swimscope::gui::test::doubtAndRefutation;
+using swimscope::gui::test::findUnnamedWidgets;
+using swimscope::gui::test::instantFromSeconds;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::momentOf;
-using swimscope::gui::test::nameless;
+using swimscope::gui::test::suspicionAndRefutation;
 namespace sim = swimscope::sim;
 
-std::shared_ptr<sim::LabFrame> runAt(double now) {
+std::shared_ptr<sim::LabFrame> frameAtSecond(double now) {
     auto frame = labFrame(6);
-    frame->now = momentOf(now);
-    frame->end = momentOf(std::max(now, 4.0));
+    frame->now = instantFromSeconds(now);
+    frame->end = instantFromSeconds(std::max(now, 4.0));
     return frame;
 }
 
-std::vector<sim::TellTrace> askedFor(const QSignalSpy& requested) {
-    std::vector<sim::TellTrace> asked;
-    for (const auto& one : requested) {
-        const auto command = one.at(0).value<sim::LabCommand>();
-        if (const auto* tell = std::get_if<sim::TellTrace>(&command)) {
-            asked.push_back(*tell);
+std::vector<sim::StartTrace> traceRequests(const QSignalSpy& requested) {
+    std::vector<sim::StartTrace> requests;
+    for (const auto& arguments : requested) {
+        const auto command = arguments.at(0).value<sim::LabCommand>();
+        if (const auto* request = std::get_if<sim::StartTrace>(&command)) {
+            requests.push_back(*request);
         }
     }
-    return asked;
+    return requests;
 }
 
 class SpaceTimeViewTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void itAsksAboutTheSelectedNodeWhenItIsSeen() {
+    void requestsTraceWhenShown() {
         LabModel model;
-        model.show(runAt(4));
+        model.setFrame(frameAtSecond(4));
         model.select({3});
         SpaceTimeView view(model);
         QSignalSpy requested(&model, &LabModel::requested);
-        QVERIFY(askedFor(requested).empty());
+        QVERIFY(traceRequests(requested).empty());
         view.show();
-        QTRY_VERIFY_WITH_TIMEOUT(!askedFor(requested).empty(), 30000);
-        const auto first = askedFor(requested).front();
+        QTRY_VERIFY_WITH_TIMEOUT(!traceRequests(requested).empty(), 30000);
+        const auto first = traceRequests(requested).front();
         QCOMPARE(first.subject, sim::HostId{3});
-        QVERIFY(first.from < momentOf(4) && first.to > momentOf(4));
+        QVERIFY(first.from < instantFromSeconds(4) && first.to > instantFromSeconds(4));
         view.hide();
         const auto last = requested.last().at(0).value<sim::LabCommand>();
-        QVERIFY(std::holds_alternative<sim::StopTelling>(last));
+        QVERIFY(std::holds_alternative<sim::StopTrace>(last));
     }
 
-    void aTraceIsShown() {
+    void displaysTrace() {
         LabModel model;
-        model.show(runAt(4));
+        model.setFrame(frameAtSecond(4));
         model.select({3});
         SpaceTimeView view(model);
         view.resize(1100, 600);
         view.show();
-        auto frame = runAt(4);
-        frame->trace = doubtAndRefutation();
-        model.show(frame);
+        auto frame = frameAtSecond(4);
+        frame->trace = suspicionAndRefutation();
+        model.setFrame(frame);
         QCOMPARE(view.chart().digest().lanes.size(), std::size_t{4});
         QCOMPARE(view.findChild<QComboBox*>("spaceTimeLanes")->itemText(0),
                  QStringLiteral("4 of 6 lanes"));
         QVERIFY(view.findChild<QListWidget*>("spaceTimeSteps")->count() >= 5);
         QVERIFY(view.findChild<QLabel*>("spaceTimeSummary")->text().contains("n-03"));
-        QCOMPARE(nameless(view), QStringList());
+        QCOMPARE(findUnnamedWidgets(view), QStringList());
     }
 
-    void aRunThatGoesOnIsFollowedButNotAllTheTime() {
+    void throttlesRequestsWhileRunning() {
         LabModel model;
-        model.show(runAt(4));
+        model.setFrame(frameAtSecond(4));
         model.select({3});
         SpaceTimeView view(model);
         view.show();
         QSignalSpy requested(&model, &LabModel::requested);
         for (int i = 1; i <= 20; ++i) {
-            model.show(runAt(4 + i * 0.05));
+            model.setFrame(frameAtSecond(4 + i * 0.05));
         }
-        QVERIFY(askedFor(requested).size() <= 1);
-        QTRY_VERIFY_WITH_TIMEOUT(!askedFor(requested).empty(), 30000);
+        QVERIFY(traceRequests(requested).size() <= 1);
+        QTRY_VERIFY_WITH_TIMEOUT(!traceRequests(requested).empty(), 30000);
     }
 
-    void aDraggedWindowStaysUntilThePresentIsAskedFor() {
+    void panningStopsFollowingUntilReset() {
         LabModel model;
-        model.show(runAt(10));
+        model.setFrame(frameAtSecond(10));
         model.select({3});
         SpaceTimeView view(model);
         view.show();
-        QVERIFY(view.follows());
+        QVERIFY(view.isFollowing());
         QTest::keyClick(&view.chart(), Qt::Key_Left);
-        QVERIFY(!view.follows());
+        QVERIFY(!view.isFollowing());
         const auto from = view.chart().from();
-        model.show(runAt(12));
+        model.setFrame(frameAtSecond(12));
         QCOMPARE(view.chart().from(), from);
         QTest::mouseClick(view.findChild<QToolButton*>("spaceTimePresent"), Qt::LeftButton);
-        QVERIFY(view.follows());
+        QVERIFY(view.isFollowing());
     }
 
-    void aKindIsHiddenByItsButton() {
+    void filterButtonHidesMessageKind() {
         LabModel model;
-        model.show(runAt(4));
+        model.setFrame(frameAtSecond(4));
         SpaceTimeView view(model);
         view.show();
         auto* gossip = view.findChild<QToolButton*>(
-            QStringLiteral("spaceTimeKind%1").arg(static_cast<int>(MessageLook::Gossip)));
+            QStringLiteral("spaceTimeKind%1").arg(static_cast<int>(MessageStyle::Gossip)));
         QTest::mouseClick(gossip, Qt::LeftButton);
-        QVERIFY(!view.chart().isShown(MessageLook::Gossip));
-        QVERIFY(view.chart().isShown(MessageLook::Ping));
+        QVERIFY(!view.chart().isStyleVisible(MessageStyle::Gossip));
+        QVERIFY(view.chart().isStyleVisible(MessageStyle::Ping));
     }
 
-    void choosingSomebodyElseSelectsIt() {
+    void changingSubjectSelectsNode() {
         LabModel model;
-        model.show(runAt(4));
+        model.setFrame(frameAtSecond(4));
         SpaceTimeView view(model);
         view.show();
         QCOMPARE(view.subject(), sim::HostId{1});
@@ -138,10 +138,10 @@ private Q_SLOTS:
         QCOMPARE(view.subject(), sim::HostId{5});
     }
 
-    void beforeAnythingHappenedThereIsOneThingToDo() {
+    void emptyStateOffersRunButton() {
         LabModel model;
         auto frame = labFrame(6);
-        model.show(frame);
+        model.setFrame(frame);
         SpaceTimeView view(model);
         view.show();
         QSignalSpy requested(&model, &LabModel::requested);
@@ -149,14 +149,14 @@ private Q_SLOTS:
         QVERIFY(run->isVisible());
         QTest::mouseClick(run, Qt::LeftButton);
         const auto last = requested.last().at(0).value<sim::LabCommand>();
-        QVERIFY(std::holds_alternative<sim::GoOn>(last));
+        QVERIFY(std::holds_alternative<sim::ResumePlayback>(last));
     }
 
-    void realSocketsAreNotAskedForTheirPast() {
+    void liveLabRequestsNoTrace() {
         LabModel model;
-        auto frame = runAt(4);
+        auto frame = frameAtSecond(4);
         frame->live = true;
-        model.show(frame);
+        model.setFrame(frame);
         SpaceTimeView view(model);
         QSignalSpy requested(&model, &LabModel::requested);
         view.show();

@@ -10,13 +10,13 @@
 
 namespace {
 
-using swimscope::gui::digestTrace;
 using swimscope::gui::LabModel;
-using swimscope::gui::LaneChoice;
-using swimscope::gui::TraceNote;
+using swimscope::gui::LaneFilter;
+using swimscope::gui::layoutTrace;
+using swimscope::gui::TraceAnnotation;
 using swimscope::gui::TraceText;
-using swimscope::gui::test::doubtAndRefutation;
 using swimscope::gui::test::labFrame;
+using swimscope::gui::test::suspicionAndRefutation;
 
 namespace swim = swimscope::swim;
 
@@ -24,46 +24,46 @@ class TraceTextTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void momentsAreShortSentences() {
+    void formatsNotes() {
         LabModel model;
-        model.show(labFrame(6));
-        const auto told = doubtAndRefutation();
-        const auto digest = digestTrace(*told, LaneChoice::TookPart);
-        QStringList words;
-        for (const TraceNote& note : digest.notes) {
-            words << TraceText::note(model, *told, note);
+        model.setFrame(labFrame(6));
+        const auto trace = suspicionAndRefutation();
+        const auto digest = layoutTrace(*trace, LaneFilter::Participants);
+        QStringList texts;
+        for (const TraceAnnotation& note : digest.annotations) {
+            texts << TraceText::formatNote(model, *trace, note);
         }
-        QCOMPARE(words, QStringList({"cut off", "ping 88, lost", "suspects n-03",
+        QCOMPARE(texts, QStringList({"cut off", "ping 88, lost", "suspects n-03",
                                      "refutes, incarnation 2"}));
     }
 
-    void aMessageSaysWhatItCarries() {
+    void toolTipShowsPayload() {
         LabModel model;
-        model.show(labFrame(6));
-        const auto told = doubtAndRefutation();
-        const QString lost = TraceText::message(model, 3, told->messages[0]);
+        model.setFrame(labFrame(6));
+        const auto trace = suspicionAndRefutation();
+        const QString lost = TraceText::formatToolTip(model, 3, trace->messages[0]);
         QVERIFY(lost.startsWith(QStringLiteral("n-02 \u2192 n-03, ping 88, lost")));
         QVERIFY(lost.contains(QStringLiteral("never arrived")));
-        const QString doubt = TraceText::message(model, 3, told->messages[3]);
-        QVERIFY(doubt.contains(QStringLiteral("It says: n-03 is suspect, incarnation 1")));
-        QVERIFY(doubt.contains(QStringLiteral("60.0 ms")));
+        const QString suspicion = TraceText::formatToolTip(model, 3, trace->messages[3]);
+        QVERIFY(suspicion.contains(QStringLiteral("It says: n-03 is suspect, incarnation 1")));
+        QVERIFY(suspicion.contains(QStringLiteral("60.0 ms")));
     }
 
-    void theWindowIsOneSentence() {
+    void summarizesWindow() {
         LabModel model;
-        model.show(labFrame(6));
-        auto told = *doubtAndRefutation();
-        const auto sentence = [&] {
-            return TraceText::summary(model, told, digestTrace(told, LaneChoice::TookPart));
+        model.setFrame(labFrame(6));
+        auto trace = *suspicionAndRefutation();
+        const auto summary = [&] {
+            return TraceText::formatSummary(model, trace,
+                                            layoutTrace(trace, LaneFilter::Participants));
         };
-        QCOMPARE(sentence(),
-                 QStringLiteral("n-03 is suspected and refutes it with incarnation 2."));
-        told.beliefs.resize(6);
-        QCOMPARE(sentence(), QStringLiteral("Nobody doubts n-03 here."));
-        for (auto& belief : told.beliefs) {
-            belief.state = belief.observer == 3 ? belief.state : swim::State::Dead;
+        QCOMPARE(summary(), QStringLiteral("n-03 is suspected and refutes it with incarnation 2."));
+        trace.stateChanges.resize(6);
+        QCOMPARE(summary(), QStringLiteral("Nobody doubts n-03 here."));
+        for (auto& entry : trace.stateChanges) {
+            entry.state = entry.observer == 3 ? entry.state : swim::State::Dead;
         }
-        QCOMPARE(sentence(), QStringLiteral("5 node(s) hold n-03 for dead here."));
+        QCOMPARE(summary(), QStringLiteral("5 node(s) hold n-03 for dead here."));
     }
 };
 

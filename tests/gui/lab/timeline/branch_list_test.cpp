@@ -17,28 +17,28 @@ namespace base = swimscope::base;
 namespace sim = swimscope::sim;
 using std::chrono::seconds;
 
-sim::PlacedIntervention placed(int second, const char* line) {
-    return {{0, base::Instant(seconds(second))}, *sim::readIntervention(line)};
+sim::RecordedAction makeAction(int second, const char* line) {
+    return {{0, base::Instant(seconds(second))}, *sim::readAction(line)};
 }
 
 /// The first branch, and one that left it at 12 s and killed n-0003.
-std::shared_ptr<sim::LabFrame> forked(sim::BranchId present) {
+std::shared_ptr<sim::LabFrame> forkedFrame(sim::BranchId current) {
     auto frame = labFrame(3);
     sim::LabBranch first{1,
                          sim::kNoBranch,
                          {},
                          base::Instant(seconds(60)),
                          "as the script says",
-                         {placed(3, "kill n-0001")}};
+                         {makeAction(3, "kill n-0001")}};
     sim::LabBranch second{2,
                           1,
                           base::Instant(seconds(12)),
                           base::Instant(seconds(20)),
                           "branch 2",
-                          {placed(3, "kill n-0001"), placed(12, "kill n-0003")}};
+                          {makeAction(3, "kill n-0001"), makeAction(12, "kill n-0003")}};
     frame->branches = std::make_shared<const std::vector<sim::LabBranch>>(
         std::vector<sim::LabBranch>{first, second});
-    frame->branch = present;
+    frame->branch = current;
     return frame;
 }
 
@@ -46,10 +46,10 @@ class BranchListTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void branchesStandBelowTheirParents() {
+    void nestsBranchesUnderParents() {
         LabModel model;
         BranchList list(model);
-        model.show(forked(2));
+        model.setFrame(forkedFrame(2));
         QWidget owner;
         owner.show();
         list.popUp(owner);
@@ -62,10 +62,10 @@ private Q_SLOTS:
         QVERIFY(!tree->topLevelItem(0)->font(0).bold());
     }
 
-    void aClickGoesThereAndANameIsRequested() {
+    void clickSwitchesAndEditRenames() {
         LabModel model;
         BranchList list(model);
-        model.show(forked(2));
+        model.setFrame(forkedFrame(2));
         QWidget owner;
         owner.show();
         list.popUp(owner);
@@ -83,14 +83,14 @@ private Q_SLOTS:
         QCOMPARE(rename.name, std::string("what if"));
     }
 
-    void followsThePresentBranch() {
+    void highlightsCurrentBranch() {
         LabModel model;
         BranchList list(model);
-        model.show(forked(2));
+        model.setFrame(forkedFrame(2));
         QWidget owner;
         owner.show();
         list.popUp(owner);
-        model.show(forked(1));
+        model.setFrame(forkedFrame(1));
         auto* tree = list.findChild<QTreeWidget*>("branchTree");
         QVERIFY(tree->topLevelItem(0)->font(0).bold());
     }

@@ -20,12 +20,12 @@ class TimeAccessibleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theTimeIsAValueThatCanBeSet() {
+    void exposesSettableTimeValue() {
         LabModel model;
         TimeSlider slider(model);
         auto frame = labFrame(3);
         frame->now = base::Instant(std::chrono::milliseconds(12400));
-        model.show(frame);
+        model.setFrame(frame);
         QAccessibleInterface* found = QAccessible::queryAccessibleInterface(&slider);
         QVERIFY(found != nullptr && found->role() == QAccessible::Slider);
         QAccessibleValueInterface* value = found->valueInterface();

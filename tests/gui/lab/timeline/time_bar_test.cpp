@@ -18,12 +18,12 @@ namespace {
 
 using swimscope::gui::LabModel;
 using swimscope::gui::TimeBar;
+using swimscope::gui::test::findUnnamedWidgets;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::nameless;
 namespace base = swimscope::base;
 namespace sim = swimscope::sim;
 
-constexpr int kBarCeiling = 60000;
+constexpr int kBarTimeoutMs = 60000;
 
 /// A page with nothing but the bar.
 struct BarPage {
@@ -46,7 +46,7 @@ Command barRequest(const QSignalSpy& requested, int at) {
     return std::get<Command>(requested.at(at).at(0).value<sim::LabCommand>());
 }
 
-std::shared_ptr<sim::LabFrame> standing() {
+std::shared_ptr<sim::LabFrame> pausedFrame() {
     auto frame = labFrame(3);
     frame->now = base::Instant(std::chrono::milliseconds(12400));
     frame->end = base::Instant(std::chrono::seconds(20));
@@ -60,82 +60,83 @@ class TimeBarTest : public QObject {
 private Q_SLOTS:
     void init() { QLocale::setDefault(QLocale::c()); }
 
-    void buttonsRequestWhatTheySay() {
+    void buttonsEmitCommands() {
         BarPage bar(1200);
-        bar.model.show(standing());
+        bar.model.setFrame(pausedFrame());
         QCOMPARE(bar.find<QLabel>("labTime").text(), QStringLiteral("12.400 s"));
         QSignalSpy requested(&bar.model, &LabModel::requested);
         QTest::mouseClick(&bar.find<QPushButton>("labRun"), Qt::LeftButton);
-        barRequest<sim::GoOn>(requested, 0);
+        barRequest<sim::ResumePlayback>(requested, 0);
         bar.find<QComboBox>("labStepUnit").setCurrentIndex(1);
         QTest::mouseClick(&bar.find<QToolButton>("labStepForth"), Qt::LeftButton);
-        QVERIFY(barRequest<sim::Step>(requested, 1).unit == sim::Step::Unit::ProbePeriod);
+        QVERIFY(barRequest<sim::StepPlayback>(requested, 1).unit ==
+                sim::StepPlayback::Unit::ProbePeriod);
         QTest::mouseClick(&bar.find<QToolButton>("labStepBack"), Qt::LeftButton);
         barRequest<sim::SeekTime>(requested, 2);
         Q_EMIT bar.find<QComboBox>("labSpeed").activated(8);
         QCOMPARE(barRequest<sim::SetSpeed>(requested, 3).factor, 100.0);
-        QCOMPARE(nameless(bar.page), QStringList());
+        QCOMPARE(findUnnamedWidgets(bar.page), QStringList());
     }
 
-    void undoIsOfferedWithWhatItUndoes() {
+    void undoTooltipNamesAction() {
         BarPage bar(1200);
-        bar.model.show(standing());
+        bar.model.setFrame(pausedFrame());
         auto& undo = bar.find<QToolButton>("labUndo");
         QVERIFY(!undo.isEnabled());
-        auto frame = standing();
+        auto frame = pausedFrame();
         frame->canUndo = true;
         frame->canRedo = true;
         sim::LabBranch branch;
         branch.id = 1;
-        branch.interventions = {
-            {{0, base::Instant(std::chrono::seconds(5))}, *sim::readIntervention("kill n-0003")},
-            {{0, base::Instant(std::chrono::seconds(15))}, *sim::readIntervention("heal")}};
+        branch.actions = {
+            {{0, base::Instant(std::chrono::seconds(5))}, *sim::readAction("kill n-0003")},
+            {{0, base::Instant(std::chrono::seconds(15))}, *sim::readAction("heal")}};
         frame->branches = std::make_shared<const std::vector<sim::LabBranch>>(1, branch);
-        bar.model.show(frame);
+        bar.model.setFrame(frame);
         QVERIFY(undo.isEnabled());
         QVERIFY(undo.toolTip().contains(QLatin1String("n-03 is killed")));
         QSignalSpy requested(&bar.model, &LabModel::requested);
         bar.page.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&bar.page, kBarCeiling));
+        QVERIFY(QTest::qWaitForWindowActive(&bar.page, kBarTimeoutMs));
         auto& unit = bar.find<QComboBox>("labStepUnit");
         unit.setFocus();
         QTest::keyClick(&unit, Qt::Key_Z, Qt::ControlModifier);
         QTest::keyClick(&unit, Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
-        barRequest<sim::UndoIntervention>(requested, 0);
-        barRequest<sim::RedoIntervention>(requested, 1);
+        barRequest<sim::UndoAction>(requested, 0);
+        barRequest<sim::RedoAction>(requested, 1);
     }
 
-    void aLongSearchShowsHowFarItIsAndCanBeLeft() {
+    void longSeekShowsProgressAndCanBeCanceled() {
         BarPage bar(1200);
-        auto frame = standing();
-        frame->seeking = 0.4;
-        bar.model.show(frame);
+        auto frame = pausedFrame();
+        frame->seekProgress = 0.4;
+        bar.model.setFrame(frame);
         QTRY_COMPARE_WITH_TIMEOUT(bar.find<QStackedWidget>("labClock").currentIndex(), 1,
-                                  kBarCeiling);
+                                  kBarTimeoutMs);
         QSignalSpy requested(&bar.model, &LabModel::requested);
         QTest::mouseClick(&bar.find<QToolButton>("labCancelSeek"), Qt::LeftButton);
         barRequest<sim::CancelSeek>(requested, 0);
-        bar.model.show(standing());
+        bar.model.setFrame(pausedFrame());
         QCOMPARE(bar.find<QStackedWidget>("labClock").currentIndex(), 0);
     }
 
-    void aSlowMachineIsAdmitted() {
+    void showsActualSpeedWhenSlower() {
         BarPage bar(1200);
-        auto frame = standing();
+        auto frame = pausedFrame();
         frame->speed = 100;
-        frame->reached = 37.2;
-        bar.model.show(frame);
+        frame->achievedSpeed = 37.2;
+        bar.model.setFrame(frame);
         QCOMPARE(bar.find<QLabel>("labReached").text(), QStringLiteral("of 100×, 37× reached"));
         QCOMPARE(bar.find<QComboBox>("labSpeed").currentText(), QStringLiteral("100×"));
-        bar.model.show(standing());
+        bar.model.setFrame(pausedFrame());
         QVERIFY(bar.find<QLabel>("labReached").isHidden());
     }
 
-    void realSocketsTurnItOffAndSayWhy() {
+    void liveLabDisablesControlsWithReason() {
         BarPage bar(1200);
-        auto frame = standing();
+        auto frame = pausedFrame();
         frame->live = true;
-        bar.model.show(frame);
+        bar.model.setFrame(frame);
         for (const char* name : {"labRun", "labStepBack", "labStepForth", "labSpeed", "labUndo",
                                  "labBranches", "labTimeSlider"}) {
             auto& widget = bar.find<QWidget>(name);
@@ -144,13 +145,13 @@ private Q_SLOTS:
         }
     }
 
-    void fitsASmallWindow() {
+    void fitsSmallWindow() {
         BarPage bar(840);
-        auto frame = standing();
+        auto frame = pausedFrame();
         frame->speed = 100;
-        frame->reached = 37;
-        bar.model.show(frame);
-        QTRY_VERIFY_WITH_TIMEOUT(bar.find<QLabel>("labSpeedWord").isHidden(), kBarCeiling);
+        frame->achievedSpeed = 37;
+        bar.model.setFrame(frame);
+        QTRY_VERIFY_WITH_TIMEOUT(bar.find<QLabel>("labSpeedWord").isHidden(), kBarTimeoutMs);
         QVERIFY(bar.page.minimumSizeHint().width() <= 840);
         QVERIFY(bar.find<QWidget>("labTimeSlider").width() >= 120);
     }

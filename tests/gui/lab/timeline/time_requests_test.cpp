@@ -25,57 +25,57 @@ class TimeRequestsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void backGoesByTheUnit() {
+    void stepsBackBySelectedUnit() {
         LabModel model;
         auto frame = labFrame(3);
         frame->now = base::Instant(seconds(12));
         frame->steps = 40;
-        model.show(frame);
+        model.setFrame(frame);
         QSignalSpy requested(&model, &LabModel::requested);
         TimeRequests requests(model);
-        requests.back(TimeRequests::Unit::Event);
-        requests.back(TimeRequests::Unit::ProbePeriod);
+        requests.stepBack(TimeRequests::Unit::Event);
+        requests.stepBack(TimeRequests::Unit::ProbePeriod);
         QCOMPARE(timeRequest<sim::SeekSteps>(requested, 0).steps, std::uint64_t(39));
         const auto to = timeRequest<sim::SeekTime>(requested, 1).to;
         QVERIFY(to == frame->now - frame->script->cluster.node.probeInterval);
     }
 
-    void nothingIsBeforeTheStart() {
+    void stepBackStopsAtStart() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         QSignalSpy requested(&model, &LabModel::requested);
         TimeRequests requests(model);
-        requests.back(TimeRequests::Unit::Event);
+        requests.stepBack(TimeRequests::Unit::Event);
         QCOMPARE(requested.size(), 0);
-        requests.back(TimeRequests::Unit::GossipTick);
+        requests.stepBack(TimeRequests::Unit::GossipTick);
         QVERIFY(timeRequest<sim::SeekTime>(requested, 0).to == base::Instant{});
     }
 
-    void toggleRunsAndHalts() {
+    void toggleResumesAndPauses() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         QSignalSpy requested(&model, &LabModel::requested);
-        TimeRequests(model).toggle();
-        timeRequest<sim::GoOn>(requested, 0);
+        TimeRequests(model).toggleRunning();
+        timeRequest<sim::ResumePlayback>(requested, 0);
         auto frame = labFrame(3);
         frame->running = true;
-        model.show(frame);
-        TimeRequests(model).toggle();
-        timeRequest<sim::Halt>(requested, 1);
+        model.setFrame(frame);
+        TimeRequests(model).toggleRunning();
+        timeRequest<sim::PausePlayback>(requested, 1);
     }
 
-    void realSocketsKnowNoVirtualTime() {
+    void liveLabIgnoresTimeControls() {
         LabModel model;
         auto frame = labFrame(3);
         frame->live = true;
         frame->steps = 9;
-        model.show(frame);
+        model.setFrame(frame);
         QSignalSpy requested(&model, &LabModel::requested);
         TimeRequests requests(model);
-        requests.toggle();
-        requests.forth(TimeRequests::Unit::Event);
-        requests.back(TimeRequests::Unit::Event);
-        requests.toEnd();
+        requests.toggleRunning();
+        requests.stepForward(TimeRequests::Unit::Event);
+        requests.stepBack(TimeRequests::Unit::Event);
+        requests.seekToEnd();
         QCOMPARE(requested.size(), 0);
     }
 };

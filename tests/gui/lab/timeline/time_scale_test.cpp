@@ -20,13 +20,13 @@ class TimeScaleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void timesAndPixelsAnswerEachOther() {
+    void convertsBetweenTimeAndPixels() {
         const TimeScale scale(seconds(60), 10, 600);
-        QCOMPARE(scale.xOf(base::Instant(seconds(30))), 310.0);
-        QVERIFY(scale.at(310) == base::Instant(seconds(30)));
-        QVERIFY(scale.at(-50) == base::Instant{});
-        QVERIFY(scale.at(5000) == base::Instant(seconds(60)));
-        QCOMPARE(scale.xOf(base::Instant(seconds(100))), 610.0);
+        QCOMPARE(scale.timeToX(base::Instant(seconds(30))), 310.0);
+        QVERIFY(scale.xToTime(310) == base::Instant(seconds(30)));
+        QVERIFY(scale.xToTime(-50) == base::Instant{});
+        QVERIFY(scale.xToTime(5000) == base::Instant(seconds(60)));
+        QCOMPARE(scale.timeToX(base::Instant(seconds(100))), 610.0);
     }
 
     void ticksAreRound() {
@@ -36,9 +36,9 @@ private Q_SLOTS:
         QVERIFY(ticks.back() == base::Instant(seconds(60)));
     }
 
-    void theLineGrowsInLeaps() {
+    void spanGrowsInSteps() {
         const auto span = [](int known) {
-            return TimeScale::spanFor(seconds(60), base::Instant(seconds(known)));
+            return TimeScale::computeSpan(seconds(60), base::Instant(seconds(known)));
         };
         QVERIFY(span(5) == seconds(60));
         QVERIFY(span(60) == seconds(60));
@@ -47,7 +47,7 @@ private Q_SLOTS:
         QVERIFY(span(1000) == seconds(1200));
     }
 
-    void crowdedMarksBecomeOneThatSaysMost() {
+    void mergesNearbyMarksByPriority() {
         const TimeScale scale(seconds(60), 0, 600);
         const auto clusters =
             clusterMarks({markAt(0, sim::MarkKind::Started), markAt(20, sim::MarkKind::Suspected),

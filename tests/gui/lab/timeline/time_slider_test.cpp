@@ -16,9 +16,9 @@ namespace {
 using swimscope::gui::LabModel;
 using swimscope::gui::theme;
 using swimscope::gui::TimeSlider;
-using swimscope::gui::test::grabbed;
+using swimscope::gui::test::countPixels;
+using swimscope::gui::test::grabImage;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::pixelsOf;
 namespace base = swimscope::base;
 namespace sim = swimscope::sim;
 using std::chrono::seconds;
@@ -40,13 +40,13 @@ class TimeSliderTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aClickSeeksWhenItIsLetGo() {
+    void seeksOnMouseRelease() {
         LabModel model;
         TimeSlider slider(model);
         slider.resize(620, slider.height());
         slider.show();
-        model.show(frameAt(10, 30));
-        const int x = static_cast<int>(slider.scale().xOf(base::Instant(seconds(20))));
+        model.setFrame(frameAt(10, 30));
+        const int x = static_cast<int>(slider.scale().timeToX(base::Instant(seconds(20))));
         QSignalSpy requested(&model, &LabModel::requested);
         QTest::mousePress(&slider, Qt::LeftButton, {}, QPoint(40, 23));
         QTest::mouseMove(&slider, QPoint(x, 23));
@@ -57,11 +57,11 @@ private Q_SLOTS:
         QVERIFY(std::abs(found - 20) < 0.2);
     }
 
-    void keysStepAndGoToTheEnds() {
+    void keysStepAndJumpToEnds() {
         LabModel model;
         TimeSlider slider(model);
         slider.show();
-        model.show(frameAt(10, 30));
+        model.setFrame(frameAt(10, 30));
         QSignalSpy requested(&model, &LabModel::requested);
         QTest::keyClick(&slider, Qt::Key_Left);
         QTest::keyClick(&slider, Qt::Key_Right);
@@ -70,19 +70,21 @@ private Q_SLOTS:
         QTest::keyClick(&slider, Qt::Key_PageDown);
         QTest::keyClick(&slider, Qt::Key_Space);
         QCOMPARE(sliderRequest<sim::SeekSteps>(requested, 0).steps, std::uint64_t(99));
-        QVERIFY(sliderRequest<sim::Step>(requested, 1).unit == sim::Step::Unit::Event);
+        QVERIFY(sliderRequest<sim::StepPlayback>(requested, 1).unit ==
+                sim::StepPlayback::Unit::Event);
         QVERIFY(sliderRequest<sim::SeekTime>(requested, 2).to == base::Instant{});
         QVERIFY(sliderRequest<sim::SeekTime>(requested, 3).to == base::Instant(seconds(30)));
-        QVERIFY(sliderRequest<sim::Step>(requested, 4).unit == sim::Step::Unit::ProbePeriod);
-        sliderRequest<sim::GoOn>(requested, 5);
+        QVERIFY(sliderRequest<sim::StepPlayback>(requested, 4).unit ==
+                sim::StepPlayback::Unit::ProbePeriod);
+        sliderRequest<sim::ResumePlayback>(requested, 5);
     }
 
-    void escapeLetsADragGo() {
+    void escapeCancelsDrag() {
         LabModel model;
         TimeSlider slider(model);
         slider.resize(620, slider.height());
         slider.show();
-        model.show(frameAt(10, 30));
+        model.setFrame(frameAt(10, 30));
         QSignalSpy requested(&model, &LabModel::requested);
         QTest::mousePress(&slider, Qt::LeftButton, {}, QPoint(40, 23));
         QTest::keyClick(&slider, Qt::Key_Escape);
@@ -90,18 +92,18 @@ private Q_SLOTS:
         QCOMPARE(requested.size(), 0);
     }
 
-    void marksArePaintedAndTold() {
+    void marksArePaintedWithTooltips() {
         LabModel model;
         TimeSlider slider(model);
         slider.resize(620, slider.height());
         slider.show();
-        model.show(frameAt(10, 30));
+        model.setFrame(frameAt(10, 30));
         auto frame = frameAt(10, 30);
         frame->marks = std::make_shared<const std::vector<sim::Mark>>(std::vector<sim::Mark>{
             {base::Instant(seconds(5)), 3, sim::MarkKind::Killed, 2, sim::kNoHost}});
-        const QImage without = grabbed(slider);
-        model.show(frame);
-        QVERIFY(grabbed(slider) != without);
+        const QImage without = grabImage(slider);
+        model.setFrame(frame);
+        QVERIFY(grabImage(slider) != without);
         const QPoint at(static_cast<int>(slider.clusters().at(0).x), 10);
         QHelpEvent help(QEvent::ToolTip, at, slider.mapToGlobal(at));
         QCoreApplication::sendEvent(&slider, &help);
@@ -109,15 +111,15 @@ private Q_SLOTS:
         QToolTip::hideText();
     }
 
-    void theKnownFutureIsShown() {
+    void showsSimulatedRangeAhead() {
         LabModel model;
         TimeSlider slider(model);
         slider.resize(620, slider.height());
         slider.show();
-        model.show(frameAt(10, 10));
-        const int before = pixelsOf(grabbed(slider), theme().borderStrong);
-        model.show(frameAt(10, 40));
-        QVERIFY(pixelsOf(grabbed(slider), theme().borderStrong) > before + 500);
+        model.setFrame(frameAt(10, 10));
+        const int before = countPixels(grabImage(slider), theme().borderStrong);
+        model.setFrame(frameAt(10, 40));
+        QVERIFY(countPixels(grabImage(slider), theme().borderStrong) > before + 500);
     }
 };
 

@@ -22,20 +22,23 @@ private Q_SLOTS:
 
     void timesHaveThreeDecimals() {
         const base::Instant at(std::chrono::milliseconds(12400));
-        QCOMPARE(TimeText::exact(at), QStringLiteral("12.400 s"));
-        QCOMPARE(TimeText::bare(at), QStringLiteral("12.400"));
-        QCOMPARE(TimeText::span(std::chrono::milliseconds(30720)), QStringLiteral("30.7 s"));
-        QCOMPARE(TimeText::speed(0.25), QStringLiteral("0.25×"));
-        QCOMPARE(TimeText::speed(100), QStringLiteral("100×"));
+        QCOMPARE(TimeText::formatTime(at), QStringLiteral("12.400 s"));
+        QCOMPARE(TimeText::formatTimeValue(at), QStringLiteral("12.400"));
+        QCOMPARE(TimeText::formatDuration(std::chrono::milliseconds(30720)),
+                 QStringLiteral("30.7 s"));
+        QCOMPARE(TimeText::formatSpeed(0.25), QStringLiteral("0.25×"));
+        QCOMPARE(TimeText::formatSpeed(100), QStringLiteral("100×"));
     }
 
-    void marksNameWhoAndByWhom() {
+    void markTextNamesSubjectAndObserver() {
         LabModel model;
-        model.show(labFrame(3));
+        model.setFrame(labFrame(3));
         const sim::Mark mark{base::Instant{}, 1, sim::MarkKind::Suspected, 2, 3};
-        QCOMPARE(TimeText::mark(model, mark), QStringLiteral("n-02 is suspected, first by n-03"));
-        const sim::Mark cut{base::Instant{}, 1, sim::MarkKind::Touched, sim::kNoHost, sim::kNoHost};
-        QCOMPARE(TimeText::mark(model, cut), QStringLiteral("the network changes"));
+        QCOMPARE(TimeText::formatMark(model, mark),
+                 QStringLiteral("n-02 is suspected, first by n-03"));
+        const sim::Mark cut{base::Instant{}, 1, sim::MarkKind::OtherFault, sim::kNoHost,
+                            sim::kNoHost};
+        QCOMPARE(TimeText::formatMark(model, cut), QStringLiteral("the network changes"));
     }
 };
 
